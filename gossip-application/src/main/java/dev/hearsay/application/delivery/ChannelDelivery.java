@@ -253,6 +253,11 @@ public final class ChannelDelivery {
     }
 
     @Override
+    public long maxFetchedBytes() {
+      return gossip.fetchShareBytes();
+    }
+
+    @Override
     public long statedHeight() {
       return gossip.advertisedHeight();
     }

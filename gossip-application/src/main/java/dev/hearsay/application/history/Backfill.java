@@ -273,6 +273,12 @@ public final class Backfill implements FetchTarget {
     return isComplete() ? OptionalLong.empty() : OptionalLong.of(first - 1);
   }
 
+  /** Only two channels backfill at the same time. */
+  @Override
+  public long maxBatchBytes() {
+    return ports.gossip().maxFetchedBytes() / 2;
+  }
+
   @Override
   public BlockRange range(long count) {
     long end = next().orElseThrow() + 1;

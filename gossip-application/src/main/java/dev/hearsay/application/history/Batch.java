@@ -20,7 +20,7 @@ import java.util.OptionalLong;
  */
 final class Batch {
 
-  /** The memory limit. A batch whose blocks are much larger than expected is abandoned here. */
+  /** The memory limit if the heap is large. */
   static final long MAX_BYTES = 16 << 20;
 
   private final FetchTarget target;
@@ -45,6 +45,11 @@ final class Batch {
     return range;
   }
 
+  /** Returns the size at which a batch whose blocks are much larger than expected is abandoned. */
+  long maxBytes() {
+    return Math.min(MAX_BYTES, target.maxBatchBytes());
+  }
+
   /** Adds a block, and passes all blocks that are now in order to the target. */
   void add(long number, Bytes block) {
     if (!contains(number)) {
@@ -52,7 +57,7 @@ final class Batch {
     } else if (!isOver() && waiting.putIfAbsent(number, block) == null) {
       waitingBytes += block.length();
       drain();
-      isAbandoned |= waitingBytes > MAX_BYTES;
+      isAbandoned |= waitingBytes > maxBytes();
     }
   }
 

@@ -35,5 +35,6 @@ final class BatchSize {
   void learn(Batch batch) {
     blockBytes = batch.averageBytes() == 0 ? blockBytes : batch.averageBytes();
     blocks = batch.isComplete() ? Math.min(GROWTH * blocks(), MAX_BLOCKS) : 1;
+    blocks = Math.clamp(batch.maxBytes() / 2 / blockBytes, 1, blocks);
   }
 }

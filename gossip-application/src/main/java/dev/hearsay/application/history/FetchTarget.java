@@ -19,6 +19,9 @@ interface FetchTarget {
   /** Returns up to {@code count} blocks that are needed. One end of the range is {@link #next}. */
   BlockRange range(long count);
 
+  /** Returns the memory available for the blocks of one batch. */
+  long maxBatchBytes();
+
   /**
    * Verifies and stores the block that is needed next.
    *

@@ -73,6 +73,19 @@ public interface ChannelGossip {
   /** Passes the messages of the other candidates to a handler until the scope is closed. */
   void subscribe(LoopScope scope, Consumer<LeadershipMessage> handler);
 
+  /**
+   * Returns the node's memory for blocks that were fetched from orderers or in batches, and have
+   * not been stored yet. Thread-safe.
+   */
+  default long maxFetchedBytes() {
+    return Long.MAX_VALUE;
+  }
+
+  /** Returns this channel's equal share of {@link #maxFetchedBytes}. Thread-safe. */
+  default long fetchShareBytes() {
+    return maxFetchedBytes() / Math.max(1, view().channels().size());
+  }
+
   /** Returns the channel's live peers, or an empty list if the node is not in the channel. */
   default List<ChannelPeer> peers() {
     return view().channel(channel()).map(ChannelView::peers).orElse(List.of());

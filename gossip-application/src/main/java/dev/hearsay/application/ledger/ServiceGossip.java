@@ -10,6 +10,7 @@ import dev.hearsay.application.service.BlockDelivery;
 import dev.hearsay.application.service.BlockNews;
 import dev.hearsay.application.service.ChainNews;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.Subscription;
 import dev.hearsay.application.service.SubscriptionCutOffException;
@@ -46,6 +47,11 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
   @Override
   public GossipMetrics metrics() {
     return service.metrics();
+  }
+
+  @Override
+  public long maxFetchedBytes() {
+    return HeapLimits.ofThisProcess().fetchedBlocks();
   }
 
   @Override

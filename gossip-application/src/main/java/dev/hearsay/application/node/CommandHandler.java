@@ -67,7 +67,12 @@ final class CommandHandler {
       case Command.UpdateChaincodes(var channel, var chaincodes) ->
           doneIf(components.channels.updateChaincodes(channel, chaincodes, now), ticket, channel);
       case Command.LimitStoredBlocks(long maxBytes) -> {
-        components.channels.limitStoredBlocks(maxBytes);
+        components.channels.limitStoredBlocks(maxBytes, now);
+        done(ticket);
+      }
+      case Command.LimitMemory(long stateInfoBytes, long unreadBytes) -> {
+        components.channels.limitStateInfos(stateInfoBytes, now);
+        components.subscribers.limit(unreadBytes, now);
         done(ticket);
       }
       case Command.RequireEveryBlock(ChannelId channel, boolean required) -> {

@@ -222,6 +222,12 @@ public sealed interface Input {
      */
     record LimitStoredBlocks(long maxBytes) implements Command {}
 
+    /**
+     * Limits the total size of the StateInfos in all channels, and of the unread blocks in all
+     * subscriptions. Initially, only the limits per channel and per subscription apply.
+     */
+    record LimitMemory(long stateInfoBytes, long unreadBytes) implements Command {}
+
     /** Sets whether Fabric's service discovery lists this node. */
     record ListInServiceDiscovery(boolean listed) implements Command {}
 
@@ -305,7 +311,11 @@ public sealed interface Input {
      * @param blocks the count and size of the blocks read
      * @param others the count and size of the other messages read
      */
-    record SubscriberRead(long subscription, Load blocks, Load others) implements Command {}
+    record SubscriberRead(long subscription, Load blocks, Load others) implements Command {
+
+      /** A subscriber reports at the latest when it has read this many bytes. */
+      public static final long MAX_UNREPORTED_BYTES = 64 << 10;
+    }
 
     /** Cancels a subscription. */
     record Unsubscribe(long subscription) implements Command {}

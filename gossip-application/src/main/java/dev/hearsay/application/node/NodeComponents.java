@@ -101,7 +101,8 @@ final class NodeComponents {
             verifier,
             Offload.mapping(environment.offload(), Input.MessageVerified::new),
             ports.metrics(),
-            settings.trust().checks().newLimiter());
+            settings.trust().checks().newLimiter(),
+            settings.channels().blocks().checks().maxBytes());
     signatures =
         new SigningQueue(signer, Offload.mapping(environment.offload(), Input.MessageSigned::new));
     connections =

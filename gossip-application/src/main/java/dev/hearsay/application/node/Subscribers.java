@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Tracks the application's subscribers and the number of unread messages that each one has.
@@ -36,9 +37,16 @@ import java.util.function.Consumer;
  * subscriptions from which nothing has been read. Messages other than blocks are dropped and
  * counted when the queue is full.
  *
+ * <p>All subscribers also share a {@linkplain #limit total}. If a subscriber holds more than
+ * remains free, its channels accept only the next block, and only once the subscriber has read the
+ * previous one. A channel thus never waits for memory that other channels hold.
+ *
  * <p>Owned by the node loop.
  */
 final class Subscribers {
+
+  /** Subscribers report in groups, so this many bytes may appear unread although they were read. */
+  private static final long UNREPORTED_BYTES = Input.Command.SubscriberRead.MAX_UNREPORTED_BYTES;
 
   private final ServiceSettings settings;
   private final Load inVerification;
@@ -52,6 +60,7 @@ final class Subscribers {
   private final Consumer<Now> onAdmissionChanged;
   private final Map<Long, Subscriber> channelSubscribers = new LinkedHashMap<>();
   private final Map<Long, Listener> passThroughSubscribers = new LinkedHashMap<>();
+  private long maxTotalBytes = Long.MAX_VALUE;
 
   /**
    * Creates an empty set of subscribers.
@@ -79,6 +88,15 @@ final class Subscribers {
   }
 
   /**
+   * Limits the total size of all subscribers' unread blocks. Their other verified messages are
+   * limited to half of that size.
+   */
+  void limit(long totalBytes, Now now) {
+    maxTotalBytes = totalBytes;
+    updateAdmissions(now);
+  }
+
+  /**
    * Registers a subscriber that receives verified messages.
    *
    * @param past the blocks in the subscriber's channel that were already delivered
@@ -103,6 +121,7 @@ final class Subscribers {
     if (gone != null && gone.admission != BlockAdmission.ALL) {
       onAdmissionChanged.accept(now);
     }
+    updateAdmissions(now);
   }
 
   /** Records that a subscriber has read messages. */
@@ -115,7 +134,8 @@ final class Subscribers {
     if (reader != null) {
       reader.others = reader.others.minus(read.others());
       reader.blocks = reader.blocks.minus(read.blocks());
-      updateAdmission(reader, now);
+      reader.readableBytes = Math.max(0, reader.readableBytes - read.blocks().bytes());
+      updateAdmissions(now);
     }
   }
 
@@ -130,9 +150,14 @@ final class Subscribers {
 
   /** Passes a verified channel message to the channel's subscribers. */
   void delivered(ChannelMessage message, Now now) {
+    delivered(message, /* isInOrder= */ true, now);
+  }
+
+  /** Passes on a message that, if it is a block, may have to wait for an earlier block. */
+  void delivered(ChannelMessage message, boolean isInOrder, Now now) {
     for (Subscriber subscriber : channelSubscribers.values()) {
       if (subscriber.interest.covers(message.channel(), message.content())) {
-        deliver(subscriber, message, now);
+        deliver(subscriber, message, isInOrder, now);
       }
     }
   }
@@ -140,8 +165,8 @@ final class Subscribers {
   /** Notifies a channel's subscribers of a block event. */
   void onBlocks(ChannelId channel, BlockEvent event, Now now) {
     switch (event) {
-      case BlockEvent.Delivered(VerifiedBlock block) ->
-          delivered(new ChannelMessage(channel, block.message()), now);
+      case BlockEvent.Delivered(VerifiedBlock block, boolean isInOrder) ->
+          delivered(new ChannelMessage(channel, block.message()), isInOrder, now);
       case BlockEvent.OfRange ofRange -> notifySubscribers(channel, ofRange);
     }
   }
@@ -154,36 +179,43 @@ final class Subscribers {
     }
   }
 
-  private void deliver(Subscriber subscriber, ChannelMessage message, Now now) {
+  private void deliver(Subscriber subscriber, ChannelMessage message, boolean isInOrder, Now now) {
     Load load = new Load(1, message.signed().weight());
     if (message.content() instanceof Content.DataMessage) {
       subscriber.blocks = subscriber.blocks.plus(load);
+      subscriber.readableBytes += isInOrder ? load.bytes() : 0;
       outputs.accept(new Output.Delivered(subscriber.id, message));
-      updateAdmission(subscriber, now);
+      updateAdmissions(now);
     } else if (addUnread(subscriber, load, message.content())) {
       outputs.accept(new Output.Delivered(subscriber.id, message));
     }
   }
 
-  /**
-   * Restricts which blocks are accepted when the subscriber has too many unread blocks. The
-   * restriction is lifted when the backlog has fallen to half the limit.
-   */
-  private void updateAdmission(Subscriber subscriber, Now now) {
-    BlockAdmission former = subscriber.admission;
-    if (!subscriber.blocks.isWithin(maxUnreadBlocks)) {
-      subscriber.admission = BlockAdmission.NONE;
-    } else if (!subscriber.blocks.isWithin(settings.unreadBlocks())) {
-      subscriber.admission = BlockAdmission.MISSING;
-    } else if (subscriber.blocks.isWithin(settings.unreadBlocks().part(2))) {
-      subscriber.admission = BlockAdmission.ALL;
-    } else if (former == BlockAdmission.NONE) {
-      subscriber.admission = BlockAdmission.MISSING;
+  /** Updates every subscriber, because each one's share depends on what the others hold. */
+  private void updateAdmissions(Now now) {
+    long free = maxTotalBytes - totalHeld(subscriber -> subscriber.blocks);
+    boolean hasChanged = false;
+    for (Subscriber subscriber : channelSubscribers.values()) {
+      BlockAdmission former = subscriber.admission;
+      subscriber.updateAdmission(held(subscriber.blocks) > free);
+      hasChanged |= subscriber.admission != former;
+      subscriber.watch();
     }
-    if (subscriber.admission != former) {
+    if (hasChanged) {
       onAdmissionChanged.accept(now);
     }
-    subscriber.watch();
+  }
+
+  private long totalHeld(Function<Subscriber, Load> unread) {
+    long bytes = 0;
+    for (Subscriber subscriber : channelSubscribers.values()) {
+      bytes += held(unread.apply(subscriber));
+    }
+    return bytes;
+  }
+
+  private static long held(Load unread) {
+    return Math.max(0, unread.bytes() - UNREPORTED_BYTES);
   }
 
   /**
@@ -194,7 +226,7 @@ final class Subscribers {
     Subscriber subscriber = channelSubscribers.get(id);
     if (subscriber != null) {
       subscriber.watched = false;
-      if (subscriber.admission != BlockAdmission.ALL) {
+      if (subscriber.isLagging()) {
         outputs.accept(new Output.Lagging(id));
         subscriber.watch();
       }
@@ -247,7 +279,8 @@ final class Subscribers {
 
   private boolean addUnread(Subscriber subscriber, Load more, Content content) {
     Load total = subscriber.others.plus(more);
-    if (total.isWithin(settings.unreadMessages())) {
+    long free = Math.max(0, maxTotalBytes / 2 - totalHeld(each -> each.others));
+    if (total.isWithin(settings.unreadMessages()) && held(total) <= free) {
       subscriber.others = total;
       return true;
     }
@@ -272,6 +305,13 @@ final class Subscribers {
     private final Interest interest;
     private Load blocks = Load.NONE;
     private Load others = Load.NONE;
+
+    /** A lower bound on the size of the unread blocks that do not wait for an earlier block. */
+    private long readableBytes;
+
+    /** The admission that results from this subscriber's own limits. */
+    private BlockAdmission own = BlockAdmission.ALL;
+
     private BlockAdmission admission = BlockAdmission.ALL;
     private boolean watched;
 
@@ -280,9 +320,34 @@ final class Subscribers {
       this.interest = interest;
     }
 
+    /**
+     * Restricts which blocks are accepted when the subscriber has too many unread blocks. A
+     * restriction by its own limit is lifted when the backlog has fallen to half the limit.
+     */
+    private void updateAdmission(boolean isOverShare) {
+      if (!blocks.isWithin(maxUnreadBlocks)) {
+        own = BlockAdmission.NONE;
+      } else if (!blocks.isWithin(settings.unreadBlocks())) {
+        own = BlockAdmission.MISSING;
+      } else if (blocks.isWithin(settings.unreadBlocks().part(2))) {
+        own = BlockAdmission.ALL;
+      } else if (own == BlockAdmission.NONE) {
+        own = BlockAdmission.MISSING;
+      }
+      if (isOverShare && own != BlockAdmission.NONE) {
+        admission = readableBytes > UNREPORTED_BYTES ? BlockAdmission.NONE : BlockAdmission.NEXT;
+      } else {
+        admission = own;
+      }
+    }
+
+    private boolean isLagging() {
+      return own != BlockAdmission.ALL || admission == BlockAdmission.NONE;
+    }
+
     /** Sets a timer if the subscriber has too many unread blocks and no timer is pending. */
     private void watch() {
-      if (!watched && admission != BlockAdmission.ALL) {
+      if (!watched && isLagging()) {
         watched = true;
         timers.schedule(settings.readerPatience(), id);
       }

@@ -4,14 +4,19 @@ package dev.hearsay.application.service;
 import dev.hearsay.application.node.Load;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.node.ServiceSettings;
+import dev.hearsay.application.node.TrustSettings;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockSettings;
+import dev.hearsay.domain.channel.ChannelSettings;
 import dev.hearsay.domain.connection.ConnectionSettings;
+import dev.hearsay.domain.identity.CertStoreSettings;
+import dev.hearsay.domain.identity.IdentitySettings;
 
 /**
- * The limits on how much of the heap a node uses for blocks. Every byte limit is capped at a
- * fraction of the heap, so that a node in a small container buffers less instead of running out of
- * memory. With the default settings, the caps have no effect on heaps of 1 GiB or more.
+ * Divides the heap among a node's buffers (ADR 36), so that a node in a small container buffers
+ * less instead of running out of memory. The protocol logic receives the limits as settings and
+ * commands, and never reads the heap size itself. The default settings are not lowered on heaps of
+ * 1 GiB or more.
  *
  * @param heapBytes the maximum size of the heap
  */
@@ -29,6 +34,21 @@ public record HeapLimits(long heapBytes) {
    */
   long storedBlocks() {
     return heapBytes / 8;
+  }
+
+  /** Returns the maximum total size of the StateInfos in all joined channels. */
+  long stateInfos() {
+    return heapBytes / 32;
+  }
+
+  /** Returns the maximum total size of the unread blocks in all subscriptions. */
+  long unreadBlocks() {
+    return heapBytes / 8;
+  }
+
+  /** Returns the maximum total size of the fetched blocks that are waiting to be stored. */
+  public long fetchedBlocks() {
+    return heapBytes / 16;
   }
 
   /**
@@ -54,7 +74,8 @@ public record HeapLimits(long heapBytes) {
   NodeSettings applyTo(NodeSettings settings) {
     return settings
         .with(limited(settings.connections()))
-        .with(settings.channels().withBlocks(limited(settings.channels().blocks())))
+        .with(limited(settings.trust()))
+        .with(limited(settings.channels()))
         .with(limited(settings.service()));
   }
 
@@ -71,10 +92,39 @@ public record HeapLimits(long heapBytes) {
                 }))
         .withLanes(
             new ConnectionSettings.Lanes(
-                lanes.messages(), atMost(32, lanes.lightBytes()), atMost(16, lanes.blockBytes())));
+                lanes.messages(), atMost(128, lanes.lightBytes()), atMost(32, lanes.blockBytes())));
   }
 
-  /** Caps the blocks under verification and the maximum block size. */
+  /** Caps the stored identities and identity messages, but leaves room for one of each. */
+  private TrustSettings limited(TrustSettings settings) {
+    IdentitySettings identities = settings.identities();
+    CertStoreSettings pull = settings.pull();
+    return new TrustSettings(
+        new IdentitySettings(
+            identities.usageThreshold(),
+            identities.maxIdentities(),
+            identities.maxIdentityBytes(),
+            Math.max(identities.maxIdentityBytes(), atMost(16, identities.maxTotalBytes()))),
+        new CertStoreSettings(
+            pull.pull(),
+            pull.maxItems(),
+            pull.maxItemBytes(),
+            Math.max(pull.maxItemBytes(), atMost(16, pull.maxTotalBytes()))),
+        settings.checks());
+  }
+
+  /** Caps the blocks, and the StateInfos of channels that the node has not joined. */
+  private ChannelSettings limited(ChannelSettings settings) {
+    return settings.with(limited -> {
+      limited.blocks = limited(settings.blocks());
+      limited.limits =
+          settings
+              .limits()
+              .with(limits -> limits.maxUnknownBytes = atMost(64, limits.maxUnknownBytes));
+    });
+  }
+
+  /** Caps the two limits from which the budgets for verification and for parts are derived. */
   private BlockSettings limited(BlockSettings settings) {
     BlockSettings.Checks checks = settings.checks();
     return settings.with(limited ->

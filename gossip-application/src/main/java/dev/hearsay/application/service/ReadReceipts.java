@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
+import dev.hearsay.application.node.Input.Command.SubscriberRead;
 import dev.hearsay.application.node.Load;
 import dev.hearsay.application.node.ServiceSettings;
 import java.util.concurrent.atomic.AtomicReference;
@@ -8,7 +9,8 @@ import java.util.function.BiConsumer;
 
 /**
  * Keeps a running total of the messages that a subscriber has read, and reports the total each time
- * it reaches one sixteenth of the limit on unread messages. Thread-safe.
+ * it reaches one sixteenth of the limit on unread messages or {@link
+ * SubscriberRead#MAX_UNREPORTED_BYTES}. Thread-safe.
  */
 final class ReadReceipts {
 
@@ -48,6 +50,8 @@ final class ReadReceipts {
   }
 
   private static boolean reaches(Load read, Load step) {
-    return read.items() > 0 && (read.items() >= step.items() || read.bytes() >= step.bytes());
+    return read.items() > 0
+        && (read.items() >= step.items()
+            || read.bytes() >= Math.min(step.bytes(), SubscriberRead.MAX_UNREPORTED_BYTES));
   }
 }

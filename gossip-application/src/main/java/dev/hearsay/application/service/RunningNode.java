@@ -143,6 +143,7 @@ public final class RunningNode implements GossipService {
     RunningNode running =
         new RunningNode(heap.applyTo(settings), self, logged, runtime, maker, loop);
     running.commands.send(new Command.LimitStoredBlocks(heap.storedBlocks()));
+    running.commands.send(new Command.LimitMemory(heap.stateInfos(), heap.unreadBlocks()));
     ports
         .comm()
         .start(new Ingress(ports.codec(), running::put, logged.metrics(), running::onDeliverCall));

@@ -4,6 +4,7 @@ package dev.hearsay.application.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.NodeSettings;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** How settings follow the size of the heap. */
@@ -29,6 +30,12 @@ class HeapLimitsTest {
             + limited.service().unpushed().bytes()
             + limited.connections().links().readAheadBytes();
     assertThat(held).isLessThan(32 * MIB);
+    assertThat(
+            List.of(
+                limited.trust().identities().maxTotalBytes(),
+                limited.trust().pull().maxTotalBytes(),
+                limited.channels().limits().maxUnknownBytes()))
+        .allMatch(bytes -> bytes <= 4 * MIB);
   }
 
   @Test

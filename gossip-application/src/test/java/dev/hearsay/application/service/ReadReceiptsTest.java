@@ -47,6 +47,13 @@ class ReadReceiptsTest {
     assertThat(reports).hasSize(2);
   }
 
+  @Test
+  void readBytesAreReportedSoonEvenIfTheLimitIsLarge() {
+    read(tally(new Load(160, 1L << 30)), true, 64 << 10);
+
+    assertThat(reports).hasSize(1);
+  }
+
   private static ReadReceipts tally(Load bound) {
     return new ReadReceipts(ServiceSettings.defaults().withUnread(bound));
   }

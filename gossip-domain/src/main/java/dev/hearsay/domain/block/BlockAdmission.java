@@ -18,6 +18,11 @@ public enum BlockAdmission {
    * LookAhead} limits how many are accepted.
    */
   MISSING,
+  /**
+   * Only the block that directly follows the consecutive delivered blocks is accepted. A subscriber
+   * never has to hold that block back, so the channel advances even if the node is short of memory.
+   */
+  NEXT,
   /** No blocks are accepted. */
   NONE
 }

@@ -11,8 +11,10 @@ public sealed interface BlockEvent {
   /**
    * A new block passed verification. Blocks are delivered in the order in which they were verified,
    * and each block number is delivered only once unless it is {@linkplain Withdrawn withdrawn}.
+   *
+   * @param isInOrder whether no earlier block is missing, so that a ledger can append this block
    */
-  record Delivered(VerifiedBlock block) implements BlockEvent {}
+  record Delivered(VerifiedBlock block, boolean isInOrder) implements BlockEvent {}
 
   /** An event that refers to a range of block numbers. It is passed to subscribers unchanged. */
   sealed interface OfRange extends BlockEvent {}

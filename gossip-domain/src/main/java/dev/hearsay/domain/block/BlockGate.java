@@ -16,20 +16,27 @@ final class BlockGate {
   private final DeliveredBlocks delivered;
   private final PendingBlocks pending;
   private final BlockStore store;
-  private final LookAhead lookAhead = new LookAhead();
+  private final LookAhead lookAhead;
   private BlockAdmission admission = BlockAdmission.ALL;
 
-  BlockGate(int maxBlockBytes, DeliveredBlocks delivered, PendingBlocks pending, BlockStore store) {
+  BlockGate(
+      int maxBlockBytes,
+      DeliveredBlocks delivered,
+      PendingBlocks pending,
+      BlockStore store,
+      BlockMemory memory) {
     this.maxBlockBytes = maxBlockBytes;
     this.delivered = delivered;
     this.pending = pending;
     this.store = store;
+    this.lookAhead = new LookAhead(memory);
   }
 
   /** Sets which blocks are accepted, and returns whether the new setting is more permissive. */
   boolean setAdmission(BlockAdmission allowed) {
     boolean wider = allowed.compareTo(admission) < 0;
     admission = allowed;
+    lookAhead.restrictToOneBlock(allowed == BlockAdmission.NEXT);
     return wider;
   }
 
@@ -50,7 +57,7 @@ final class BlockGate {
   /** Returns whether at least one pulled block could currently be accepted. */
   boolean mayPull() {
     return switch (admission) {
-      case ALL -> true;
+      case ALL, NEXT -> true;
       case MISSING -> delivered.hasGap();
       case NONE -> false;
     };
@@ -83,6 +90,7 @@ final class BlockGate {
                   || delivered.isPast(number)
                   || delivered.isMissing(number, lookAhead.blocks());
           case MISSING -> delivered.isMissing(number, lookAhead.blocks());
+          case NEXT -> number == delivered.height() || delivered.isPast(number);
           case NONE -> false;
         };
     if (!admitted) {

@@ -1,62 +1,53 @@
 // SPDX-License-Identifier: Apache-2.0
+
 package dev.hearsay.domain.block;
 
 import dev.hearsay.domain.InternalApi;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
+import dev.hearsay.domain.msgstore.MemoryBudget;
+import dev.hearsay.domain.parts.PartBudgets;
 
-/**
- * Limits the total size of the blocks that a node stores for other peers, across all channels. Each
- * {@link BlockStore} also has its own limit.
- *
- * <p>When the limit is exceeded, the channel that uses the most memory evicts its lowest-numbered
- * blocks. This keeps a busy channel from starving the others.
- *
- * <p>Owned by the node loop.
- */
+/** The memory for blocks that all of a node's channels share. Owned by the node loop. */
 @InternalApi
 public final class BlockMemory {
 
-  private final List<BlockStore> stores = new ArrayList<>();
-  private long maxBytes = Long.MAX_VALUE;
+  /** The approximate memory that a channel needs to track a block that peers have offered. */
+  private static final int OFFER_BYTES = 1_024;
 
-  /** Creates an instance with no limit. */
-  public BlockMemory() {}
+  private static final int MIN_OFFERS = 16;
+
+  private final MemoryBudget stored = new MemoryBudget(Long.MAX_VALUE);
+  private final PartBudgets parts;
+  private final long offers;
+  private int channels;
+
+  /** Creates an instance in which only the per-channel limit applies to stored blocks. */
+  public BlockMemory(BlockSettings.Checks limits) {
+    this.parts = PartBudgets.of(limits.maxBlockBytes(), limits.maxBytes());
+    this.offers = Math.max(limits.maxBlockBytes(), limits.maxBytes()) / OFFER_BYTES;
+  }
+
+  /** Returns the budget for the blocks that the node stores for other peers. */
+  public MemoryBudget stored() {
+    return stored;
+  }
+
+  PartBudgets parts() {
+    return parts;
+  }
+
+  void channelJoined() {
+    channels++;
+  }
+
+  void channelLeft() {
+    channels--;
+  }
 
   /**
-   * Sets the limit, and evicts blocks until it is met.
-   *
-   * @throws IllegalArgumentException if the limit is negative
+   * Returns how many offered blocks one channel may track. Peers can offer any numbers, and an
+   * offer is too small to be worth evicting, so each channel has an equal share.
    */
-  public void limit(long bytes) {
-    if (bytes < 0) {
-      throw new IllegalArgumentException("limit for stored blocks: " + bytes + " bytes");
-    }
-    maxBytes = bytes;
-    dropExcess();
-  }
-
-  void add(BlockStore store) {
-    stores.add(store);
-  }
-
-  void remove(BlockStore store) {
-    stores.remove(store);
-  }
-
-  /** Evicts blocks until the limit is met. Called after a block is stored. */
-  void dropExcess() {
-    while (bytes() > maxBytes) {
-      stores.stream().max(Comparator.comparingLong(BlockStore::bytes)).orElseThrow().dropLowest();
-    }
-  }
-
-  private long bytes() {
-    long bytes = 0;
-    for (BlockStore store : stores) {
-      bytes += store.bytes();
-    }
-    return bytes;
+  long offersPerChannel() {
+    return Math.max(MIN_OFFERS, offers / Math.max(1, channels));
   }
 }

@@ -82,6 +82,9 @@ final class BlockPull implements PullMediator {
   private final LookAhead lookAhead;
   private final Receiver receiver;
 
+  /** The number of wanted blocks in the digest that is being handled. */
+  private long offered;
+
   BlockPull(
       ChannelId channel,
       BlockSettings settings,
@@ -141,7 +144,8 @@ final class BlockPull implements PullMediator {
       return false;
     }
     return receiver.wants(number.getAsLong(), now)
-        && !requests.hasFailed(owner.peer().pkiId(), number.getAsLong(), now);
+        && !requests.hasFailed(owner.peer().pkiId(), number.getAsLong(), now)
+        && ++offered <= lookAhead.offers();
   }
 
   @Override
@@ -212,6 +216,7 @@ final class BlockPull implements PullMediator {
    */
   @Override
   public void onDigest(ConnectionInfo owner, List<Bytes> names, Now now) {
+    offered = 0;
     if (names.size() < maxNames) {
       receiver.listed(owner.peer().pkiId(), lowestOf(names), now);
     }

@@ -62,7 +62,8 @@ public record BlockSettings(
    * @param maxNumbers the maximum number of distinct block numbers
    * @param maxCopies the maximum number of distinct copies with the same block number
    * @param maxBytes the maximum total size; a block that is larger than this limit is verified on
-   *     its own
+   *     its own. The memory that all channels share for verification and for the parts of large
+   *     blocks is a multiple of this limit or of {@code maxBlockBytes}
    */
   public record Checks(int maxBlockBytes, int maxNumbers, int maxCopies, long maxBytes) {
 

@@ -4,8 +4,10 @@ package dev.hearsay.domain.block;
 import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.msgstore.BlockWindow;
+import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.msgstore.MessageStoreSettings;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
@@ -17,7 +19,7 @@ import java.util.Optional;
 
 /**
  * The blocks that this node offers to other peers, limited by total size, by age, and optionally by
- * count.
+ * count. The stores of all channels also share a {@link MemoryBudget}.
  *
  * <p>A peer that reports its height is offered the blocks it is missing, up to the number that fits
  * in one digest message. If the peer is missing more than that, half of the message lists the
@@ -25,7 +27,7 @@ import java.util.Optional;
  * build the message therefore does not depend on the number of stored blocks. Peers that do not
  * report a height, such as Fabric peers, are offered the newest eleven blocks.
  */
-final class BlockStore {
+final class BlockStore implements MemoryBudget.Holder {
 
   /**
    * The number of blocks that a Fabric peer stores. If a Fabric peer receives more blocks than this
@@ -39,8 +41,9 @@ final class BlockStore {
   private final BlockSettings.Store bounds;
   private final int maxNames;
   private final Randomness randomness;
+  private final MemoryBudget budget;
 
-  BlockStore(BlockSettings settings, Randomness randomness) {
+  BlockStore(BlockSettings settings, Randomness randomness, MemoryBudget budget) {
     BlockSettings.Store store = settings.store();
     int distance = store.maxBlockCount() == 0 ? Integer.MAX_VALUE : store.maxBlockCount();
     this.bounds = store;
@@ -48,6 +51,7 @@ final class BlockStore {
         new BlockWindow<>(new MessageStoreSettings(distance, store.maxBytes(), store.ttl()));
     this.maxNames = settings.pull().limits().maxDigests();
     this.randomness = randomness;
+    this.budget = budget;
   }
 
   /**
@@ -57,10 +61,14 @@ final class BlockStore {
   void add(long number, Envelope envelope, Now now) {
     Envelope own = envelope.compact();
     window.add(number, new Item(number, BlockName.of(number), own), own.weight(), now);
+    budget.resize(this, window.bytes());
+    budget.enforce(now);
   }
 
-  void dropLowest() {
+  @Override
+  public void evict(PkiId none, Now now) {
     window.removeLowest();
+    budget.resize(this, window.bytes());
   }
 
   boolean contains(long number) {
@@ -73,6 +81,7 @@ final class BlockStore {
 
   void remove(BlockRange range) {
     window.remove(range.from(), range.to());
+    budget.resize(this, window.bytes());
   }
 
   /** Returns the requested blocks that are in the store, keyed by block number. */
@@ -144,5 +153,6 @@ final class BlockStore {
 
   void expire(Now now) {
     window.expire(now);
+    budget.resize(this, window.bytes());
   }
 }

@@ -99,7 +99,7 @@ public final class ChannelBlocks {
    * @param peers the peers from which blocks may be fetched
    * @param partPeers the peers that accept large blocks in parts
    * @param responder the responder that serves range requests
-   * @param memory the storage limit shared by all of the node's channels
+   * @param memory the memory shared by all of the node's channels
    * @param listener the listener for block events, which may be called from within any method of
    *     this class
    */
@@ -124,17 +124,18 @@ public final class ChannelBlocks {
     this.reports = new BlockReports(channel, services);
     this.delivered = new DeliveredBlocks(settings.rememberedNumbers());
     this.pending = new PendingBlocks(settings.checks());
-    this.store = new BlockStore(settings, services.randomness());
+    this.store = new BlockStore(settings, services.randomness(), memory.stored());
     this.memory = memory;
-    memory.add(store);
+    memory.channelJoined();
     this.chain = new HashChain(delivered);
-    this.gate = new BlockGate(settings.checks().maxBlockBytes(), delivered, pending, store);
+    this.gate = new BlockGate(settings.checks().maxBlockBytes(), delivered, pending, store, memory);
     this.peers = peers;
     this.parts =
         new BlockParts(
             channel,
             settings.checks().maxBlockBytes(),
             settings.checks().maxBytes(),
+            memory.parts(),
             services.withTimers(BlockTimer.Parts::new),
             partPeers,
             new Assembled());
@@ -151,10 +152,13 @@ public final class ChannelBlocks {
 
   /** Stops pulling and discards the stored blocks. All later input is ignored. */
   public void stop() {
+    if (stopped) {
+      return;
+    }
     stopped = true;
     fetcher.stop();
     parts.stop();
-    memory.remove(store);
+    memory.channelLeft();
     store.remove(new BlockRange(0, BlockNumbers.HIGHEST));
   }
 
@@ -218,7 +222,7 @@ public final class ChannelBlocks {
     parts.offer(message, number, PkiId.NONE, peers.inTree().size(), now);
     if (delivered.isPast(number)) {
       chain.remember(number, link);
-      keep(number, message.envelope(), now);
+      store.add(number, message.envelope(), now);
     } else {
       take(number, message.envelope(), link, now);
       reports.delivered(number, payload.block(), BlockRoute.PUBLISHED, PkiId.NONE, Duration.ZERO);
@@ -443,7 +447,7 @@ public final class ChannelBlocks {
     if (copy.route() == BlockRoute.PUSHED) {
       pushedBlocks++;
     }
-    listener.accept(new BlockEvent.Delivered(block), now);
+    listener.accept(new BlockEvent.Delivered(block, isBelow(number, delivered.height())), now);
     Optional<PkiId> pusher = fetcher.delivered(number, copy.route(), now);
     if (copy.isPushed() && !copy.isAssembled()) {
       fetcher.pushedWhole(number, copy.envelope().weight(), now);
@@ -467,13 +471,8 @@ public final class ChannelBlocks {
     long from = delivered.height();
     reportSkipped(from, delivered.add(number), now);
     chain.add(number, link);
-    keep(number, envelope, now);
-    fetcher.stored(number, envelope.weight(), now);
-  }
-
-  private void keep(long number, Envelope envelope, Now now) {
     store.add(number, envelope, now);
-    memory.dropExcess();
+    fetcher.stored(number, envelope.weight(), now);
   }
 
   /**

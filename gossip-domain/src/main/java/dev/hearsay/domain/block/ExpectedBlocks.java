@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * does not answer within twice the timeout, the next peer is asked. After {@value #MAX_ATTEMPTS}
  * peers, the block is left to pull. Blocks that are in transit are not requested.
  *
- * <p>Peers can advertise arbitrary numbers, so only the {@value #MAX_AHEAD} numbers above the local
+ * <p>Peers can advertise arbitrary numbers, so at most {@value #MAX_AHEAD} numbers above the local
  * height are tracked.
  */
 final class ExpectedBlocks {
@@ -131,7 +131,8 @@ final class ExpectedBlocks {
   private Optional<Expected> expect(long number, Now now) {
     if (!gate.wants(number)
         || pending.contains(number)
-        || !BlockNumbers.isBelow(number - delivered.height(), MAX_AHEAD)) {
+        || !BlockNumbers.isBelow(
+            number - delivered.height(), Math.min(MAX_AHEAD, gate.lookAhead().offers()))) {
       return Optional.empty();
     }
     return Optional.of(

@@ -18,8 +18,22 @@ public final class LookAhead {
   public static final int MAX_BYTES = 16 * 1024 * 1024;
 
   private final BlockSizeEstimate size = new BlockSizeEstimate();
+  private final BlockMemory memory;
+  private boolean isOneBlock;
 
-  LookAhead() {}
+  LookAhead(BlockMemory memory) {
+    this.memory = memory;
+  }
+
+  /** Sets whether blocks are fetched one at a time, whatever their size. */
+  void restrictToOneBlock(boolean isRestricted) {
+    isOneBlock = isRestricted;
+  }
+
+  /** Returns how many of the blocks that a peer offers may be tracked. */
+  long offers() {
+    return memory.offersPerChannel();
+  }
 
   /** Records the size of a delivered block. */
   void delivered(int bytes) {
@@ -48,6 +62,6 @@ public final class LookAhead {
    * Returns how many blocks fit in {@link #MAX_BYTES}, but at least 1 and at most {@code limit}.
    */
   int blocksUpTo(int limit) {
-    return Math.clamp(MAX_BYTES / Math.max(size.bytes(), 1), 1, limit);
+    return isOneBlock ? 1 : Math.clamp(MAX_BYTES / Math.max(size.bytes(), 1), 1, limit);
   }
 }

@@ -18,6 +18,7 @@ import dev.hearsay.domain.message.Content.StateInfo;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.Scheduler;
@@ -38,8 +39,8 @@ import java.util.Set;
  *
  * <p>Owned by the node loop. A channel is retained after the node leaves it, so that peers can
  * learn of the departure. If the node rejoins a channel, it starts with a greater incarnation and a
- * ledger height of 1. This class limits the number of channels, and each channel enforces its own
- * limits.
+ * ledger height of 1. This class limits the number of channels, and owns the memory budgets that
+ * they share.
  */
 @InternalApi
 public final class ChannelState implements ChannelAudience.Lookup {
@@ -48,7 +49,8 @@ public final class ChannelState implements ChannelAudience.Lookup {
   private final Scheduler<ChannelTimer> timers;
   private final GossipMetrics metrics;
   private final Rejections rejections;
-  private final BlockMemory blockMemory = new BlockMemory();
+  private final BlockMemory blockMemory;
+  private final MemoryBudget stateInfoMemory = new MemoryBudget(Long.MAX_VALUE);
   private final ChannelDirectory directory = new ChannelDirectory(ChannelMac::of);
   private final UnjoinedChannels unjoined;
   private long sessionCount;
@@ -67,6 +69,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
     this.timers = node.services().timers();
     this.metrics = node.services().metrics();
     this.rejections = node.services().rejections();
+    this.blockMemory = new BlockMemory(node.settings().blocks().checks());
     this.unjoined = new UnjoinedChannels(node);
   }
 
@@ -160,6 +163,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
             earlier.map(GossipChannel::incarnation).orElse(0L),
             directory.macListenerFor(name),
             blockMemory,
+            stateInfoMemory,
             now);
     directory.put(channel);
     channel.requireEveryBlock(gapless.contains(name));
@@ -220,8 +224,16 @@ public final class ChannelState implements ChannelAudience.Lookup {
    * Limits the total size of the blocks that all channels store for other peers. Initially, only
    * the per-channel limits apply.
    */
-  public void limitStoredBlocks(long maxBytes) {
-    blockMemory.limit(maxBytes);
+  public void limitStoredBlocks(long maxBytes, Now now) {
+    blockMemory.stored().limit(maxBytes, now);
+  }
+
+  /**
+   * Limits the total size of the StateInfos in all channels. Initially, only the per-channel limits
+   * apply.
+   */
+  public void limitStateInfos(long maxBytes, Now now) {
+    stateInfoMemory.limit(maxBytes, now);
   }
 
   /**

@@ -20,6 +20,7 @@ import dev.hearsay.domain.message.Content.StateInfo;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.Scheduler;
@@ -76,7 +77,8 @@ final class GossipChannel implements ChannelAudience {
    *
    * @param earlier the incarnation of the channel's previous session, or 0 if there was none
    * @param macListener the listener for the MACs with which peers identify this channel
-   * @param blockMemory the storage limit shared by all channels
+   * @param blockMemory the memory for blocks that all channels share
+   * @param stateInfoMemory the memory for StateInfos that all channels share
    */
   GossipChannel(
       ChannelSession session,
@@ -84,6 +86,7 @@ final class GossipChannel implements ChannelAudience {
       long earlier,
       StateInfoStore.MacListener macListener,
       BlockMemory blockMemory,
+      MemoryBudget stateInfoMemory,
       Now now) {
     this.session = session;
     this.node = session.node();
@@ -92,7 +95,9 @@ final class GossipChannel implements ChannelAudience {
     this.rejections = session.rejections();
     this.config = config;
     orgs = new ChannelOrgs(node.identities());
-    store = new StateInfoStore(node.limits(), node.self().org(), macListener);
+    store =
+        new StateInfoStore(
+            node.limits(), node.self().org(), macListener, stateInfoMemory, rejections);
     own = new LocalStateInfo(session, earlier, now);
     peers = new ChannelPeers(node, store);
     tracker = new MembershipTracker(id(), metrics);

@@ -2,10 +2,12 @@
 package dev.hearsay.domain.channel;
 
 import dev.hearsay.domain.connection.Rejections;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.Content.LeadershipMessage;
+import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
@@ -87,8 +89,9 @@ final class LeadershipMessages {
   }
 
   private void apply(VerifiedMessage message, PkiId from, Now now) {
+    // Only the author and the time are needed later, and the author could pad the bytes.
     SignedMessage kept =
-        new SignedMessage(message.envelope().compact(), message.signed().message());
+        new SignedMessage(Envelope.unsigned(Bytes.EMPTY), message.signed().message());
     switch (newest.add(kept, now)) {
       case ADDED, REPLACED -> node.listener().delivered(session.channel(), message, from, now);
       case REFUSED ->

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.channel;
 
+import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content.StateInfo;
 import dev.hearsay.domain.message.Envelope;
+import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.msgstore.AddResult;
 import dev.hearsay.domain.msgstore.FairShares;
+import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.msgstore.MessageRules;
 import dev.hearsay.domain.msgstore.MessageStore;
 import dev.hearsay.domain.msgstore.MessageStoreSettings;
@@ -28,9 +31,11 @@ import org.jspecify.annotations.Nullable;
  * replaces an older one atomically, so the peer remains eligible throughout. Both the number of
  * entries and their total size are limited. An organization other than the local one may add an
  * entry only if the store's remaining free space is at least as large as the space that the
- * organization uses. This node's StateInfo is stored separately and is exempt from the limits.
+ * organization uses. The stores of all channels also share a {@link MemoryBudget}, in which each
+ * entry is charged to its author. This node's StateInfo is stored separately and is exempt from the
+ * limits.
  */
-final class StateInfoStore {
+final class StateInfoStore implements MemoryBudget.Holder {
 
   /**
    * A listener for the MACs that the authors of the stored StateInfos use to identify the channel.
@@ -42,6 +47,8 @@ final class StateInfoStore {
   }
 
   private final MacListener macListener;
+  private final MemoryBudget budget;
+  private final Rejections rejections;
   private final OrgId ownOrg;
   private final int maxEntries;
   private final FairShares<OrgId> shares;
@@ -51,7 +58,14 @@ final class StateInfoStore {
   private long version;
   private long participation;
 
-  StateInfoStore(ChannelLimits limits, OrgId ownOrg, MacListener macListener) {
+  StateInfoStore(
+      ChannelLimits limits,
+      OrgId ownOrg,
+      MacListener macListener,
+      MemoryBudget budget,
+      Rejections rejections) {
+    this.budget = budget;
+    this.rejections = rejections;
     this.macListener = macListener;
     this.ownOrg = ownOrg;
     this.maxEntries = limits.maxStateInfos();
@@ -131,8 +145,16 @@ final class StateInfoStore {
       byBytes.put(entry.envelope().key(), entry.author());
       version++;
       participation += former.filter(entry::participatesLike).isPresent() ? 0 : 1;
+      budget.charge(this, entry.author(), entry.message().weight());
+      budget.enforce(now);
     }
     return outcome;
+  }
+
+  @Override
+  public void evict(PkiId author, Now now) {
+    remove(author);
+    rejections.add(Rejection.CHANNEL_FULL, author, "its state infos use too much memory");
   }
 
   /** Replaces this node's StateInfo. */
@@ -160,6 +182,7 @@ final class StateInfoStore {
   private void releaseEntry(StateInfoEntry entry) {
     byBytes.remove(entry.envelope().key());
     shares.remove(entry.org(), entry.message().weight());
+    budget.charge(this, entry.author(), -entry.message().weight());
   }
 
   /**

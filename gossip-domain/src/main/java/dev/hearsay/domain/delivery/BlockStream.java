@@ -271,7 +271,7 @@ public final class BlockStream {
     Source opened = new Source(orderer, delivery, first, now);
     source = opened;
     ports.client().deliver(delivery, orderer, new DeliverRequest(channel, first, Content.BLOCKS));
-    ports.client().request(delivery, opened.window.take());
+    ports.client().request(delivery, opened.window.take(owner.maxFetchedBytes()));
   }
 
   /**
@@ -418,7 +418,7 @@ public final class BlockStream {
   /** Lets the orderer send more blocks, now that the blocks received so far are stored. */
   public void stored(Now now) {
     if (source != null) {
-      int more = source.window.take();
+      int more = source.window.take(owner.maxFetchedBytes());
       if (more > 0) {
         if (source.busyNanos != null) {
           source.markBusy(now);

@@ -20,6 +20,9 @@ public interface DeliveryOwner {
   /** Returns the unsigned number of the next block that the ledger needs. */
   long height();
 
+  /** Returns the memory available for blocks that have arrived but have not been stored yet. */
+  long maxFetchedBytes();
+
   /** Returns the orderers in the channel's newest configuration. */
   OrderingService orderers();
 

@@ -32,7 +32,13 @@ public final class DeliveryWindow {
    * number.
    */
   public int take() {
-    int limit = Math.clamp(MAX_BYTES / Math.max(expectedBytes, 1), 1, MAX_BLOCKS);
+    return take(MAX_BYTES);
+  }
+
+  /** Works like {@link #take()} with a window of at most the given size, but at least one block. */
+  public int take(long maxBytes) {
+    int limit =
+        Math.clamp(Math.min(MAX_BYTES, maxBytes) / Math.max(expectedBytes, 1), 1, MAX_BLOCKS);
     int more = Math.max(limit - permitted, 0);
     permitted += more;
     return more;

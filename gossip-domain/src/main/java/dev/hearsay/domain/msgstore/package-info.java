@@ -5,7 +5,8 @@
  *
  * <p>{@link dev.hearsay.domain.msgstore.MessageStore} keeps the newest message for each key. {@link
  * dev.hearsay.domain.msgstore.BlockWindow} keeps a channel's newest blocks. {@link
- * dev.hearsay.domain.msgstore.FairShares} divides limited capacity among its users.
+ * dev.hearsay.domain.msgstore.FairShares} divides limited capacity among its users by refusing new
+ * entries, and {@link dev.hearsay.domain.msgstore.MemoryBudget} does so by evicting entries.
  */
 @InternalApi
 @NullMarked

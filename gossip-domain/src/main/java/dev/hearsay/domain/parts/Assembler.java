@@ -7,23 +7,23 @@ import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.msgstore.FairShares;
+import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.parts.PartMessage.Announcement;
 import dev.hearsay.domain.parts.PartMessage.Part;
 import dev.hearsay.domain.time.Now;
 import java.util.BitSet;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The receiving side of the protocol that distributes large blocks in parts. It holds a {@link
@@ -38,64 +38,62 @@ import java.util.stream.Stream;
  * </pre>
  *
  * <p>A node relays parts only for blocks that it also assembles. If such a block is never completed
- * or turns out to be invalid, the source's {@link Reputation} suffers. If the parts exceed the
- * memory limit, this class finds the source that uses the most memory and evicts that source's
- * newest block. One source therefore cannot crowd out another.
+ * or turns out to be invalid, the source's {@link Reputation} suffers. The parts and the
+ * announcements count toward the node's {@link PartBudgets}. A source that has to give way loses
+ * its newest block.
  */
 final class Assembler {
 
-  private static final int MAX_OPEN = 2_048;
   private static final int MAX_OPEN_PER_SOURCE = 512;
-  private static final int MAX_ANNOUNCEMENT_BYTES = 16 << 20;
-  private static final int MAX_FINISHED = 128;
+  private static final int MAX_FINISHED = 256;
+
+  /** A block that needs no more parts. The partial block is null if no part was ever needed. */
+  private record Finished(int weight, @Nullable PartialBlock partial) {}
 
   private final PartServices services;
   private final BlockParts.Owner owner;
   private final LongPredicate isNeeded;
   private final Reputation reputation;
-  private final long maxBytes;
+  private final PartBudgets budgets;
+  private final MemoryBudget.Holder parts = this::evictParts;
+  private final MemoryBudget.Holder announcements = this::evictAnnouncement;
   private final Map<PkiId, NavigableMap<Long, PartialBlock>> open = new LinkedHashMap<>();
-  private final FairShares<PkiId> quotas =
-      new FairShares<>(MAX_OPEN, MAX_OPEN_PER_SOURCE, MAX_ANNOUNCEMENT_BYTES);
 
   /**
    * Finished blocks. They are kept so that this node can recognize late parts, and can still
    * forward parts that the source reassigns to it.
    */
-  private final Map<Manifest, PartialBlock> finished = BoundedCollections.map(MAX_FINISHED);
+  private final SequencedMap<Manifest, Finished> finished = new LinkedHashMap<>();
 
   /**
-   * Recently completed blocks. If this node has queued one of these blocks for sending, it
-   * continues to defer to the source that sent the completed copy while that copy is being
-   * verified.
+   * The finished blocks that were completed. If this node has queued one of these blocks for
+   * sending, it continues to defer to the source that sent the completed copy while that copy is
+   * being verified.
    */
-  private final Map<Long, PartialBlock> completed = BoundedCollections.map(MAX_FINISHED);
-
-  private final Set<Manifest> unneeded = BoundedCollections.set(MAX_FINISHED);
-  private long bytes;
+  private final Map<Long, PartialBlock> completed = new HashMap<>();
 
   Assembler(
       PartServices services,
       BlockParts.Owner owner,
       LongPredicate isNeeded,
       Reputation reputation,
-      long maxBytes) {
+      PartBudgets budgets) {
     this.services = services;
     this.owner = owner;
     this.isNeeded = isNeeded;
     this.reputation = reputation;
-    this.maxBytes = maxBytes;
+    this.budgets = budgets;
   }
 
   /** Returns whether the manifest's signature has already been verified. */
   boolean knows(Manifest manifest) {
-    return find(manifest).isPresent() || unneeded.contains(manifest);
+    return find(manifest).isPresent() || finished.containsKey(manifest);
   }
 
   private Optional<PartialBlock> find(Manifest manifest) {
     return Optional.ofNullable(of(manifest.source()).get(manifest.number()))
         .filter(partial -> partial.manifest().equals(manifest))
-        .or(() -> Optional.ofNullable(finished.get(manifest)));
+        .or(() -> Optional.ofNullable(finished.get(manifest)).map(Finished::partial));
   }
 
   private NavigableMap<Long, PartialBlock> of(PkiId source) {
@@ -113,16 +111,21 @@ final class Assembler {
     Manifest manifest = announcement.manifest();
     PartialBlock partial = new PartialBlock(services, announcement, source, now);
     if (!isNeeded.test(manifest.number())) {
-      unneeded.add(manifest);
+      remember(manifest, new Finished(weightOf(partial), null));
       services.sendStatus(source, manifest, new BitSet(), now);
     } else if (of(source.pkiId()).containsKey(manifest.number())) {
       reject(Rejection.BAD_PART, manifest, "announced again with different contents");
-    } else if (!quotas.permits(source.pkiId(), 1, partial.weight())) {
+    } else if (of(source.pkiId()).size() == MAX_OPEN_PER_SOURCE) {
       reject(Rejection.OVERLOADED, manifest, "too many announced blocks");
     } else {
-      quotas.add(source.pkiId(), partial.weight());
+      budgets.announcements().charge(announcements, source.pkiId(), weightOf(partial));
       open.computeIfAbsent(source.pkiId(), this::of).put(manifest.number(), partial);
     }
+    budgets.announcements().enforce(now);
+  }
+
+  private static int weightOf(PartialBlock partial) {
+    return partial.weight() + PartBudgets.OVERHEAD_BYTES;
   }
 
   void receive(Announcement announcement, PkiId from) {
@@ -143,16 +146,14 @@ final class Assembler {
       services.rejections().add(Rejection.KNOWN_BLOCK, from, "a part of " + manifest.block());
       return;
     }
-    bytes += part.bytes().length();
+    budgets.parts().charge(parts, manifest.source(), part.bytes().length());
     for (PartialBlock later : of(manifest.source()).tailMap(manifest.number(), false).values()) {
       later.partOfEarlierBlockArrived(partial, part, now);
     }
     if (partial.isComplete()) {
       complete(partial, now);
     }
-    while (bytes > maxBytes) {
-      evict(now);
-    }
+    budgets.parts().enforce(now);
   }
 
   private void complete(PartialBlock partial, Now now) {
@@ -169,18 +170,34 @@ final class Assembler {
     }
   }
 
-  private void evict(Now now) {
+  // ---- memory
+
+  private void evictParts(PkiId source, Now now) {
     PartialBlock victim =
-        open.values().stream()
-            .max(
-                Comparator.comparingLong(
-                    all -> all.values().stream().mapToLong(PartialBlock::bytes).sum()))
-            .flatMap(all ->
-                all.descendingMap().values().stream().filter(PartialBlock::hasStarted).findFirst())
+        of(source).descendingMap().values().stream()
+            .filter(PartialBlock::hasStarted)
+            .findFirst()
             .orElseThrow();
     reject(Rejection.OVERLOADED, victim.manifest(), "too many bytes of incomplete blocks");
     finish(victim, now);
     countAgainstSource(victim, now);
+    owner.abandoned(now);
+  }
+
+  /** Forgets the source's oldest finished block or, if there is none, its newest open block. */
+  private void evictAnnouncement(PkiId source, Now now) {
+    Optional<Manifest> old =
+        finished.keySet().stream().filter(each -> each.source().equals(source)).findFirst();
+    if (old.isPresent()) {
+      forget(old.get());
+      return;
+    }
+    PartialBlock victim = of(source).lastEntry().getValue();
+    reject(Rejection.OVERLOADED, victim.manifest(), "too many announced blocks");
+    close(victim);
+    if (victim.hasForwarded()) {
+      countAgainstSource(victim, now);
+    }
     owner.abandoned(now);
   }
 
@@ -235,15 +252,29 @@ final class Assembler {
   private void finish(PartialBlock partial, Now now) {
     close(partial);
     partial.finish(now);
-    finished.put(partial.manifest(), partial);
+    remember(partial.manifest(), new Finished(weightOf(partial), partial));
+  }
+
+  private void remember(Manifest manifest, Finished block) {
+    finished.put(manifest, block);
+    budgets.announcements().charge(announcements, manifest.source(), block.weight());
+    if (finished.size() > MAX_FINISHED) {
+      forget(finished.firstEntry().getKey());
+    }
+  }
+
+  private void forget(Manifest manifest) {
+    Finished block = requireNonNull(finished.remove(manifest));
+    completed.remove(manifest.number(), block.partial());
+    budgets.announcements().charge(announcements, manifest.source(), -block.weight());
   }
 
   private void close(PartialBlock partial) {
     PkiId source = partial.manifest().source();
     of(source).remove(partial.manifest().number());
     open.values().removeIf(Map::isEmpty);
-    quotas.remove(source, partial.weight());
-    bytes -= partial.bytes();
+    budgets.announcements().charge(announcements, source, -weightOf(partial));
+    budgets.parts().charge(parts, source, -partial.bytes());
   }
 
   private void reject(Rejection reason, Manifest manifest, String detail) {
@@ -252,7 +283,10 @@ final class Assembler {
 
   void stop() {
     open.clear();
-    bytes = 0;
+    finished.clear();
+    completed.clear();
+    budgets.parts().release(parts);
+    budgets.announcements().release(announcements);
   }
 
   // ---- queries
@@ -284,6 +318,7 @@ final class Assembler {
   }
 
   ResourceUsage fill() {
-    return new ResourceUsage("bytes of parts of blocks", bytes, maxBytes);
+    return new ResourceUsage(
+        "bytes of parts of blocks", budgets.parts().bytes(), budgets.parts().maxBytes());
   }
 }

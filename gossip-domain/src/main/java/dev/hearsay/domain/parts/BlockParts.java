@@ -80,13 +80,13 @@ public final class BlockParts {
    * Creates an instance with no blocks in progress.
    *
    * @param maxBlockBytes the maximum size of a block
-   * @param maxBufferedBytes the memory limit for incomplete blocks; a value below {@code
-   *     maxBlockBytes} is raised to {@code maxBlockBytes}
+   * @param maxBufferedBytes the size of the parts that a source expects a member to buffer
    */
   public BlockParts(
       ChannelId channel,
       int maxBlockBytes,
       long maxBufferedBytes,
+      PartBudgets budgets,
       NodeServices<Tick> node,
       PartPeers peers,
       Owner owner) {
@@ -99,9 +99,11 @@ public final class BlockParts {
             owner,
             number -> !owner.isPast(number) || isQueued(number),
             reputation,
-            Math.max(maxBufferedBytes, maxBlockBytes));
-    this.dealer = new Dealer(services, assembler, maxBufferedBytes, this::pushWhole);
-    this.authenticator = new PartAuthenticator(services, assembler, this::announced);
+            budgets);
+    this.dealer =
+        new Dealer(services, assembler, maxBufferedBytes, budgets.deals(), this::pushWhole);
+    this.authenticator =
+        new PartAuthenticator(services, assembler, budgets.parts(), this::announced);
   }
 
   private boolean isQueued(long number) {
@@ -136,7 +138,7 @@ public final class BlockParts {
       split.add(number);
       int recipients = services.membersWithout(number).size();
       if (recipients > 0) {
-        dealer.add(new Dealer.Block(block, number, from, recipients));
+        dealer.add(new Dealer.Block(block, number, from, recipients), now);
         advance(now);
       }
     }
@@ -210,6 +212,7 @@ public final class BlockParts {
   public void stop() {
     dealer.stop();
     assembler.stop();
+    authenticator.stop();
   }
 
   // ---- queries

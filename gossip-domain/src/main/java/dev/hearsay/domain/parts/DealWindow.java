@@ -166,6 +166,21 @@ final class DealWindow {
         .anyMatch(each -> each.isInFlight && each.deal.manifest().number() == number);
   }
 
+  /**
+   * Drops the oldest block in flight or the oldest kept block, and returns whether there was one.
+   */
+  boolean dropOldest(boolean inFlight) {
+    return started.stream()
+        .filter(each -> each.isInFlight == inFlight)
+        .findFirst()
+        .map(started::remove)
+        .isPresent();
+  }
+
+  long bytes() {
+    return bytesOf(started);
+  }
+
   boolean isEmpty() {
     return started.isEmpty();
   }

@@ -8,6 +8,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.parts.PartMessage.Announcement;
 import dev.hearsay.domain.parts.PartMessage.Status;
 import dev.hearsay.domain.time.Now;
@@ -15,7 +16,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * first or is already sending it. If two sources announce the block at the same time, the source
  * with the lower PKI-ID deals it.
  */
-final class Dealer {
+final class Dealer implements MemoryBudget.Holder {
 
   private static final int MAX_QUEUED = 256;
 
@@ -74,9 +75,9 @@ final class Dealer {
   private final PartServices services;
   private final Assembler assembler;
   private final DealWindow window;
-  private final long maxQueuedBytes;
+  private final MemoryBudget budget;
   private final BiConsumer<Block, Now> pushWhole;
-  private final Map<Long, Queued> queue = new LinkedHashMap<>();
+  private final SequencedMap<Long, Queued> queue = new LinkedHashMap<>();
   private boolean isSigning;
 
   /**
@@ -91,32 +92,60 @@ final class Dealer {
    * Creates a dealer with no blocks.
    *
    * @param maxBytes the total size of the parts that a member can buffer
+   * @param budget the memory for the queued, in-flight and kept blocks of all channels
    * @param pushWhole the fallback for a block whose manifest cannot be signed
    */
   Dealer(
-      PartServices services, Assembler assembler, long maxBytes, BiConsumer<Block, Now> pushWhole) {
+      PartServices services,
+      Assembler assembler,
+      long maxBytes,
+      MemoryBudget budget,
+      BiConsumer<Block, Now> pushWhole) {
     this.services = services;
     this.assembler = assembler;
     this.window = new DealWindow(services, maxBytes);
-    this.maxQueuedBytes = 4 * maxBytes;
+    this.budget = budget;
     this.pushWhole = pushWhole;
   }
 
   // ---- inputs
 
   /** Queues a block. If the queue is full, the block is dropped and members have to fetch it. */
-  void add(Block block) {
+  void add(Block block, Now now) {
     if (isDealing(block.number())) {
       return;
     }
-    if (queue.size() < MAX_QUEUED && queuedBytes() < maxQueuedBytes) {
+    if (queue.size() < MAX_QUEUED) {
       queue.put(block.number(), new Queued(block));
+      updateBudget();
+      budget.enforce(now);
     } else {
-      String detail = "too many blocks are waiting to be split";
-      services
-          .rejections()
-          .drop(GossipEvent.Queue.PUSH_BUFFER, Rejection.LANE_FULL, "push", detail);
+      countDrop();
     }
+  }
+
+  /**
+   * Drops a block that is only kept for repairs. If there is none, drops the newest queued block
+   * or, as a last resort, a block in flight.
+   */
+  @Override
+  public void evict(PkiId none, Now now) {
+    if (!window.dropOldest(/* inFlight= */ false)) {
+      countDrop();
+      if (queue.pollLastEntry() == null) {
+        window.dropOldest(/* inFlight= */ true);
+      }
+    }
+    updateBudget();
+  }
+
+  private void countDrop() {
+    String detail = "too many blocks are waiting to be split";
+    services.rejections().drop(GossipEvent.Queue.PUSH_BUFFER, Rejection.LANE_FULL, "push", detail);
+  }
+
+  private void updateBudget() {
+    budget.resize(this, queuedBytes() + window.bytes());
   }
 
   /** Records that another source has announced a block. */
@@ -131,6 +160,7 @@ final class Dealer {
   /** Dequeues a block because another source has already distributed a valid copy. */
   void spreadByOther(long number) {
     queue.remove(number);
+    updateBudget();
   }
 
   void receive(Status status, PkiId member, Now now) {
@@ -144,6 +174,7 @@ final class Dealer {
   void stop() {
     queue.clear();
     window.clear();
+    updateBudget();
   }
 
   // ---- progress
@@ -163,6 +194,7 @@ final class Dealer {
       }
       start(next, next.prepared, now);
     }
+    updateBudget();
     // Request one signature at a time, so that heartbeats do not queue up behind many manifests.
     if (!isSigning) {
       queue.values().stream()
@@ -207,6 +239,7 @@ final class Dealer {
     isSigning = false;
     services.metrics().on(new GossipEvent.SigningFailed(detail));
     if (queue.remove(queued.block.number(), queued)) {
+      updateBudget();
       pushWhole.accept(queued.block, now);
     }
   }
@@ -267,7 +300,7 @@ final class Dealer {
    * expected to need it. If the queue is at least half full, returns a huge value instead.
    */
   long backlogBytes() {
-    return 2 * queue.size() >= MAX_QUEUED || 2 * queuedBytes() >= maxQueuedBytes
+    return 2 * queue.size() >= MAX_QUEUED || 2 * queuedBytes() >= budget.maxBytes()
         ? CONGESTED
         : queue.values().stream()
             .mapToLong(queued -> (long) queued.block.whole().length() * queued.block.members())

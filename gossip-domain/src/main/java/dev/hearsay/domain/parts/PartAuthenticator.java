@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.parts;
 
-import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.domain.msgstore.FairShares;
+import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.parts.PartMessage.Announcement;
 import dev.hearsay.domain.parts.PartMessage.Part;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.trust.VerificationResult;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,21 +24,18 @@ import java.util.function.BiConsumer;
  *
  * <p>A part must match its manifest, and the manifest must be signed by a member. The signature is
  * verified once per block, outside the node loop. The few parts that arrive in the meantime wait
- * for the result, up to a per-sender limit.
+ * for the result, and count toward their sender's share of the node's memory for parts.
  */
-final class PartAuthenticator {
-
-  private static final int MAX_WAITING = 4_096;
-  private static final int MAX_WAITING_BYTES = 16 << 20;
+final class PartAuthenticator implements MemoryBudget.Holder {
 
   /** An announcement or part that is waiting for its manifest to be verified. */
-  private record Waiting(PartMessage message, PkiId from, int weight) {}
+  private record Waiting(PartMessage message, PkiId from, long weight) {}
 
   private final PartServices services;
   private final Assembler assembler;
   private final BiConsumer<Manifest, Now> onVerified;
-  private final Map<Envelope, List<Waiting>> waiting = new HashMap<>();
-  private final FairShares<PkiId> quotas = new FairShares<>(MAX_WAITING, MAX_WAITING_BYTES);
+  private final Map<Envelope, List<Waiting>> waiting = new LinkedHashMap<>();
+  private final MemoryBudget budget;
 
   /**
    * Creates an authenticator with no pending checks.
@@ -46,9 +43,13 @@ final class PartAuthenticator {
    * @param onVerified called after a new manifest has been passed to the assembler
    */
   PartAuthenticator(
-      PartServices services, Assembler assembler, BiConsumer<Manifest, Now> onVerified) {
+      PartServices services,
+      Assembler assembler,
+      MemoryBudget budget,
+      BiConsumer<Manifest, Now> onVerified) {
     this.services = services;
     this.assembler = assembler;
+    this.budget = budget;
     this.onVerified = onVerified;
   }
 
@@ -56,7 +57,7 @@ final class PartAuthenticator {
     if (assembler.knows(announcement.manifest())) {
       assembler.receive(announcement, from);
     } else {
-      await(announcement, new Waiting(announcement, from, weight), now);
+      await(announcement, announcement, from, weight, now);
     }
   }
 
@@ -68,23 +69,39 @@ final class PartAuthenticator {
     } else if (assembler.knows(manifest)) {
       assembler.receive(part, from, now);
     } else {
-      await(part.announcement(), new Waiting(part, from, weight), now);
+      await(part.announcement(), part, from, weight, now);
     }
   }
 
-  private void await(Announcement announcement, Waiting message, Now now) {
-    Manifest manifest = announcement.manifest();
-    if (!quotas.permits(message.from(), 1, message.weight())) {
-      String detail = manifest.block() + ": too many parts are waiting for a signature check";
-      services.rejections().add(Rejection.OVERLOADED, message.from(), detail);
-      return;
+  private void await(
+      Announcement announcement, PartMessage message, PkiId from, int weight, Now now) {
+    Envelope signed = announcement.signed().envelope();
+    boolean isFirst = !waiting.containsKey(signed);
+    long bytes = (long) weight + signed.weight() + PartBudgets.OVERHEAD_BYTES;
+    waiting
+        .computeIfAbsent(signed, first -> new ArrayList<>())
+        .add(new Waiting(message, from, bytes));
+    budget.charge(this, from, bytes);
+    if (isFirst) {
+      verify(announcement, from, now);
     }
-    quotas.add(message.from(), message.weight());
-    List<Waiting> same =
-        waiting.computeIfAbsent(announcement.signed().envelope(), first -> new ArrayList<>());
-    same.add(message);
-    if (same.size() == 1) {
-      verify(announcement, message.from(), now);
+    budget.enforce(now);
+  }
+
+  /** Drops all of a sender's waiting messages. The checks that they started continue. */
+  @Override
+  public void evict(PkiId sender, Now now) {
+    for (List<Waiting> same : waiting.values()) {
+      for (Waiting each : same) {
+        if (each.from().equals(sender)) {
+          budget.charge(this, sender, -each.weight());
+          services
+              .rejections()
+              .add(
+                  Rejection.OVERLOADED, sender, "too many parts are waiting for a signature check");
+        }
+      }
+      same.removeIf(each -> each.from().equals(sender));
     }
   }
 
@@ -136,8 +153,14 @@ final class PartAuthenticator {
   }
 
   private List<Waiting> release(Announcement announcement) {
-    List<Waiting> released = requireNonNull(waiting.remove(announcement.signed().envelope()));
-    released.forEach(each -> quotas.remove(each.from(), each.weight()));
+    List<Waiting> released =
+        requireNonNullElse(waiting.remove(announcement.signed().envelope()), List.of());
+    released.forEach(each -> budget.charge(this, each.from(), -each.weight()));
     return released;
+  }
+
+  void stop() {
+    waiting.clear();
+    budget.release(this);
   }
 }

@@ -185,8 +185,9 @@ final class PullRound {
     return wanted.containsKey(digest);
   }
 
-  /** Records that {@code owner} has a wanted item. */
-  void offer(Bytes digest, Asked owner) {
+  /** Records that {@code owner} has a wanted item. The message with the name is not retained. */
+  void offer(Bytes name, Asked owner) {
+    Bytes digest = name.compact();
     Wanted item = wanted.computeIfAbsent(digest, d -> new Wanted());
     if (!item.untried.contains(owner)) {
       item.untried.add(owner);

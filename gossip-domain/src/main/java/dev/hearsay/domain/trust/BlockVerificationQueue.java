@@ -44,7 +44,7 @@ public class BlockVerificationQueue extends VerificationQueue<BlockCheck, Verifi
    *
    * @param pushLimiter the limit on how many blocks a peer may push
    * @param maxSharedBytes the byte budget for blocks, shared among peers. A block from a peer that
-   *     has no check running is accepted even if it exceeds the budget
+   *     has no check running is accepted until twice the budget is in use
    */
   public BlockVerificationQueue(
       MessageVerifier verifier,
@@ -55,6 +55,7 @@ public class BlockVerificationQueue extends VerificationQueue<BlockCheck, Verifi
     super(
         "running block checks",
         MAX_CHECKS,
+        2 * maxSharedBytes,
         new FairShares<>(MAX_SHARED_CHECKS, maxSharedBytes),
         pushLimiter,
         metrics);

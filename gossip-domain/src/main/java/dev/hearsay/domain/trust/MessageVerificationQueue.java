@@ -45,16 +45,20 @@ public class MessageVerificationQueue extends VerificationQueue<MessageCheck, Ve
    * Creates an empty queue.
    *
    * @param rateLimiter the limit on how many signature checks a peer may trigger
+   * @param maxSharedBytes the byte budget for messages, shared among peers. A message from a peer
+   *     that has no check running is accepted until twice the budget is in use
    */
   public MessageVerificationQueue(
       MessageVerifier verifier,
       Offload<Completed<VerifiedMessage>> offload,
       GossipMetrics metrics,
-      RateLimiter<PkiId> rateLimiter) {
+      RateLimiter<PkiId> rateLimiter,
+      long maxSharedBytes) {
     super(
         "running checks",
         MAX_CHECKS,
-        new FairShares<>(MAX_SHARED_CHECKS, MAX_CHECKS_FOR_ONE_PEER, Long.MAX_VALUE),
+        2 * maxSharedBytes,
+        new FairShares<>(MAX_SHARED_CHECKS, MAX_CHECKS_FOR_ONE_PEER, maxSharedBytes),
         rateLimiter,
         metrics);
     this.verifier = verifier;

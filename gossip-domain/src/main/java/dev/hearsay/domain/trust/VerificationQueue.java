@@ -28,7 +28,8 @@ import java.util.function.Predicate;
  * once, and copies that arrive during its verification wait for the result.
  *
  * <p>If a peer exceeds its share of concurrent checks or its rate limit, its requests fail with
- * {@code OVERLOADED}, except for copies of items that are already being verified.
+ * {@code OVERLOADED}, except for copies of items that are already being verified. Those copies have
+ * a byte limit of their own.
  *
  * <p>Confined to the node loop. Each request receives exactly one result, through {@link #complete}
  * or {@link #deliverReady}, and never before {@link #verify} has returned.
@@ -42,7 +43,9 @@ public abstract class VerificationQueue<C extends Check, V> {
 
   private final String content;
   private final int maxChecks;
+  private final long maxBytes;
   private final FairShares<PkiId> shares;
+  private final FairShares<PkiId> copies;
   private final RateLimiter<PkiId> rateLimiter;
   private final GossipMetrics metrics;
 
@@ -87,18 +90,22 @@ public abstract class VerificationQueue<C extends Check, V> {
    *
    * @param content the name under which {@link #fill} reports the running checks
    * @param maxChecks the maximum number of concurrent checks
+   * @param maxBytes the size of the running checks at which no peer can start another check
    * @param shares the limit on each peer's share of those checks
    * @param rateLimiter the limit on how many signature checks a peer may trigger per second
    */
   VerificationQueue(
       String content,
       int maxChecks,
+      long maxBytes,
       FairShares<PkiId> shares,
       RateLimiter<PkiId> rateLimiter,
       GossipMetrics metrics) {
     this.content = content;
     this.maxChecks = maxChecks;
+    this.maxBytes = maxBytes;
     this.shares = shares;
+    this.copies = new FairShares<>(Integer.MAX_VALUE, maxBytes / 2);
     this.rateLimiter = rateLimiter;
     this.metrics = metrics;
   }
@@ -144,7 +151,10 @@ public abstract class VerificationQueue<C extends Check, V> {
     List<Waiter<C, V>> others = running.get(key);
     if (others == null && mayStart(waiter, now)) {
       start(key, waiter, now);
-    } else if (others != null && others.size() < MAX_WAITING) {
+    } else if (others != null
+        && others.size() < MAX_WAITING
+        && copies.permits(waiter.from(), 1, waiter.weight())) {
+      copies.add(waiter.from(), waiter.weight());
       others.add(waiter);
     } else {
       answerLater(new VerificationResult.Failed<>(Rejection.OVERLOADED, ""), waiter.callback());
@@ -153,6 +163,7 @@ public abstract class VerificationQueue<C extends Check, V> {
 
   private boolean mayStart(Waiter<C, V> waiter, Now now) {
     return running.size() < maxChecks
+        && shares.bytes() < maxBytes
         && shares.permits(waiter.from(), 1, waiter.weight())
         && (!waiter.check().isRateLimited() || rateLimiter.permits(waiter.from(), now));
   }
@@ -186,6 +197,7 @@ public abstract class VerificationQueue<C extends Check, V> {
     }
     Waiter<C, V> first = waiters.getFirst();
     shares.remove(first.from(), first.weight());
+    waiters.subList(1, waiters.size()).forEach(copy -> copies.remove(copy.from(), copy.weight()));
     metrics.on(new GossipEvent.SignaturesChecked(completed.signatures()));
     if (outdated.remove(completed.key()) && !isValidAfterTrustChange(completed.result())) {
       waiters.forEach(waiter -> repeat(waiter, now));

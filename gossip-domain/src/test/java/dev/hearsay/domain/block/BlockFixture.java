@@ -180,6 +180,7 @@ final class BlockFixture {
 
     long unsentBytes;
     int checks;
+    int outOfOrder;
 
     /** The nonce of the last received message. */
     long lastNonce;
@@ -215,7 +216,7 @@ final class BlockFixture {
               PartPeers.NONE,
               FakeQueues.blockVerifications(this::verify),
               responder,
-              new BlockMemory(),
+              new BlockMemory(settings.checks()),
               this::happened);
     }
 
@@ -347,7 +348,10 @@ final class BlockFixture {
 
     private void happened(BlockEvent event, Now now) {
       switch (event) {
-        case BlockEvent.Delivered(VerifiedBlock block) -> delivered.add(block.number());
+        case BlockEvent.Delivered(VerifiedBlock block, boolean isInOrder) -> {
+          delivered.add(block.number());
+          outOfOrder += isInOrder ? 0 : 1;
+        }
         case BlockEvent.GivenUp(BlockRange range) -> givenUp.add(text(range));
         case BlockEvent.Withdrawn(BlockRange range) -> withdrawn.add(text(range));
       }

@@ -17,6 +17,7 @@ import dev.hearsay.domain.testing.FakeCrypto;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** How blocks are pulled that were not pushed. */
@@ -376,5 +377,37 @@ class BlockPullTest {
 
     assertThat(fixture.sent(Content.DataDigest.class).getLast().digests())
         .isEqualTo(names("20", "89", "100"));
+  }
+
+  @Test
+  void missingBlocksArePulledOneByOneWhileMemoryIsShort() {
+    b.has(0, 1, 2, 3, 4);
+    a.knows(b).started().push(4);
+    fixture.advanceMillis(5);
+    a.blocks.setAdmission(BlockAdmission.NEXT, fixture.time.now());
+
+    fixture.advance(INTERVAL);
+
+    assertThat(a.delivered).containsExactly(4L, 0L, 1L, 2L, 3L);
+    assertThat(a.rejections()).isEmpty();
+  }
+
+  @Test
+  void roundTracksOnlyTheChannelsShareOfTheOfferedBlocks() {
+    Node small =
+        fixture.node(
+            "small",
+            BlockFixture.settings(new BlockSettings.Checks(1_000, 1_000, 3, 20 * 1_024), 0, 100));
+    small.knows(b).started();
+    fixture.lost = message -> true;
+    fixture.advance(INTERVAL);
+    long nonce = fixture.sent(Content.GossipHello.class).getLast().nonce();
+
+    small.receive(
+        b,
+        new Content.DataDigest(
+            nonce, LongStream.range(0, 100).mapToObj(BlockName::of).toList(), PullType.BLOCK));
+
+    assertThat(requested()).hasSize(20);
   }
 }

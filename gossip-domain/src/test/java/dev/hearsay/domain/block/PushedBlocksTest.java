@@ -207,4 +207,20 @@ class PushedBlocksTest {
 
     assertThat(node.blocks.getsManyCopies()).isTrue();
   }
+
+  @Test
+  void onlyTheNextBlockIsAcceptedWhileMemoryIsShort() {
+    node.push(2);
+    fixture.advance(CHECK);
+    node.blocks.setAdmission(BlockAdmission.NEXT, fixture.time.now());
+
+    for (long number : new long[] {1, 4, 0, 1, 3}) {
+      node.push(number);
+      fixture.advance(CHECK);
+    }
+
+    assertThat(node.delivered).containsExactly(2L, 0L, 1L, 3L);
+    assertThat(node.outOfOrder).isOne();
+    assertThat(node.rejections()).hasSize(2).containsOnly(Rejection.SUBSCRIBER_FULL);
+  }
 }

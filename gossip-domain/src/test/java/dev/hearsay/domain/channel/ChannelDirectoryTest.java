@@ -4,9 +4,11 @@ package dev.hearsay.domain.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.block.BlockMemory;
+import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.testing.TestIdentities;
 import org.junit.jupiter.api.Test;
 
@@ -73,7 +75,8 @@ final class ChannelDirectoryTest {
             ChannelMessages.config(name, 1, TestIdentities.ORG1),
             0,
             directory.macListenerFor(name),
-            new BlockMemory(),
+            new BlockMemory(BlockSettings.Checks.defaults()),
+            new MemoryBudget(Long.MAX_VALUE),
             fixture.time.now()));
   }
 

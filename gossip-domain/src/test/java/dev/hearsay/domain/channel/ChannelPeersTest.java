@@ -4,10 +4,12 @@ package dev.hearsay.domain.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.connection.Reachable;
+import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content.StateInfo;
+import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.testing.TestIdentities;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,7 +22,12 @@ final class ChannelPeersTest {
   private final ValidatedIdentity peer1 = fixture.member("peer1", TestIdentities.ORG1);
   private final ValidatedIdentity peerOfOrg2 = fixture.member("peerOfOrg2", TestIdentities.ORG2);
   private final StateInfoStore store =
-      new StateInfoStore(fixture.node.limits(), TestIdentities.ORG1, new IgnoredMacs());
+      new StateInfoStore(
+          fixture.node.limits(),
+          TestIdentities.ORG1,
+          new IgnoredMacs(),
+          new MemoryBudget(Long.MAX_VALUE),
+          new Rejections(fixture.events));
   private final ChannelPeers list = new ChannelPeers(fixture.node, store);
 
   ChannelPeersTest() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
@@ -370,6 +371,24 @@ final class StateInfoAdmissionTest {
 
     assertThat(fixture.isEligible(peer0)).isFalse();
     assertThat(fixture.peers()).isEmpty();
+  }
+
+  @Test
+  void authorWhoseStateInfosUseTheMostMemoryInAllChannelsGivesWay() {
+    int weight = fixture.receiveStateInfo(peer1, 1, 5).weight();
+    fixture.state.limitStateInfos(4L * weight + weight / 2, fixture.time.now());
+
+    for (int i = 0; i < 5; i++) {
+      ChannelId channel = ChannelId.of("other" + i);
+      fixture.state.configure(
+          ChannelMessages.config(channel, 1, TestIdentities.ORG1), fixture.time.now());
+      fixture.receive(peer0, fixture.signed(ChannelMessages.info(peer0, channel, 1, 5, false)));
+      fixture.settle();
+    }
+
+    assertThat(fixture.isEligible(peer1)).isTrue();
+    assertThat(fixture.state.views()).flatMap(ChannelView::peers).hasSize(4);
+    assertThat(fixture.rejections()).hasSize(2).containsOnly(Rejection.CHANNEL_FULL);
   }
 
   private void push(ValidatedIdentity sender, ValidatedIdentity author) {

@@ -3,12 +3,14 @@ package dev.hearsay.domain.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content.StateInfo;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.testing.TestIdentities;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -77,7 +79,9 @@ final class StateInfoStorePropertyTest {
               public void removed(PkiId author, Bytes mac) {
                 macs.merge(mac, -1, Integer::sum);
               }
-            });
+            },
+            new MemoryBudget(Long.MAX_VALUE),
+            new Rejections(event -> {}));
     Set<Envelope> all = new LinkedHashSet<>();
     for (int i = 0; i < MESSAGES; i++) {
       ValidatedIdentity author =

@@ -45,7 +45,7 @@ final class StoredBlocksTest {
   void allChannelsTogetherStayWithinTheLimit() {
     fixture.state.configure(
         ChannelMessages.config(OTHER, 1, TestIdentities.ORG1), fixture.time.now());
-    fixture.state.limitStoredBlocks(4 * SIZE);
+    fixture.state.limitStoredBlocks(4 * SIZE, fixture.time.now());
 
     for (long number = 1; number <= 4; number++) {
       publish(CHANNEL, number, "a");

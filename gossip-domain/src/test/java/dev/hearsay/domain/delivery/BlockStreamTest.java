@@ -110,6 +110,17 @@ class BlockStreamTest {
   }
 
   @Test
+  void blocksOnTheirWayFitInTheChannelsShareOfMemory() {
+    DeliveryFixture delivery = DeliveryFixture.staticLeader("one");
+    delivery.maxFetchedBytes = 10L * GOOD.length();
+    for (int i = 0; i < 100; i++) {
+      delivery.receive(GOOD);
+    }
+
+    assertThat(delivery.permitted - 100).isEqualTo(10);
+  }
+
+  @Test
   void blockAfterAPauseIsNewAndSoAreThoseAfterIt() {
     DeliveryFixture delivery = DeliveryFixture.staticLeader("one");
     delivery.time.advance(Duration.ofSeconds(1));

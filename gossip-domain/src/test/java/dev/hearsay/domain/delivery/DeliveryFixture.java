@@ -6,6 +6,7 @@ import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererListener;
@@ -35,6 +36,7 @@ final class DeliveryFixture implements DeliveryOwner, OrdererClient {
   OrderingService orderers;
   long height = 1;
   long statedHeight;
+  long maxFetchedBytes = Long.MAX_VALUE;
   int permitted;
   int newCauses;
   int oldBlocks;
@@ -117,6 +119,11 @@ final class DeliveryFixture implements DeliveryOwner, OrdererClient {
   @Override
   public OrderingService orderers() {
     return orderers;
+  }
+
+  @Override
+  public long maxFetchedBytes() {
+    return maxFetchedBytes;
   }
 
   @Override

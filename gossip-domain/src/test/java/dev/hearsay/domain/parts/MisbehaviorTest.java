@@ -132,10 +132,13 @@ final class MisbehaviorTest {
   void partsThatWaitForASignatureCheckAreLimited() {
     Part part = fixture.split(source, 1, fixture.block(1)).getFirst();
 
-    IntStream.range(0, 3_000).forEach(i -> b.receive(liar, part));
+    IntStream.range(0, 5_000).forEach(i -> b.receive(liar, part));
     b.receive(c, part);
 
-    assertThat(b.blamed(Rejection.OVERLOADED)).hasSize(3_000 - 2_048).containsOnly(liar.id());
+    assertThat(buffered(b)).isLessThanOrEqualTo(PartsFixture.MAX_BYTES);
+    assertThat(b.blamed(Rejection.OVERLOADED))
+        .hasSizeGreaterThan(5_000 - PartsFixture.MAX_BYTES / PartBudgets.OVERHEAD_BYTES)
+        .containsOnly(liar.id());
   }
 
   @Test

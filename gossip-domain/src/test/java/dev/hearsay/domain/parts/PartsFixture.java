@@ -18,6 +18,7 @@ import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.Tag;
+import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.parts.PartMessage.Announcement;
 import dev.hearsay.domain.parts.PartMessage.Part;
 import dev.hearsay.domain.port.Scheduler;
@@ -73,7 +74,19 @@ final class PartsFixture {
 
   /** The PKI-IDs ascend in the order of the calls. */
   Node node() {
-    Node node = new Node("node" + nodes.size());
+    return node(
+        new PartBudgets(
+            new MemoryBudget(MAX_BYTES),
+            new MemoryBudget(MAX_BYTES),
+            new MemoryBudget(4L * MAX_BYTES)));
+  }
+
+  /**
+   * Adds a node that shares its memory with nodes in other fixtures, which act as its other
+   * channels.
+   */
+  Node node(PartBudgets budgets) {
+    Node node = new Node("node" + nodes.size(), budgets);
     nodes.add(node);
     return node;
   }
@@ -140,13 +153,13 @@ final class PartsFixture {
     private final ValidatedIdentity identity;
     private final Set<Long> held = new HashSet<>();
 
-    private Node(String name) {
+    private Node(String name, PartBudgets budgets) {
       this.name = name;
       this.identity = TestIdentities.peer(name, TestIdentities.ORG1);
       Scheduler<BlockParts.Tick> timers = time.scheduler((tick, now) -> parts().tick(now));
       NodeServices<BlockParts.Tick> services =
           new NodeServices<>(this, messages, timers, new TestRandomness(1), events);
-      this.parts = new BlockParts(CHANNEL, MAX_BYTES, MAX_BYTES, services, this, this);
+      this.parts = new BlockParts(CHANNEL, MAX_BYTES, MAX_BYTES, budgets, services, this, this);
     }
 
     private BlockParts parts() {

@@ -79,7 +79,7 @@ public final class FakeQueues {
   public static MessageVerificationQueue verifications(
       Verification<MessageCheck, VerifiedMessage> test) {
     return new MessageVerificationQueue(
-        VERIFIER, (lane, job) -> {}, event -> {}, RateLimiter.perSecond(1, 1, 1)) {
+        VERIFIER, (lane, job) -> {}, event -> {}, RateLimiter.perSecond(1, 1, 1), 1) {
       @Override
       public void verify(
           MessageCheck check,

@@ -209,6 +209,28 @@ class BlockVerificationQueueTest {
     assertThat(answers).isEmpty();
   }
 
+  @Test
+  void firstBlocksOfManyPeersAreBoundedInBytes() {
+    Bytes large = Bytes.wrap(new byte[(int) MAX_SHARED_BYTES / 4 + 20]);
+    for (int peer = 1; peer <= 10; peer++) {
+      ask(large.slice(0, large.length() - peer), peer);
+    }
+
+    assertThat(offload.waiting()).isEqualTo(8);
+  }
+
+  @Test
+  void copiesThatWaitForACheckAreBoundedInBytes() {
+    Bytes large = Bytes.wrap(new byte[(int) MAX_SHARED_BYTES / 2]);
+    for (int copy = 0; copy < 3; copy++) {
+      ask(large, 1);
+    }
+    queue.deliverReady(now);
+
+    assertThat(answers.values())
+        .containsExactly(new VerificationResult.Failed<>(Rejection.OVERLOADED, ""));
+  }
+
   private void ask(Bytes block, int from) {
     PkiId peer = peer(from);
     queue.verify(

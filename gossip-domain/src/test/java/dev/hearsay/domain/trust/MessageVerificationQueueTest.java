@@ -57,7 +57,8 @@ class MessageVerificationQueueTest {
           new MessageVerifier(crypto, new FakeCodec()),
           offload,
           events::add,
-          RateLimiter.perSecond(4_000, 8_000, 100));
+          RateLimiter.perSecond(4_000, 8_000, 100),
+          100_000_000);
 
   @Test
   void messageIsVerifiedAndTheCallbackGetsTheResult() {
@@ -312,7 +313,8 @@ class MessageVerificationQueueTest {
             new MessageVerifier(crypto, new FakeCodec()),
             offload,
             events::add,
-            RateLimiter.perSecond(10, 2, 100));
+            RateLimiter.perSecond(10, 2, 100),
+            100_000_000);
     now = new Now(0, Instant.EPOCH);
     ask(strict, request(signed(CountingCrypto.GOOD)), FIRST);
     ask(strict, request(another(CountingCrypto.GOOD)), FIRST);
@@ -335,7 +337,8 @@ class MessageVerificationQueueTest {
             new MessageVerifier(crypto, new FakeCodec()),
             offload,
             events::add,
-            RateLimiter.perSecond(10, 1, 100));
+            RateLimiter.perSecond(10, 1, 100),
+            100_000_000);
     ask(strict, request(signed(CountingCrypto.GOOD)), FIRST);
     ask(strict, request(signed(CountingCrypto.GOOD)), FIRST);
     strict.complete(offload.next(), now);

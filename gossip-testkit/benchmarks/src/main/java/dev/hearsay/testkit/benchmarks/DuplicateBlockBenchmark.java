@@ -114,7 +114,7 @@ public class DuplicateBlockBenchmark {
         PartPeers.NONE,
         verifications,
         BenchmarkData.idleResponder(crypto),
-        new BlockMemory(),
+        new BlockMemory(BlockSettings.Checks.defaults()),
         (event, now) -> {});
   }
 

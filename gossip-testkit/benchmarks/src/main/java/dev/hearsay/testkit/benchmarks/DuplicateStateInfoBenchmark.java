@@ -77,7 +77,8 @@ public class DuplicateStateInfoBenchmark {
           new MessageVerifier(crypto, BenchmarkData.CODEC),
           (lane, job) -> jobs.add(job),
           events,
-          RateLimiter.perSecond(1_000_000, 1_000_000, 1_000_000));
+          RateLimiter.perSecond(1_000_000, 1_000_000, 1_000_000),
+          100_000_000);
   private final Crowd crowd = new Crowd();
   private ChannelState channels;
   private ReceivedMessage known;
