@@ -49,11 +49,7 @@ class ChannelMemoryTest {
   void addedChannelsLeaveThreeQuartersOfTheHeap(@TempDir Path folder) {
     ChannelConfig channel = new SampleNetwork(folder).channels("mychannel").getFirst().config();
 
-    ChannelMemory.requireRoom(Collections.nCopies(200, channel), 64L * MEGABYTE);
-
-    assertThatThrownBy(
-            () -> ChannelMemory.requireRoom(Collections.nCopies(250, channel), 64L * MEGABYTE))
-        .isInstanceOf(SetupException.class)
-        .hasMessageStartingWith("a heap of 64 MB has no room for more channels");
+    assertThat(ChannelMemory.fit(Collections.nCopies(140, channel), 64L * MEGABYTE)).isTrue();
+    assertThat(ChannelMemory.fit(Collections.nCopies(180, channel), 64L * MEGABYTE)).isFalse();
   }
 }

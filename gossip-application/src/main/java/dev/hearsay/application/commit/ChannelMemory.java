@@ -34,7 +34,7 @@ public final class ChannelMemory {
    */
   private static final int HEADROOM_FACTOR = 2;
 
-  /** Channels are added to a running node only while they fit in the heap divided by this value. */
+  /** Added channels may use the heap that the node itself leaves free, divided by this value. */
   private static final int HEAP_SHARE = 4;
 
   private ChannelMemory() {}
@@ -70,17 +70,17 @@ public final class ChannelMemory {
    * @throws SetupException if it does not
    */
   public static void requireRoomFor(JoinBlock added, Collection<JoinBlock> joined) {
-    requireRoom(
-        Stream.concat(joined.stream(), Stream.of(added)).map(JoinBlock::config).toList(),
-        Runtime.getRuntime().maxMemory());
+    long heap = Runtime.getRuntime().maxMemory();
+    if (!fit(
+        Stream.concat(joined.stream(), Stream.of(added)).map(JoinBlock::config).toList(), heap)) {
+      throw new SetupException(
+          "%s: a heap of %s MB has no room for more channels; increase the heap with -Xmx, or leave a channel"
+              .formatted(added.source(), heap >> 20));
+    }
   }
 
-  static void requireRoom(List<ChannelConfig> channels, long heap) {
-    if (of(channels) - NODE_BYTES > heap / HEAP_SHARE) {
-      throw new SetupException(
-          "a heap of %s MB has no room for more channels; increase the heap with -Xmx, or leave a channel"
-              .formatted(heap >> 20));
-    }
+  static boolean fit(List<ChannelConfig> channels, long heap) {
+    return of(channels) - NODE_BYTES <= (heap - NODE_BYTES) / HEAP_SHARE;
   }
 
   /**
