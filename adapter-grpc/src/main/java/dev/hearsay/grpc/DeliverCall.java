@@ -35,6 +35,8 @@ final class DeliverCall {
 
     void received(Bytes block);
 
+    void receiving(int bytes);
+
     /** Called exactly once as the last event, unless the delivery is canceled. */
     void ended(DeliveryEnd cause, String detail);
   }
@@ -181,7 +183,9 @@ final class DeliverCall {
 
     Connection(ManagedChannel channel) {
       this.channel = channel;
-      this.call = channel.newCall(DeliverMethod.DELIVER, CallOptions.DEFAULT);
+      this.call =
+          channel.newCall(
+              DeliverMethod.DELIVER, ProgressMeter.addTo(CallOptions.DEFAULT, this::onProgress));
       this.timeout =
           channels
               .transports()
@@ -200,6 +204,14 @@ final class DeliverCall {
             DeliveryEnd.UNREACHABLE,
             "no connection within " + channels.connectTimeout().toMillis() + " ms");
       }
+    }
+
+    private void onProgress(int bytes) {
+      context.execute(() -> {
+        if (!ended) {
+          events.receiving(bytes);
+        }
+      });
     }
 
     @Override

@@ -5,22 +5,23 @@ import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
-import java.util.function.Supplier;
+import java.util.Objects;
+import java.util.function.IntConsumer;
 
 /**
- * A tracer for one inbound gossip stream. It enforces the size limit on the first message and
- * records the status with which the stream was closed, because gRPC reports that status to tracers
- * but not to handlers.
+ * A tracer for one inbound gossip stream. It enforces the size limit on the first message, meters
+ * the progress of large messages and records the status with which the stream was closed, because
+ * gRPC reports these events to tracers but not to handlers.
  */
 final class GossipStreamTracer extends ServerStreamTracer {
 
   private static final Status UNKNOWN =
       Status.CANCELLED.withDescription("the stream or its connection failed");
 
-  private static final Context.Key<Supplier<Status>> CLOSING_STATUS =
-      Context.keyWithDefault("hearsay-closing-status", () -> UNKNOWN);
+  private static final Context.Key<GossipStreamTracer> CURRENT = Context.key("hearsay-tracer");
 
   private final FirstMessageLimit limit;
+  private volatile ProgressMeter meter = new ProgressMeter(bytes -> {});
   private volatile Status closingStatus = UNKNOWN;
 
   private GossipStreamTracer(int maxFirstBytes) {
@@ -28,27 +29,38 @@ final class GossipStreamTracer extends ServerStreamTracer {
   }
 
   /**
-   * Returns a supplier for the closing status of the stream in the current gRPC context. Call the
-   * supplier after the stream has closed. If this tracer was not added to the server, the status
-   * says only that the stream failed.
+   * Returns the tracer of the stream in the current gRPC context. If no tracer was added to the
+   * server, the result reports no progress, and its status says only that the stream failed.
    */
-  static Supplier<Status> closingStatusOfCurrentStream() {
-    return CLOSING_STATUS.get();
+  static GossipStreamTracer ofCurrentStream() {
+    return Objects.requireNonNullElseGet(CURRENT.get(), () -> new GossipStreamTracer(0));
+  }
+
+  /** Sets the listener for the progress of large messages. Call this before requesting any. */
+  void reportProgressTo(IntConsumer listener) {
+    meter = new ProgressMeter(listener);
+  }
+
+  /** Returns the stream's status. Call this after the stream has closed. */
+  Status closingStatus() {
+    return closingStatus;
   }
 
   @Override
   public Context filterContext(Context context) {
-    return context.withValue(CLOSING_STATUS, () -> closingStatus);
+    return context.withValue(CURRENT, this);
   }
 
   @Override
   public void inboundMessage(int number) {
     limit.onMessage(number);
+    meter.inboundMessage(number);
   }
 
   @Override
   public void inboundWireSize(long bytes) {
     limit.onWireBytes(bytes);
+    meter.inboundWireSize(bytes);
   }
 
   @Override

@@ -174,6 +174,11 @@ public final class GrpcOrdererClient implements OrdererClient {
     }
 
     @Override
+    public void receiving(int bytes) {
+      listener.report(target -> target.receiving(delivery, bytes));
+    }
+
+    @Override
     public void ended(DeliveryEnd cause, String detail) {
       deliveries.remove(delivery);
       listener.report(target -> target.ended(delivery, cause, detail));

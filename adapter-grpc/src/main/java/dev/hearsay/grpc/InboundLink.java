@@ -6,7 +6,6 @@ import dev.hearsay.domain.port.LinkInfo;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
-import java.util.function.Supplier;
 
 /** A stream opened by a remote node. */
 final class InboundLink extends GrpcLink {
@@ -15,7 +14,7 @@ final class InboundLink extends GrpcLink {
   private final GrpcConnector connector;
   private final Runnable onStreamEnd;
   private final Runnable disconnect;
-  private final Supplier<Status> closingStatus = GossipStreamTracer.closingStatusOfCurrentStream();
+  private final GossipStreamTracer tracer = GossipStreamTracer.ofCurrentStream();
   private boolean closed;
   private volatile boolean ended;
 
@@ -45,6 +44,7 @@ final class InboundLink extends GrpcLink {
   ServerCall.Listener<StreamMessage> accept(LinkInfo info) {
     call.setOnReadyThreshold(WRITABLE_BELOW_BYTES);
     sends().execute(() -> call.sendHeaders(new Metadata()));
+    tracer.reportProgressTo(events()::receiving);
     events().up(info);
     return new CallListener();
   }
@@ -128,7 +128,7 @@ final class InboundLink extends GrpcLink {
     @Override
     public void onCancel() {
       end();
-      Status status = closingStatus.get();
+      Status status = tracer.closingStatus();
       events().down(causeOf(status), StatusText.of(status));
     }
 

@@ -45,6 +45,10 @@ final class LinkEvents {
     report(target -> target.received(link, envelope));
   }
 
+  void receiving(int bytes) {
+    report(target -> target.receiving(link, bytes));
+  }
+
   void writable() {
     report(target -> target.writable(link));
   }

@@ -54,7 +54,8 @@ final class OutboundLink extends GrpcLink {
       ClientCall<StreamMessage, StreamMessage> opened =
           channel.newCall(
               GossipMethods.STREAM,
-              connector.callOptions().withOnReadyThreshold(WRITABLE_BELOW_BYTES));
+              ProgressMeter.addTo(connector.callOptions(), events()::receiving)
+                  .withOnReadyThreshold(WRITABLE_BELOW_BYTES));
       call = opened;
       opened.start(new CallListener(opened), new Metadata());
     }

@@ -56,4 +56,9 @@ abstract class GrpcCommContract extends CommContract {
   protected boolean tellsTheDialledSideWhy() {
     return false;
   }
+
+  @Override
+  protected boolean reportsProgress() {
+    return true;
+  }
 }

@@ -1,13 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
+import dev.hearsay.domain.port.OrdererListener;
 import dev.hearsay.testkit.contracts.OrdererClientContract;
 import dev.hearsay.testkit.contracts.OrdererStation;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Blocks are fetched over mutual TLS on the loopback interface. */
@@ -34,5 +43,40 @@ class GrpcOrdererClientContractTest extends OrdererClientContract {
   @Override
   protected Orderer nobody() {
     return new Orderer(Endpoint.of(TestNodes.HOST, 1), orderers.tlsRoots());
+  }
+
+  @Test
+  void progressOfALargeBlockIsReported() {
+    OrdererStation station = newStation();
+    long first = station.height();
+    int size = station.order(4 << 20).length();
+    AtomicLong progress = new AtomicLong();
+    CompletableFuture<Long> atArrival = new CompletableFuture<>();
+    try (OrdererClient client = newClient()) {
+      client.start(
+          new OrdererListener() {
+            @Override
+            public void receiving(long delivery, int bytes) {
+              progress.addAndGet(bytes);
+            }
+
+            @Override
+            public void received(long delivery, Bytes block) {
+              atArrival.complete(progress.get());
+            }
+
+            @Override
+            public void ended(long delivery, DeliveryEnd cause, String detail) {}
+          });
+
+      client.deliver(
+          1,
+          station.orderer(),
+          new OrdererClient.DeliverRequest(CHANNEL, first, OrdererClient.Content.BLOCKS));
+      client.request(1, 1);
+
+      assertThat(atArrival.orTimeout(20, TimeUnit.SECONDS).join())
+          .isBetween(size * 9L / 10, size * 11L / 10);
+    }
   }
 }

@@ -2,15 +2,18 @@
 package dev.hearsay.socket;
 
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.time.Progress;
 import dev.hearsay.socket.Frame.Signal;
 import dev.hearsay.socket.tls.FailureText;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntConsumer;
 
 /**
  * The wire format of {@link Frame}s. A frame consists of a type byte and a big-endian 32-bit
@@ -92,19 +95,23 @@ final class FrameStream {
     void check(int messageBytes) throws ProtocolViolation;
   }
 
-  /** Waits for the next frame. */
-  Frame read(Admission admission) throws IOException {
+  /**
+   * Waits for the next frame.
+   *
+   * @param progress receives the size of each piece of a large message, except for the last piece
+   */
+  Frame read(Admission admission, IntConsumer progress) throws IOException {
     int type = in.readUnsignedByte();
     int number = in.readInt();
     if (type == MESSAGE && number >= 0) {
       admission.check(number);
-      return new Frame.Message(content(number));
+      return new Frame.Message(content(number, progress));
     }
     if (type == REQUEST && number > 0) {
       return new Frame.Request(number);
     }
     if (type == ABORT && number >= 0 && number <= MAX_REASON_BYTES) {
-      return new Frame.Abort(content(number).toUtf8());
+      return new Frame.Abort(piece(number).toUtf8());
     }
     return switch (number == 0 ? type : -1) {
       case OPEN -> Signal.OPEN;
@@ -142,13 +149,22 @@ final class FrameStream {
     return type == OPEN ? Signal.OPEN : Signal.PING;
   }
 
-  /** Allocates memory as the bytes arrive, so that announcing a length costs this node nothing. */
-  private Bytes content(int length) throws IOException {
-    byte[] content = in.readNBytes(length);
-    if (content.length < length) {
-      throw new EOFException();
+  /** Allocates memory as the bytes arrive, so that announcing a length costs this node little. */
+  private Bytes content(int length, IntConsumer progress) throws IOException {
+    List<Bytes> pieces = new ArrayList<>();
+    int rest = length;
+    for (; rest > Progress.STEP_BYTES; rest -= Progress.STEP_BYTES) {
+      pieces.add(piece(Progress.STEP_BYTES));
+      progress.accept(Progress.STEP_BYTES);
     }
-    return Bytes.wrap(content);
+    pieces.add(piece(rest));
+    return pieces.size() == 1 ? pieces.getFirst() : Bytes.concat(pieces);
+  }
+
+  private Bytes piece(int length) throws IOException {
+    byte[] piece = new byte[length];
+    in.readFully(piece);
+    return Bytes.wrap(piece);
   }
 
   /** Discards all input until the remote side closes the connection. */

@@ -204,7 +204,7 @@ final class StreamLink {
   private void receiveFrames(FrameStream stream) throws IOException {
     try {
       while (true) {
-        receive(stream.read(this::admit));
+        receive(stream.read(this::admit, this::reportProgress));
       }
     } catch (ProtocolViolation e) {
       locked(() -> abort(e.end(), Session.describe(e)));
@@ -223,6 +223,14 @@ final class StreamLink {
     } finally {
       lock.unlock();
     }
+  }
+
+  private void reportProgress(int bytes) {
+    locked(() -> {
+      if (state != State.DOWN) {
+        events.report(node -> node.receiving(id, bytes));
+      }
+    });
   }
 
   private void receive(Frame frame) throws ProtocolViolation {
@@ -312,13 +320,14 @@ final class StreamLink {
         lastFrame = null;
         return last;
       }
+      // The previous frame has been written, so a large message no longer occupies the link.
+      reportIfWritable();
       int requested = inbox.announce();
       if (requested > 0) {
         return new Frame.Request(requested);
       }
       Bytes message = outbox.poll();
       if (message != null) {
-        reportIfWritable();
         return new Frame.Message(message);
       }
       if (state == State.FINISHING && outbox.isEmpty()) {

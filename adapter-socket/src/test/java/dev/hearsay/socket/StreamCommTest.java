@@ -72,7 +72,7 @@ class StreamCommTest {
 
     assertThat(endOf(server).cause()).isEqualTo(LinkEnd.GARBAGE);
     assertThat(server.recorder().envelopes(FIRST_INBOUND)).isEmpty();
-    assertThat(client.read(_ -> {}))
+    assertThat(client.read(_ -> {}, _ -> {}))
         .isEqualTo(new Frame.Abort("the other side sent too many unrequested messages"));
   }
 
@@ -83,7 +83,7 @@ class StreamCommTest {
 
     server.writeAll(FIRST_INBOUND, List.of(envelope(10)));
 
-    assertThat(client.read(_ -> {})).isInstanceOf(Frame.Message.class);
+    assertThat(client.read(_ -> {}, _ -> {})).isInstanceOf(Frame.Message.class);
   }
 
   @Test
@@ -166,7 +166,7 @@ class StreamCommTest {
     CommStation server = nodes.start(values -> values.silenceTimeout = Duration.ofSeconds(2));
     FrameStream client = new FrameStream(nodes.openLink(server));
 
-    assertThat(client.read(_ -> {})).isEqualTo(Signal.KEEPALIVE);
+    assertThat(client.read(_ -> {}, _ -> {})).isEqualTo(Signal.KEEPALIVE);
     assertThat(endOf(server))
         .isEqualTo(new CommReport.Down(FIRST_INBOUND, LinkEnd.FAILED, "timeout after 2000 ms"));
   }
@@ -180,7 +180,7 @@ class StreamCommTest {
 
     socket.getOutputStream().write(Bytes.hex("4d00000008000000").toArray());
     for (int i = 0; i < 5; i++) {
-      assertThat(client.read(_ -> {})).isEqualTo(Signal.KEEPALIVE);
+      assertThat(client.read(_ -> {}, _ -> {})).isEqualTo(Signal.KEEPALIVE);
       socket.getOutputStream().write(0);
     }
     server.comm().request(FIRST_INBOUND, 1);

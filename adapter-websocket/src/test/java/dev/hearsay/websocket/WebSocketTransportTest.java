@@ -11,4 +11,9 @@ class WebSocketTransportTest extends TransportContract {
   protected TransportProvider provider() {
     return new WebSocketTransport();
   }
+
+  @Override
+  protected boolean reportsProgress() {
+    return true;
+  }
 }

@@ -161,6 +161,15 @@ public final class ChannelDelivery {
     }
 
     @Override
+    public void receiving(long delivery, int bytes) {
+      scope.execute(() -> {
+        if (Objects.requireNonNull(stream).receiving(delivery, bytes, scope.now())) {
+          ledger.markArriving();
+        }
+      });
+    }
+
+    @Override
     public void ended(long delivery, DeliveryEnd cause, String detail) {
       LOG.debug("channel '{}': a connection to an orderer closed: {}", gossip.channel(), detail);
       scope.execute(() -> enqueue(to -> to.ended(delivery, cause, detail, scope.now())));

@@ -60,6 +60,14 @@ public final class SharedOrdererClient implements AutoCloseable {
     }
 
     @Override
+    public void receiving(long number, int bytes) {
+      Route route = routes.get(number);
+      if (route != null) {
+        route.view().report(listener -> listener.receiving(route.delivery(), bytes));
+      }
+    }
+
+    @Override
     public void ended(long number, DeliveryEnd cause, String detail) {
       Route route = routes.remove(number);
       if (route != null) {

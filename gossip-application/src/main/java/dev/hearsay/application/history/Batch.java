@@ -6,9 +6,11 @@ import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -29,6 +31,7 @@ final class Batch {
   private final GossipMetrics metrics;
   private final Map<Long, Bytes> waiting = new HashMap<>();
   private long waitingBytes;
+  private long largestBytes;
   private long stored;
   private long storedBytes;
   private boolean isAbandoned;
@@ -45,20 +48,31 @@ final class Batch {
     return range;
   }
 
-  /** Returns the size at which a batch whose blocks are much larger than expected is abandoned. */
+  /**
+   * Returns the size at which a batch whose blocks are much larger than expected is abandoned. The
+   * largest block does not count, because it would take the longest to fetch again.
+   */
   long maxBytes() {
     return Math.min(MAX_BYTES, target.maxBatchBytes());
   }
 
-  /** Adds a block, and passes all blocks that are now in order to the target. */
-  void add(long number, Bytes block) {
-    if (!contains(number)) {
-      reject(Rejection.UNEXPECTED_ELEMENT, number, "it was not requested");
-    } else if (!isOver() && waiting.putIfAbsent(number, block) == null) {
-      waitingBytes += block.length();
-      drain();
-      isAbandoned |= waitingBytes > maxBytes();
+  /** Adds the blocks of one response, and passes all blocks that are now in order to the target. */
+  void add(List<Payload> blocks) {
+    for (Payload next : blocks) {
+      if (!contains(next.number())) {
+        reject(Rejection.UNEXPECTED_ELEMENT, next.number(), "it was not requested");
+      } else if (!isOver() && waiting.putIfAbsent(next.number(), next.block()) == null) {
+        waitingBytes += next.block().length();
+        largestBytes = Math.max(largestBytes, next.block().length());
+        drain();
+      }
     }
+    isAbandoned |= waitingBytes - largestBytes > maxBytes();
+  }
+
+  /** Returns the number of the missing block that other blocks in this batch are waiting for. */
+  OptionalLong gap() {
+    return waiting.isEmpty() || isOver() ? OptionalLong.empty() : target.next();
   }
 
   private void drain() {

@@ -14,6 +14,7 @@ import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SigningException;
@@ -37,9 +38,10 @@ import org.slf4j.LoggerFactory;
  * replaced its CA. Peers and orderers grant access according to their own, current configuration,
  * so the node simply asks them for the next blocks, until one of those blocks admits it.
  *
- * <p><b>The ledger has stalled</b> although later blocks exist. The node asks the sources that
- * gossip is not asking. If that does not help, the channel waits. Only a join block that is ahead
- * of the ledger moves the ledger past the gap, because only an operator can supply such a block.
+ * <p><b>The ledger has stalled</b> although later blocks exist and no large block is arriving. The
+ * node asks the sources that gossip is not asking. If that does not help, the channel waits. Only a
+ * join block that is ahead of the ledger moves the ledger past the gap, because only an operator
+ * can supply such a block.
  *
  * <p>Confined to the follower's loop, except for {@link #problem}.
  */
@@ -71,6 +73,9 @@ public final class CatchUp implements FetchTarget {
   /** The height at the last check, and the last time that the ledger grew or lacked nothing. */
   private long height;
 
+  private long stalledNanos;
+
+  /** The time when the ledger stalled or, if later, when a large block last made progress. */
   private long progressNanos;
 
   /**
@@ -98,7 +103,8 @@ public final class CatchUp implements FetchTarget {
 
   /** Starts watching the ledger. */
   public void start() {
-    progressNanos = ports.now().elapsedNanos();
+    stalledNanos = ports.now().elapsedNanos();
+    progressNanos = stalledNanos;
     check();
   }
 
@@ -112,9 +118,26 @@ public final class CatchUp implements FetchTarget {
     Now now = ports.now();
     if (height != ledger.height() || !hasLaterBlocks()) {
       height = ledger.height();
+      stalledNanos = now.elapsedNanos();
       progressNanos = now.elapsedNanos();
       wasDenied = false;
       silent.clear();
+      problem = "";
+    } else {
+      checkStalled(now);
+    }
+    fetcher.wake();
+  }
+
+  private void checkStalled(Now now) {
+    ports
+        .loop()
+        .when(
+            ports.gossip().respondingPeers(now.since(stalledNanos)),
+            this::responding,
+            failure -> {});
+    if (follower.pollArriving()) {
+      progressNanos = now.elapsedNanos();
       problem = "";
     } else if (isBeforeJoinBlock() && isGapPermanent(now)) {
       ledger.joinBlock().ifPresent(block -> follower.skipTo(ledger.joinNumber(), block));
@@ -125,7 +148,18 @@ public final class CatchUp implements FetchTarget {
               .formatted(Long.toUnsignedString(height));
       LOG.warn("channel '{}' is waiting: {}", ports.gossip().channel(), problem);
     }
-    fetcher.wake();
+  }
+
+  /** Gossip's own request for the next block may be what these peers are answering. */
+  private void responding(List<PkiId> peers) {
+    if (sources.peersAbove(height).stream().anyMatch(peer -> peers.contains(peer.pkiId()))) {
+      arriving();
+    }
+  }
+
+  @Override
+  public void arriving() {
+    follower.markArriving();
   }
 
   private boolean hasLaterBlocks() {

@@ -22,6 +22,9 @@ interface FetchTarget {
   /** Returns the memory available for the blocks of one batch. */
   long maxBatchBytes();
 
+  /** Called repeatedly while a large block of the current batch is making progress. */
+  default void arriving() {}
+
   /**
    * Verifies and stores the block that is needed next.
    *

@@ -7,11 +7,14 @@ import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.delivery.DeliveryWindow;
 import dev.hearsay.domain.delivery.OrdererSelector;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.OrdererListener;
+import dev.hearsay.domain.time.Progress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -36,7 +39,7 @@ final class OrdererSource implements BlockSource {
   private @Nullable Fetch current;
   private long lastDelivery;
 
-  /** The number of consecutive timeouts. A block may be too large for the usual timeout. */
+  /** The number of consecutive timeouts. A client may not report the progress of a large block. */
   private int timeouts;
 
   OrdererSource(HistoryPorts ports, Supplier<OrderingService> orderers) {
@@ -83,6 +86,11 @@ final class OrdererSource implements BlockSource {
     }
 
     @Override
+    public void receiving(long delivery, int bytes) {
+      during(delivery, Duration.ZERO, fetch -> fetch.advance(bytes));
+    }
+
+    @Override
     public void ended(long delivery, DeliveryEnd cause, String detail) {
       during(delivery, Duration.ZERO, fetch -> fetch.finish(cause, detail));
     }
@@ -92,7 +100,9 @@ final class OrdererSource implements BlockSource {
   private final class Fetch {
     private final long delivery = ++lastDelivery;
     private final DeliveryWindow window = new DeliveryWindow();
+    private final Progress progress = new Progress();
     private final Orderer orderer;
+    private final FetchTarget target;
     private final Batch batch;
     private final Consumer<BatchResult> done;
 
@@ -101,6 +111,7 @@ final class OrdererSource implements BlockSource {
 
     Fetch(Orderer orderer, FetchTarget target, Consumer<BatchResult> done) {
       this.orderer = orderer;
+      this.target = target;
       this.batch =
           new Batch(
               target,
@@ -133,7 +144,7 @@ final class OrdererSource implements BlockSource {
     }
 
     private void checkProgress(long awaited) {
-      if (next == awaited) {
+      if (next == awaited && !progress.isArriving(ports.now())) {
         timeouts = Math.min(timeouts + 1, MAX_DOUBLINGS);
         finish(DeliveryEnd.LAGGING, "it does not respond");
       } else {
@@ -141,10 +152,18 @@ final class OrdererSource implements BlockSource {
       }
     }
 
+    void advance(int bytes) {
+      progress.advance(bytes, ports.now());
+      if (progress.isArriving(ports.now())) {
+        target.arriving();
+      }
+    }
+
     void receive(Bytes block) {
+      progress.complete(ports.now());
       timeouts = 0;
       window.received(block.length());
-      batch.add(next++, block);
+      batch.add(List.of(new Payload(next++, block, List.of())));
       if (next == batch.range().to() || batch.isOver()) {
         finish(DeliveryEnd.SUCCESS, "it did not send the blocks");
         return;

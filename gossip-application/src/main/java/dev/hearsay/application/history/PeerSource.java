@@ -22,6 +22,10 @@ import java.util.stream.Collectors;
  * Fetches batches with state transfer requests. The source stays with one peer for as long as that
  * peer supplies complete batches. A Fabric peer serves only eleven blocks per request, so a batch
  * consists of several requests that are sent together.
+ *
+ * <p>A response ends early if its blocks are large. The omitted blocks are then requested one by
+ * one, so that the large blocks do not have to be fetched again. A request does not time out while
+ * the peer may be sending the response.
  */
 final class PeerSource implements BlockSource {
 
@@ -33,6 +37,9 @@ final class PeerSource implements BlockSource {
 
   private static final int MAX_REQUESTS = 8;
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+  /** How often to check whether a response is still arriving. */
+  private static final Duration RECHECK = Duration.ofSeconds(1);
 
   private final HistoryPorts ports;
   private final LongFunction<List<NetworkMember>> candidates;
@@ -75,15 +82,23 @@ final class PeerSource implements BlockSource {
   private final class Fetch {
     private final NetworkMember peer;
     private final TransferPeer state;
+    private final FetchTarget target;
     private final Batch batch;
     private final Consumer<BatchResult> done;
     private final List<RemoteStateRequest> requests = new ArrayList<>();
     private final List<RemoteStateRequest> unanswered = new ArrayList<>();
     private boolean isFinished;
 
+    /** The time of the last request or response. */
+    private long activeNanos;
+
+    /** The number of timers that have been set. Only the latest timer has any effect. */
+    private long timers;
+
     Fetch(NetworkMember peer, FetchTarget target, Consumer<BatchResult> done) {
       this.peer = peer;
       this.state = stateOf(peer);
+      this.target = target;
       this.done = done;
       long perRequest = state.span() + 1;
       BlockRange range = target.range(Math.min(size.blocks(), MAX_REQUESTS * perRequest));
@@ -96,16 +111,46 @@ final class PeerSource implements BlockSource {
     }
 
     void start() {
-      unanswered.addAll(requests);
-      requests.forEach(range ->
+      send(requests, batch.range().to() - batch.range().from());
+    }
+
+    private void send(List<RemoteStateRequest> ranges, long count) {
+      activeNanos = ports.now().elapsedNanos();
+      unanswered.addAll(ranges);
+      checkAfter(TIMEOUT.plus(size.timeFor(count)), ++timers);
+      ranges.forEach(range ->
           ports
               .loop()
               .when(
                   ports.gossip().fetch(peer.address(), range),
                   blocks -> receive(range, blocks),
                   failure -> {}));
-      Duration transfer = size.timeFor(batch.range().to() - batch.range().from());
-      ports.loop().after(TIMEOUT.plus(transfer), this::finish);
+    }
+
+    private void checkAfter(Duration delay, long timer) {
+      ports
+          .loop()
+          .after(
+              delay,
+              () -> {
+                if (!isFinished && timer == timers) {
+                  ports
+                      .loop()
+                      .when(
+                          ports.gossip().respondingPeers(ports.now().since(activeNanos)),
+                          responding -> check(responding, timer),
+                          failure -> finish());
+                }
+              });
+    }
+
+    private void check(List<PkiId> responding, long timer) {
+      if (responding.contains(peer.pkiId())) {
+        target.arriving();
+        checkAfter(RECHECK, timer);
+      } else if (timer == timers) {
+        finish();
+      }
     }
 
     /**
@@ -114,12 +159,22 @@ final class PeerSource implements BlockSource {
      */
     private void receive(RemoteStateRequest range, List<Payload> blocks) {
       unanswered.remove(range);
-      blocks.forEach(payload -> batch.add(payload.number(), payload.block()));
+      activeNanos = ports.now().elapsedNanos();
+      batch.add(blocks);
       if (isFinished) {
         size.learn(batch);
         batch.finish(Outcome.SILENT, "");
       } else if (unanswered.isEmpty()) {
+        batch.gap().ifPresentOrElse(number -> fillGap(number, range), this::finish);
+      }
+    }
+
+    /** Requests an omitted block, unless the last response has shown that the peer lacks it. */
+    private void fillGap(long number, RemoteStateRequest answered) {
+      if (number == answered.first()) {
         finish();
+      } else {
+        send(List.of(new RemoteStateRequest(number, number)), 1);
       }
     }
 

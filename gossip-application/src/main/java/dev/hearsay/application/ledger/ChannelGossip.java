@@ -19,6 +19,7 @@ import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -63,6 +64,9 @@ public interface ChannelGossip {
 
   /** Requests unverified blocks from a peer. The stage has no timeout. Thread-safe. */
   CompletionStage<List<Payload>> fetch(PeerAddress peer, RemoteStateRequest range);
+
+  /** Lists the peers that may be sending a large response to a request of the given age. */
+  CompletionStage<List<PkiId>> respondingPeers(Duration requestAge);
 
   /** Sends a message to the other candidates in the channel's leader election. */
   void gossip(LeadershipMessage message);

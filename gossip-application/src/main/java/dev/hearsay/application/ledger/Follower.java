@@ -58,6 +58,7 @@ public final class Follower {
   private boolean isRunningSteps;
   private boolean isWaitingForNode;
   private boolean nodeLacksHeight;
+  private boolean isArriving;
 
   /**
    * Creates a follower that does nothing until {@link #start} is called.
@@ -86,6 +87,18 @@ public final class Follower {
   public void join(ChannelConfig config) {
     awaitNode(
         gossip.join(config), () -> awaitNode(gossip.updateHeight(height(), lastHash()), () -> {}));
+  }
+
+  /** Records that a large block, which may be the next one, is making progress. */
+  public void markArriving() {
+    isArriving = true;
+  }
+
+  /** Returns whether {@link #markArriving} has been called since the last call to this method. */
+  public boolean pollArriving() {
+    boolean wasArriving = isArriving;
+    isArriving = false;
+    return wasArriving;
   }
 
   // ---- Steps

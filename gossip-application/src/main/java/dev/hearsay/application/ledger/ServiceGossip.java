@@ -19,6 +19,7 @@ import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content.LeadershipMessage;
 import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
@@ -83,6 +84,11 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
   @Override
   public CompletionStage<Void> publish(long number, Bytes block) {
     return service.gossipBlock(channel, number, block);
+  }
+
+  @Override
+  public CompletionStage<List<PkiId>> respondingPeers(Duration requestAge) {
+    return service.respondingPeers(requestAge);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.hearsay.application.node;
 
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.domain.connection.Messenger;
+import dev.hearsay.domain.connection.Transfer;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
@@ -10,6 +11,7 @@ import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.TagRules;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +52,17 @@ final class BlockFetches {
         fetch.peer(),
         new GossipMessage(nonce, fetch.channel(), TagRules.tagFor(fetch.range()), fetch.range()),
         now);
+  }
+
+  /** Replies with the peers that may be sending a large response to a request of the given age. */
+  void listResponding(long ticket, Duration requestAge, Now now) {
+    long requestNanos = now.elapsedNanos() - requestAge.toNanos();
+    List<PkiId> peers =
+        messenger.transfers().stream()
+            .filter(transfer -> transfer.progress().mayCarryResponse(requestNanos, now))
+            .map(Transfer::peer)
+            .toList();
+    outputs.reply(ticket, new Reply.Responding(peers));
   }
 
   /**

@@ -116,6 +116,8 @@ final class CommandHandler {
           components.outputs.reply(
               ticket, new Reply.Queued(components.connections.queuedMessages()));
       case Command.FetchBlocks fetch -> components.blockFetches.send(ticket, fetch, now);
+      case Command.ListResponding(var age) ->
+          components.blockFetches.listResponding(ticket, age, now);
       case Command.Stop end -> {
         stop.run();
         done(ticket);

@@ -124,6 +124,8 @@ public final class GossipNode implements DrivenNode {
           components.verifications.complete(completed, now);
       case Input.TimerDue timer -> timer(timer);
       case Input.LinkUp(var link, var info) -> components.connections.linkUp(link, info, now);
+      case Input.Receiving(var link, int bytes) ->
+          components.connections.receiving(link, bytes, now);
       case Input.Writable(var link) -> components.connections.writable(link, now);
       case Input.LinkDown(var link, var cause, String detail) ->
           components.connections.linkDown(link, cause, detail, now);

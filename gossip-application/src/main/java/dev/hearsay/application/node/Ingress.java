@@ -59,6 +59,11 @@ public final class Ingress implements CommListener {
   }
 
   @Override
+  public void receiving(LinkId link, int bytes) {
+    inputs.accept(new Input.Receiving(link, bytes));
+  }
+
+  @Override
   public void writable(LinkId link) {
     inputs.accept(new Input.Writable(link));
   }

@@ -67,6 +67,9 @@ public sealed interface Input {
   /** An envelope has arrived. Holds the decoded message, or the reason why decoding failed. */
   record Received(LinkId link, Decoded<SignedMessage> message, int bytes) implements Input {}
 
+  /** More bytes of a large message have arrived. */
+  record Receiving(LinkId link, int bytes) implements Input {}
+
   /** A link is ready to accept more data. */
   record Writable(LinkId link) implements Input {}
 
@@ -329,6 +332,9 @@ public sealed interface Input {
      */
     record FetchBlocks(ChannelId channel, PeerAddress peer, Content.RemoteStateRequest range)
         implements Command {}
+
+    /** Lists the peers that may be sending a large response to a request of the given age. */
+    record ListResponding(Duration requestAge) implements Command {}
 
     /** Stops the node and closes its links. */
     record Stop() implements Command {}

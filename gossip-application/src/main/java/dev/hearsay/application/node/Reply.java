@@ -31,6 +31,9 @@ public sealed interface Reply {
   /** The unverified blocks that a peer returned. */
   record Fetched(List<Payload> blocks) implements Reply {}
 
+  /** The peers that may be sending a large response. */
+  record Responding(List<PkiId> peers) implements Reply {}
+
   /** The command was rejected. */
   sealed interface Refused extends Reply {}
 

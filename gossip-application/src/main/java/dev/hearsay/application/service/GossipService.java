@@ -13,6 +13,7 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -162,6 +163,12 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
   default CompletionStage<List<Content.Payload>> fetchBlocks(
       ChannelId channel, PeerAddress peer, Content.RemoteStateRequest range) {
     return CompletableFuture.failedStage(new UnsupportedOperationException("fetchBlocks"));
+  }
+
+  /** Lists the peers that may be sending a large response to a request of the given age. */
+  @InternalApi
+  default CompletionStage<List<PkiId>> respondingPeers(Duration requestAge) {
+    return CompletableFuture.completedStage(List.of());
   }
 
   /** Connects to a bootstrap or anchor peer, retrying until it responds. */

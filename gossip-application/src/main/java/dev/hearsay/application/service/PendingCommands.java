@@ -58,6 +58,7 @@ public final class PendingCommands {
       case Reply.Acked acked -> acked;
       case Reply.Queued queued -> queued;
       case Reply.Fetched fetched -> fetched;
+      case Reply.Responding responding -> responding;
       case Reply.UnknownChannel(var channel) -> throw new UnknownChannelException(channel);
       case Reply.UnusableConfig(var channel, String detail) ->
           throw new IllegalArgumentException(

@@ -44,6 +44,7 @@ import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.port.SecurityCheck;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -515,6 +516,14 @@ public final class RunningNode implements GossipService {
     return commands
         .request(new Command.FetchBlocks(channel, peer, range))
         .thenApply(reply -> reply instanceof Reply.Fetched(var blocks) ? blocks : List.of());
+  }
+
+  @InternalApi
+  @Override
+  public CompletionStage<List<PkiId>> respondingPeers(Duration requestAge) {
+    return commands
+        .request(new Command.ListResponding(requestAge))
+        .thenApply(reply -> reply instanceof Reply.Responding(var peers) ? peers : List.of());
   }
 
   @Override

@@ -4,6 +4,7 @@ package dev.hearsay.application.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.commit.ChannelLifecycle;
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.testing.Chain;
 import dev.hearsay.application.testing.ChannelFixture;
 import dev.hearsay.domain.event.GossipEvent;
@@ -101,5 +102,21 @@ class BackfillTest extends ChannelFixture {
     loop.advance(10);
 
     assertThat(gossip.served()).hasSize(7);
+  }
+
+  @Test
+  void ordererIsNotLeftWhileALargeBlockArrives() {
+    leadership = Leadership.STATIC;
+    join(CHAIN, 6);
+
+    for (int second = 0; second < 120; second++) {
+      loop.advance(1);
+      orderer.sendPart(100_000);
+    }
+
+    assertThat(orderer.requests).containsOnlyOnce(5L);
+    orderer.send(CHAIN.block(5));
+    loop.advance(0);
+    assertThat(ledger.first()).isEqualTo(5);
   }
 }

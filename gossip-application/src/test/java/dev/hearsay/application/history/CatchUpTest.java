@@ -4,8 +4,11 @@ package dev.hearsay.application.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.commit.ChannelLifecycle;
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.testing.Chain;
 import dev.hearsay.application.testing.ChannelFixture;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.PkiId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,5 +75,36 @@ class CatchUpTest extends ChannelFixture {
 
     assertThat(ledger.height()).isEqualTo(2);
     assertThat(gossip.reportedHeight).isEqualTo(2);
+  }
+
+  @Test
+  void ledgerNeitherSkipsNorWarnsNorAsksWhileALargeBlockArrives() {
+    ledger.store(CHAIN, 0, 1);
+    gossip.peer("peer", 0, 7, CHAIN::block);
+    gossip.isSilent = true;
+    gossip.responding.add(new PkiId(Bytes.utf8("peer")));
+    ChannelLifecycle channel = join(CHAIN, 5);
+
+    loop.advance(600);
+
+    assertThat(ledger.height()).isEqualTo(2);
+    assertThat(channel.waiting()).isEmpty();
+    assertThat(gossip.lateResponses).isEmpty();
+  }
+
+  @Test
+  void leaderDoesNotAskAgainForABlockThatItsOrdererIsSending() {
+    leadership = Leadership.STATIC;
+    ledger.store(CHAIN, 0, 1);
+    gossip.peer("peer", 5, 7, CHAIN::block);
+    join(CHAIN, 5);
+
+    for (int second = 0; second < 120; second++) {
+      loop.advance(1);
+      orderer.sendPart(100_000);
+    }
+
+    assertThat(orderer.requests).containsExactly(2L);
+    assertThat(ledger.height()).isEqualTo(2);
   }
 }

@@ -23,6 +23,7 @@ import dev.hearsay.domain.message.Content.RemoteStateRequest;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,9 @@ public final class FakeGossip implements ChannelGossip {
 
   /** The responses that are held back while {@link #isSilent} is set. */
   public final List<Runnable> lateResponses = new ArrayList<>();
+
+  /** The peers that are sending a large message. */
+  public final List<PkiId> responding = new ArrayList<>();
 
   public boolean isSilent;
   public long reportedHeight;
@@ -124,6 +128,11 @@ public final class FakeGossip implements ChannelGossip {
             new PkiId(Bytes.utf8(name)), Endpoint.of(name, 7051), Endpoint.NONE, Bytes.EMPTY, none);
     return new ChannelPeer(
         member, new Content.Properties(height, /* leftChannel= */ false, List.of()), none);
+  }
+
+  @Override
+  public CompletionStage<List<PkiId>> respondingPeers(Duration requestAge) {
+    return CompletableFuture.completedStage(List.copyOf(responding));
   }
 
   @Override

@@ -31,6 +31,11 @@ public final class FakeOrderer implements OrdererClient {
     Objects.requireNonNull(listener).received(current, block);
   }
 
+  /** Reports the progress of a large block in response to the last request. */
+  public void sendPart(int bytes) {
+    Objects.requireNonNull(listener).receiving(current, bytes);
+  }
+
   @Override
   public void start(OrdererListener next) {
     listener = next;

@@ -28,7 +28,8 @@ import java.util.Optional;
  *       Pull requests nothing while these ranges are arriving.
  *   <li>Blocks that the {@link BlockGate} would reject are not requested.
  *   <li>Blocks that are already {@link InTransit} are not requested.
- *   <li>Blocks are skipped once {@link LostBlockDetector} concludes that no peer has them.
+ *   <li>Blocks are skipped once {@link LostBlockDetector} concludes that no peer has them, unless
+ *       the lowest of them is arriving.
  * </ul>
  *
  * <p>{@link ChannelBlocks} owns the fetcher and notifies it of block events, the heights that peers
@@ -107,8 +108,8 @@ final class BlockFetcher {
             delivered, pending, receiver::comesInParts, this::gapTimeout, services.timers());
     TransferPeers ranges = new TransferPeers(peers, services.randomness());
     this.lost = new LostBlockDetector(delivered, peers, ranges, settings);
-    this.largePushes = new LargePushDetector(delivered);
-    this.requests = new BlockRequests(gate.lookAhead());
+    this.requests = new BlockRequests(gate.lookAhead(), services.messenger());
+    this.largePushes = new LargePushDetector(delivered, peers, requests, services.messenger());
     this.stateTransfer =
         new StateTransfer(
             channel,
@@ -211,8 +212,8 @@ final class BlockFetcher {
   /**
    * Called when a peer has pushed a valid block in one piece, even if it was not the first copy.
    */
-  void pushedWhole(long number, int bytes, Now now) {
-    largePushes.pushed(number, bytes, now);
+  void pushedWhole(long number, int bytes, PkiId from, Now now) {
+    largePushes.pushed(number, bytes, from, now);
   }
 
   // ---- duplicate and rejected copies
@@ -336,11 +337,19 @@ final class BlockFetcher {
 
   private void giveUpWhatIsLost(Now now) {
     long bound = lost.lostBelow(now);
-    if (bound != delivered.height() && delivered.maySkip()) {
+    if (bound != delivered.height()
+        && delivered.maySkip()
+        && !isArriving(delivered.height(), now)) {
       receiver.giveUpBelow(bound, now);
       missing.check();
       stateTransfer.request(now);
     }
+  }
+
+  private boolean isArriving(long number, Now now) {
+    return requests.isArriving(number, now)
+        || receiver.comesInParts(number)
+        || pending.contains(number);
   }
 
   /** Tells the pull mechanism which blocks are wanted, and receives the pulled blocks. */

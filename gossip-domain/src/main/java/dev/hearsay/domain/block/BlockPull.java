@@ -150,7 +150,7 @@ final class BlockPull implements PullMediator {
 
   @Override
   public void onRequest(PkiId owner, List<Bytes> names, Now now) {
-    requests.sent(owner, names.stream().map(BlockPull::numberOf).toList(), now);
+    requests.sent(owner, names.stream().map(BlockPull::numberOf).toList(), /* isPull= */ true, now);
   }
 
   @Override

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
+import dev.hearsay.domain.connection.Messenger;
+import dev.hearsay.domain.connection.Transfer;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Tracks the blocks that this node has requested by lazy push, pull or state transfer.
@@ -16,25 +19,32 @@ import java.util.Map;
  *   <li>A block is not requested again while the response may still be in transit. The timeout is
  *       based on the expected size of the response and the speed of earlier responses. It is zero
  *       for small responses.
+ *   <li>A request does not time out while the peer is sending a large message that may be the
+ *       response.
  *   <li>The size of the first large block cannot be predicted, so requests for that block time out
- *       too early. To compensate, the timeout increases when many peers in a row fail to answer a
- *       request for the same block.
+ *       too early if the transport does not report progress. To compensate, the timeout increases
+ *       when many peers in a row fail to answer a request for the same block.
  * </ul>
  */
 final class BlockRequests {
 
   private static final int REMEMBERED = 4_096;
+  private static final int REMEMBERED_PER_PEER = 8;
   private static final int PEERS_BEFORE_BACKOFF = 6;
   private static final int MAX_DOUBLINGS = 4;
 
   /** The number of timeouts to wait before asking an unresponsive peer for the same block again. */
   private static final int TIMEOUTS_BEFORE_REPEAT = 4;
 
+  /** How often to check whether a response is still arriving. */
+  private static final Duration RECHECK = Duration.ofMillis(250);
+
   private record PeerBlock(PkiId peer, long number) {}
 
   /** A single request message, which may ask for several blocks. */
   private static final class Request {
-    private final int blocks;
+    private final long expectedBytes;
+    private final boolean isPull;
     private final long sentNanos;
 
     /**
@@ -50,26 +60,36 @@ final class BlockRequests {
 
     private boolean isAnswered;
 
-    Request(int blocks, long sentNanos) {
-      this.blocks = blocks;
+    Request(long expectedBytes, boolean isPull, long sentNanos) {
+      this.isPull = isPull;
+      this.expectedBytes = expectedBytes;
       this.sentNanos = sentNanos;
     }
   }
 
   private final LookAhead lookAhead;
+  private final Messenger messenger;
   private final TransferTimeEstimate responseTime = new TransferTimeEstimate();
   private final Map<PeerBlock, Request> byPeerAndBlock = BoundedCollections.map(REMEMBERED);
   private final Map<Long, Request> latest = BoundedCollections.map(REMEMBERED);
-  private final Map<PkiId, Request> latestToPeer = BoundedCollections.map(REMEMBERED);
+  private final Map<PkiId, Set<Request>> recentByPeer = BoundedCollections.map(REMEMBERED);
 
-  BlockRequests(LookAhead lookAhead) {
+  BlockRequests(LookAhead lookAhead, Messenger messenger) {
+    this.messenger = messenger;
     this.lookAhead = lookAhead;
   }
 
-  /** Records a request. */
-  void sent(PkiId peer, List<Long> numbers, Now now) {
-    Request request = new Request(numbers.size(), now.elapsedNanos());
-    latestToPeer.put(peer, request);
+  /**
+   * Records a request.
+   *
+   * @param isPull whether the response is an update rather than a range
+   */
+  void sent(PkiId peer, List<Long> numbers, boolean isPull, Now now) {
+    long expectedBytes = (long) lookAhead.blocksUpTo(numbers.size()) * lookAhead.blockBytes();
+    Request request = new Request(expectedBytes, isPull, now.elapsedNanos());
+    recentByPeer
+        .computeIfAbsent(peer, first -> BoundedCollections.set(REMEMBERED_PER_PEER))
+        .add(request);
     for (long number : numbers) {
       Request samePeer = byPeerAndBlock.remove(new PeerBlock(peer, number));
       Request anyPeer = latest.remove(number);
@@ -99,11 +119,13 @@ final class BlockRequests {
     }
   }
 
-  /** Records that a peer sent an empty response to the latest request. */
+  /**
+   * Records that a peer sent an empty update. It ends all pulls from the peer, because it does not
+   * specify which request it answers.
+   */
   void declined(PkiId peer) {
-    Request request = latestToPeer.remove(peer);
-    if (request != null) {
-      request.isAnswered = true;
+    for (Request request : recentByPeer.getOrDefault(peer, Set.of())) {
+      request.isAnswered |= request.isPull;
     }
   }
 
@@ -120,14 +142,38 @@ final class BlockRequests {
   }
 
   /**
-   * Returns the time until the latest request for the block times out, or zero or less if no
+   * Returns how much longer the block is certain to count as requested, or zero or less if no
    * request is outstanding.
    */
   Duration timeLeft(long number, Now now) {
+    if (isArriving(number, now)) {
+      return RECHECK;
+    }
     Request request = latest.get(number);
     return request == null || request.isAnswered
         ? Duration.ZERO
         : timeoutOf(request).plus(backoffOf(request)).minus(now.since(request.sentNanos));
+  }
+
+  /** Returns whether a peer that was asked for the block may be sending the response. */
+  boolean isArriving(long number, Now now) {
+    for (Transfer transfer : messenger.transfers()) {
+      Request request = byPeerAndBlock.get(new PeerBlock(transfer.peer(), number));
+      if (request != null && mayAnswer(transfer, request, now)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns whether a transfer may be the response to any request. */
+  boolean mayBeResponse(Transfer transfer, Now now) {
+    return recentByPeer.getOrDefault(transfer.peer(), Set.of()).stream()
+        .anyMatch(request -> mayAnswer(transfer, request, now));
+  }
+
+  private static boolean mayAnswer(Transfer transfer, Request request, Now now) {
+    return !request.isAnswered && transfer.progress().mayCarryResponse(request.sentNanos, now);
   }
 
   /** Returns whether the peer recently failed to answer a request for the block. */
@@ -140,8 +186,7 @@ final class BlockRequests {
   }
 
   private Duration timeoutOf(Request request) {
-    return responseTime.timeoutFor(
-        (long) lookAhead.blocksUpTo(request.blocks) * lookAhead.blockBytes());
+    return responseTime.timeoutFor(request.expectedBytes);
   }
 
   private static Duration backoffOf(Request request) {

@@ -267,7 +267,7 @@ public final class ChannelBlocks {
                   .get(number)
                   .ifPresent(valid ->
                       fetcher.pushedWhole(
-                          number, Math.min(valid.weight(), message.signed().weight()), now));
+                          number, Math.min(valid.weight(), message.signed().weight()), from, now));
             }
           });
     }
@@ -450,7 +450,7 @@ public final class ChannelBlocks {
     listener.accept(new BlockEvent.Delivered(block, isBelow(number, delivered.height())), now);
     Optional<PkiId> pusher = fetcher.delivered(number, copy.route(), now);
     if (copy.isPushed() && !copy.isAssembled()) {
-      fetcher.pushedWhole(number, copy.envelope().weight(), now);
+      fetcher.pushedWhole(number, copy.envelope().weight(), copy.from(), now);
     }
     if (copy.isPushed()) {
       forward(block.message(), number, copy.from(), now);

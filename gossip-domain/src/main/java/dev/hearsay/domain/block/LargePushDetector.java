@@ -3,8 +3,12 @@ package dev.hearsay.domain.block;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.domain.connection.Messenger;
+import dev.hearsay.domain.connection.Transfer;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.time.Now;
+import dev.hearsay.domain.time.Progress;
 import dev.hearsay.domain.time.SlowLink;
 import java.time.Duration;
 import java.util.Map;
@@ -14,10 +18,14 @@ import java.util.Set;
  * Delays fetching a new block while peers are pushing large blocks in one piece, as Fabric peers
  * do.
  *
- * <p>News of a large block spreads in milliseconds, but the block itself takes seconds per hop, and
- * transports do not report partially received messages. This class therefore measures the time from
- * the moment a block would normally be fetched until the block arrives by push. It delays the
- * fetching of later blocks by that time. There is no delay while pushed blocks are small.
+ * <p>News of a large block spreads in milliseconds, but the block itself takes seconds per hop.
+ * This class therefore measures the time from the moment a block would normally be fetched until
+ * the block arrives by push. It delays the fetching of later blocks by that time. There is no delay
+ * while pushed blocks are small.
+ *
+ * <p>Fetching is also delayed while a member of the local organization is sending a large message
+ * that was not requested. The message may be anything, so each member is waited for only once until
+ * it pushes a valid large block.
  */
 final class LargePushDetector {
 
@@ -27,13 +35,23 @@ final class LargePushDetector {
   private static final int REMEMBERED = 1_024;
 
   private final DeliveredBlocks delivered;
+  private final BlockPeers peers;
+  private final BlockRequests requests;
+  private final Messenger messenger;
   private final BlockSizeEstimate size = new BlockSizeEstimate();
   private final TransferTimeEstimate delay = new TransferTimeEstimate();
   private final Map<Long, Long> awaitedSinceNanos = BoundedCollections.map(REMEMBERED);
   private final Set<Long> measured = BoundedCollections.set(REMEMBERED);
 
-  LargePushDetector(DeliveredBlocks delivered) {
+  /** When this node began to wait for each peer that has not pushed a valid block since. */
+  private final Map<PkiId, Long> senderSinceNanos = BoundedCollections.map(REMEMBERED);
+
+  LargePushDetector(
+      DeliveredBlocks delivered, BlockPeers peers, BlockRequests requests, Messenger messenger) {
     this.delivered = delivered;
+    this.peers = peers;
+    this.requests = requests;
+    this.messenger = messenger;
   }
 
   /**
@@ -45,7 +63,20 @@ final class LargePushDetector {
       return false;
     }
     long since = awaitedSinceNanos.computeIfAbsent(number, first -> now.elapsedNanos());
-    return !now.hasPassed(delay.timeoutFor(size.bytes()), since);
+    return !now.hasPassed(delay.timeoutFor(size.bytes()), since)
+        || messenger.transfers().stream().anyMatch(transfer -> mayBePush(transfer, now));
+  }
+
+  private boolean mayBePush(Transfer transfer, Now now) {
+    PkiId sender = transfer.peer();
+    if (!transfer.progress().isArriving(now)
+        || requests.mayBeResponse(transfer, now)
+        || peers.ofOwnOrg().stream().noneMatch(peer -> peer.pkiId().equals(sender))) {
+      return false;
+    }
+    long since = senderSinceNanos.computeIfAbsent(sender, first -> now.elapsedNanos());
+    return transfer.progress().mayCarryResponse(since, now)
+        && !now.hasPassed(Progress.MAX_WAIT_FOR_PUSH, since);
   }
 
   /**
@@ -57,8 +88,9 @@ final class LargePushDetector {
   }
 
   /** Records the first push of a valid block, even if the block was already fetched. */
-  void pushed(long number, int bytes, Now now) {
+  void pushed(long number, int bytes, PkiId from, Now now) {
     if (bytes >= SlowLink.LARGE_BYTES && measured.add(number)) {
+      senderSinceNanos.remove(from);
       Long since = awaitedSinceNanos.get(number);
       size.add(bytes);
       delay.learn(bytes, since == null ? Duration.ZERO : now.since(since));

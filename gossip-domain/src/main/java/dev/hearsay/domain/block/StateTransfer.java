@@ -37,8 +37,8 @@ import java.util.Optional;
  * follow. These requests extend only a limited distance beyond the lowest missing block, because a
  * ledger cannot append later blocks until that block arrives.
  *
- * <p>A request times out after three seconds, or later if its blocks are large. A late response is
- * still accepted. The blocks are verified like any others.
+ * <p>A request times out after three seconds, or later if {@link BlockRequests} still expects it. A
+ * late response is still accepted. The blocks are verified like any others.
  */
 final class StateTransfer {
 
@@ -209,7 +209,8 @@ final class StateTransfer {
   private void send(TransferPeers.Target target, Now now) {
     long nonce = randomness.nextLong();
     requests.add(new Request(nonce, target.peer().pkiId(), target.range()));
-    allRequests.sent(target.peer().pkiId(), RangeReader.numbersOf(target.range()), now);
+    allRequests.sent(
+        target.peer().pkiId(), RangeReader.numbersOf(target.range()), /* isPull= */ false, now);
     messenger.send(target.peer().address(), message(nonce, target.range()), now);
     timers.schedule(RESPONSE_TIMEOUT, new BlockTimer.StateResponseOverdue(nonce));
   }

@@ -229,6 +229,11 @@ public final class Connections {
         .orElse(true);
   }
 
+  /** Returns the transfers of large messages to this node. See {@link Messenger#transfers}. */
+  public List<Transfer> transfers() {
+    return context.links().transfers();
+  }
+
   /** Returns the number of open links. */
   public int links() {
     return context.links().openLinks();
@@ -333,6 +338,14 @@ public final class Connections {
 
   private void rejectLate(String source) {
     context.countRejection(Rejection.LINK_ENDED, source, "");
+  }
+
+  /**
+   * Handles the progress of a large message. Progress counts only on an open link, whose peer is
+   * authenticated.
+   */
+  public void receiving(LinkId id, int bytes, Now now) {
+    context.links().find(id).ifPresent(link -> context.links().advance(link, bytes, now));
   }
 
   /** Resumes sending on a link that has become writable again. */

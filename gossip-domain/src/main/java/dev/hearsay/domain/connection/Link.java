@@ -9,6 +9,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.LinkInfo;
+import dev.hearsay.domain.time.Progress;
 import java.util.List;
 import java.util.Optional;
 
@@ -89,10 +90,12 @@ final class Link {
   private final LinkId id;
   private final Purpose purpose;
   private final ReceiveWindow receiveWindow;
+  private final Progress progress = new Progress();
   private State state = new State.Dialling();
   private boolean handshakeSent;
   private boolean down;
   private boolean writable = true;
+  private boolean hasSentLargeMessage;
   private int unsentBytes;
   private List<BlockId> unsentBlocks = List.of();
 
@@ -112,6 +115,16 @@ final class Link {
 
   ReceiveWindow receiveWindow() {
     return receiveWindow;
+  }
+
+  /** Returns the progress of the large incoming messages. */
+  Progress progress() {
+    return progress;
+  }
+
+  /** Returns whether a large message has begun to travel in either direction. */
+  boolean hasCarriedLargeMessage() {
+    return hasSentLargeMessage || progress.hasStarted();
   }
 
   State state() {
@@ -191,6 +204,7 @@ final class Link {
    */
   void markSaturated(int bytes, List<BlockId> blocks) {
     writable = false;
+    hasSentLargeMessage |= bytes > Progress.STEP_BYTES;
     unsentBytes = bytes;
     unsentBlocks = blocks;
   }

@@ -22,7 +22,8 @@ import java.util.Optional;
  * one of them automatically. If both are still open after the grace period, the side with the
  * higher PKI-ID closes the link that it dialed. This node never closes an inbound link for being a
  * duplicate, because a Fabric peer at the other end would then lose messages and presume that this
- * node is dead (comm §11).
+ * node is dead (comm §11). A link that has carried a large message stays open too, because the rest
+ * of the message may need longer than a closing link is given.
  */
 final class LinkOpener {
 
@@ -163,6 +164,7 @@ final class LinkOpener {
   private void closeDuplicate(Peer peer, Now now) {
     Optional<Link> own = peer.outboundLink().filter(link -> isPastGracePeriod(link, now));
     if (own.isPresent()
+        && !own.get().hasCarriedLargeMessage()
         && peer.openInboundLinks().stream().anyMatch(link -> isPastGracePeriod(link, now))) {
       closing.close(own.get(), true);
       sender.flush(peer);

@@ -30,6 +30,7 @@ final class LinkTable {
   private final Map<LinkId, Link> links = new LinkedHashMap<>();
   private final Set<LinkId> pendingHandshakes = new LinkedHashSet<>();
   private final Map<PkiId, Peer> peers = new LinkedHashMap<>();
+  private final Map<LinkId, Transfer> transfers = new LinkedHashMap<>();
   private int openLinks;
   private int sweepAt = MIN_SWEEP;
 
@@ -72,6 +73,7 @@ final class LinkTable {
   /** Marks an open link as closing. */
   void close(Link link, Link.State.Closing state) {
     link.setState(state);
+    transfers.remove(link.id());
     openLinks--;
   }
 
@@ -83,7 +85,21 @@ final class LinkTable {
     link.setState(new Link.State.Discarded());
     link.receiveWindow().close();
     links.remove(link.id());
+    transfers.remove(link.id());
     pendingHandshakes.remove(link.id());
+  }
+
+  /** Records the progress of a large message, unless the link is not open. */
+  void advance(Link link, int bytes, Now now) {
+    if (link.state() instanceof Link.State.Open open) {
+      link.progress().advance(bytes, now);
+      transfers.computeIfAbsent(link.id(), id -> new Transfer(open.peerId(), link.progress()));
+    }
+  }
+
+  /** Returns one transfer for each open link that has reported progress. */
+  List<Transfer> transfers() {
+    return List.copyOf(transfers.values());
   }
 
   /** Returns all links, oldest first. */

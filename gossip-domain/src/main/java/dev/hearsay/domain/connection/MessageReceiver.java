@@ -33,6 +33,7 @@ final class MessageReceiver {
   void received(
       Link link, ConnectionInfo peer, Decoded<SignedMessage> message, int bytes, Now now) {
     link.receiveWindow().received();
+    link.progress().complete(now);
     int weight = bytes;
     switch (message) {
       case Decoded.Value<SignedMessage>(SignedMessage signed) -> {

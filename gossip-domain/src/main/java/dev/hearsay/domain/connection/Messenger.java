@@ -9,6 +9,7 @@ import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.time.Now;
+import java.util.List;
 
 /**
  * The interface for sending messages to other nodes. Every method returns immediately, and none
@@ -50,6 +51,12 @@ public interface Messenger {
    * congested and the block is queued for another member that will forward it.
    */
   boolean isSending(PkiId peer, BlockId block);
+
+  /**
+   * Returns the transfers of large messages to this node, including those that have stalled or
+   * ended on a link that is still open.
+   */
+  List<Transfer> transfers();
 
   /**
    * Checks whether any peer is listening at an endpoint. The result is reported to {@link

@@ -14,6 +14,7 @@ import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.time.Now;
+import dev.hearsay.domain.time.Progress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Streams a channel's blocks from one orderer at a time, starting at the ledger height. The stream
  * switches to another orderer if the current one fails, sends an invalid block, or sends nothing
- * while other orderers or peers have more blocks.
+ * while other orderers or peers have more blocks. An orderer is not silent while a large block is
+ * making {@link Progress}.
  *
  * <p>The stream does not keep a position of its own. It uses the ledger height, which also advances
  * when blocks arrive from other peers.
@@ -102,6 +104,7 @@ public final class BlockStream {
     private final long delivery;
     private final long openedNanos;
     private final DeliveryWindow window = new DeliveryWindow();
+    private final Progress progress = new Progress();
 
     /** The number of the next block that this orderer will send. */
     private long next;
@@ -142,6 +145,7 @@ public final class BlockStream {
      */
     void received(Bytes block, Now arrival, Now now) {
       next++;
+      progress.complete(arrival);
       window.received(block.length());
       hasOldBlocks &= busyNanos == null || !arrival.hasPassed(IDLE_TIME, busyNanos);
       markBusy(arrival);
@@ -240,12 +244,13 @@ public final class BlockStream {
   }
 
   /**
-   * Returns whether a former orderer has been used for long enough. The time doubles whenever the
-   * orderer has sent nothing, because it may be sending a large block over a slow link.
+   * Returns whether a former orderer has been used for long enough. Its first block is not cut off.
+   * The time doubles whenever the orderer has sent nothing, in case the client reports no progress.
    */
   private boolean isOverdue(Source former, Now now) {
     int doublings = Math.min(silentFallbacks, MAX_DOUBLINGS);
-    return now.hasPassed(settings.lagTimeout().multipliedBy(1L << doublings), former.openedNanos);
+    return now.hasPassed(settings.lagTimeout().multipliedBy(1L << doublings), former.openedNanos)
+        && (former.busyNanos != null || !former.progress.isArriving(now));
   }
 
   private void retryListedOrderers(Source former, Now now) {
@@ -288,6 +293,11 @@ public final class BlockStream {
     boolean wereAllTried = fruitlessSwitches >= orderers.orderers().size();
     if (isReached && !wereAllTried) {
       servedNanos = now.elapsedNanos();
+    }
+    if (current.progress.isArriving(now)) {
+      servedNanos = now.elapsedNanos();
+      current.upToDateNanos = now.elapsedNanos();
+      return;
     }
     boolean isSilent = now.hasPassed(silence(), current.receivedNanos);
     if (isSilent && orderers.consensusType().equals(BYZANTINE_FAULT_TOLERANT)) {
@@ -367,6 +377,19 @@ public final class BlockStream {
   private boolean hasServed(Source ended, Now now) {
     return now.hasPassed(MIN_CONNECTION_LIFETIME, ended.openedNanos)
         && !isBelow(ended.next, heightOfOthers(ended));
+  }
+
+  /**
+   * Handles the progress of a large block.
+   *
+   * @return whether the current orderer is sending a block at the minimum rate
+   */
+  public boolean receiving(long delivery, int bytes, Now now) {
+    if (source == null || source.delivery != delivery) {
+      return false;
+    }
+    source.progress.advance(bytes, now);
+    return source.progress.isArriving(now);
   }
 
   /**

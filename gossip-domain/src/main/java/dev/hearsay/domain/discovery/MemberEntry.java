@@ -16,7 +16,8 @@ import dev.hearsay.domain.trust.VerifiedMessage;
  *
  * @param member the view of the member that other packages see
  * @param time the timestamp of the member's newest heartbeat
- * @param heardNanos when that heartbeat arrived, on the monotonic clock
+ * @param heardNanos when that heartbeat arrived or, if later, when a large message from the member
+ *     last made progress; on the monotonic clock
  * @param relayed whether that heartbeat has already been forwarded to other peers
  * @param reported whether the member is known only from a peer's list of dead members, and has
  *     never been seen alive by this node
@@ -108,6 +109,11 @@ record MemberEntry(
   MemberEntry withSecretFrom(Update copy) {
     return new MemberEntry(
         copy.member(member.internalEndpoint()), org, time, heardNanos, relayed, reported);
+  }
+
+  /** Returns this entry with a later sign of life. */
+  MemberEntry heardAt(long nanos) {
+    return new MemberEntry(member, org, time, nanos, relayed, reported);
   }
 
   /** Returns this entry with its newest heartbeat marked as forwarded. */

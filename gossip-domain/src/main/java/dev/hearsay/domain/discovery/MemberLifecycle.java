@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.discovery;
 
+import dev.hearsay.domain.connection.Transfer;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.AliveCause;
 import dev.hearsay.domain.event.GossipEvent.DeathCause;
@@ -196,14 +197,18 @@ final class MemberLifecycle {
 
   /**
    * Declares members dead if they have not sent a heartbeat within {@code aliveExpirationTimeout}.
-   * The check is skipped if this process has just resumed from a pause, because heartbeats that
-   * arrived during the pause may still be waiting to be read.
+   * The progress of a large message counts as a heartbeat, because heartbeats wait behind it. The
+   * check is skipped if this process has just resumed from a pause, because heartbeats that arrived
+   * during the pause may still be waiting to be read.
    *
    * @return the members that were declared dead
    */
   List<MemberEntry> expireSilentMembers(Now now) {
     boolean wasPaused = checkPauses.isOverdue(now);
     checkPauses.recordCheck(now);
+    for (Transfer transfer : node.services().messenger().transfers()) {
+      table.markHeard(transfer.peer(), transfer.progress().provenNanos());
+    }
     List<MemberEntry> silent =
         wasPaused ? List.of() : table.silentFor(settings.aliveExpirationTimeout(), now);
     silent.forEach(entry -> markDead(entry, DeathCause.SILENT, now));

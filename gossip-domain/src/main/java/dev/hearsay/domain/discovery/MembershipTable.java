@@ -257,6 +257,12 @@ final class MembershipTable {
     (isAlive(known.pkiId()) ? alive : dead).put(known.pkiId(), known.afterRelay());
   }
 
+  /** Records a sign of life from a live member. This change is not externally visible. */
+  void markHeard(PkiId member, long nanos) {
+    alive.computeIfPresent(
+        member, (id, known) -> nanos - known.heardNanos() > 0 ? known.heardAt(nanos) : known);
+  }
+
   void markDead(MemberEntry entry) {
     alive.remove(entry.pkiId());
     dead.put(entry.pkiId(), entry);

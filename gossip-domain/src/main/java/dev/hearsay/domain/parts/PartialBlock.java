@@ -9,6 +9,8 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.parts.PartMessage.Announcement;
 import dev.hearsay.domain.parts.PartMessage.Part;
 import dev.hearsay.domain.time.Now;
+import dev.hearsay.domain.time.Progress;
+import dev.hearsay.domain.time.SlowLink;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -27,8 +29,9 @@ final class PartialBlock {
   private static final int MAX_FORWARDED_COPIES = 4;
 
   /**
-   * The longest time for which a source can keep this node from fetching the block elsewhere, no
-   * matter what size the source claims for the block.
+   * The time for which a source can keep this node from fetching the block elsewhere, no matter
+   * what size the source claims for the block. A source that sends faster than 1.5 Mbit/s gets up
+   * to {@link Progress#MAX_WAIT_FOR_PUSH}.
    */
   private static final Duration OVERDUE_AFTER = Duration.ofSeconds(20);
 
@@ -47,6 +50,10 @@ final class PartialBlock {
   private final Map<Integer, Integer> partsPerShare = new HashMap<>();
   private int completeShares;
   private long bytes;
+
+  /** The size of the parts that have arrived for this block and for the blocks ahead of it. */
+  private long progressBytes;
+
   private boolean hasStarted;
   private boolean isOverdue;
   private boolean isFinished;
@@ -131,6 +138,7 @@ final class PartialBlock {
       deadlines.firstPartArrived(now);
     }
     deadlines.partArrived(part.bytes().length(), now);
+    progressBytes += part.bytes().length();
     parts.put(part.index(), part.bytes().compact());
     bytes += part.bytes().length();
     if (partsPerShare.merge(layout.shareOf(part.index()), 1, Integer::sum) == layout.rounds()
@@ -175,6 +183,7 @@ final class PartialBlock {
   // ---- deadlines
 
   void partOfEarlierBlockArrived(PartialBlock earlier, Part part, Now now) {
+    progressBytes += part.bytes().length();
     deadlines.partOfEarlierBlockArrived(earlier.deadlines, part.bytes().length(), now);
   }
 
@@ -192,7 +201,8 @@ final class PartialBlock {
 
   /** Asks the source for the missing parts if they are late. */
   void check(boolean isInStream, Now now) {
-    isOverdue = now.hasPassed(OVERDUE_AFTER, createdNanos);
+    boolean isSlow = now.hasPassed(SlowLink.timeFor(progressBytes * 2 / 3), createdNanos);
+    isOverdue = now.hasPassed(isSlow ? OVERDUE_AFTER : Progress.MAX_WAIT_FOR_PUSH, createdNanos);
     if (deadlines.isLate(isInStream, now)) {
       deadlines.requested(now);
       BitSet missing = new BitSet();

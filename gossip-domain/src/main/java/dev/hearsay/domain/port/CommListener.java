@@ -27,6 +27,19 @@ public interface CommListener {
    */
   void received(LinkId link, Envelope envelope);
 
+  /**
+   * Reports that more bytes of a large message have arrived. The node then knows that the sender is
+   * alive, although its heartbeats and responses are waiting behind the message. Without these
+   * reports, the node closes a link on which one message takes longer than the peer expiration
+   * timeout.
+   *
+   * <p>A transport should call this method after about every 80 KiB of a message, and must not call
+   * it for a message of less than 64 KiB.
+   *
+   * @param bytes the number of the message's bytes that have arrived since the previous report
+   */
+  default void receiving(LinkId link, int bytes) {}
+
   /** Reports that the link is writable again after {@link Comm#write} returned false. */
   void writable(LinkId link);
 

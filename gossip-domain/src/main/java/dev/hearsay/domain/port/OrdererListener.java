@@ -17,6 +17,12 @@ public interface OrdererListener {
   void received(long delivery, Bytes block);
 
   /**
+   * Reports that more bytes of a large block have arrived, as {@link CommListener#receiving} does
+   * for a link. Without these reports, an orderer that is sending a large block seems to be silent.
+   */
+  default void receiving(long delivery, int bytes) {}
+
+  /**
    * Reports that a delivery has ended or failed to start. Called once per delivery, unless the
    * delivery was canceled.
    *

@@ -5,6 +5,7 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.connection.Connections;
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.PeerAddress;
+import dev.hearsay.domain.connection.Transfer;
 import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
@@ -13,6 +14,7 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.time.Now;
+import java.util.List;
 
 /** Sends messages either through {@link PushGossip} or directly through {@link Connections}. */
 @InternalApi
@@ -60,6 +62,11 @@ public final class GossipMessenger implements Messenger {
   @Override
   public boolean isSending(PkiId peer, BlockId block) {
     return connections.isSending(peer, block);
+  }
+
+  @Override
+  public List<Transfer> transfers() {
+    return connections.transfers();
   }
 
   @Override

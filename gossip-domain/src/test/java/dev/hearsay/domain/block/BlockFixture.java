@@ -4,6 +4,7 @@ package dev.hearsay.domain.block;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.connection.Reachable;
+import dev.hearsay.domain.connection.Transfer;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.id.BlockId;
@@ -178,6 +179,7 @@ final class BlockFixture {
     /** The blocks that are still being sent to every peer. */
     final Set<Long> sending = new LinkedHashSet<>();
 
+    final List<Transfer> transfers = new ArrayList<>();
     long unsentBytes;
     int checks;
     int outOfOrder;
@@ -218,6 +220,11 @@ final class BlockFixture {
               responder,
               new BlockMemory(settings.checks()),
               this::happened);
+    }
+
+    @Override
+    public List<Transfer> transfers() {
+      return transfers;
     }
 
     private StateTransferResponder responder() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.block.BlockFixture.Node;
 import dev.hearsay.domain.block.BlockFixture.Sent;
+import dev.hearsay.domain.connection.Transfer;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.DataDigest;
@@ -17,6 +18,7 @@ import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.Tag;
+import dev.hearsay.domain.time.Progress;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -254,5 +256,47 @@ final class SlowTransfersTest {
     GossipMessage message = new GossipMessage(1, BlockFixture.CHANNEL, Tag.CHAN_OR_ORG, request);
     source.receive(node.identity, message, fixture.time.now());
     fixture.advanceMillis(5);
+  }
+
+  // ---- messages that make progress
+
+  /** Lets a peer send one large message from now on. */
+  private void streamFrom(Node peer, int seconds) {
+    Progress progress = new Progress();
+    node.transfers.add(new Transfer(peer.identity.pkiId(), progress));
+    for (int second = 0; second < seconds; second++) {
+      fixture.time.after(Duration.ofSeconds(second), now -> progress.advance(100_000, now));
+    }
+  }
+
+  @Test
+  void blockIsNeitherRequestedAgainNorSkippedWhileItsResponseArrives() {
+    responsesTake(Duration.ofSeconds(600));
+    publish(source, fixture.block(0));
+    node.push(1);
+    fixture.advanceMillis(300);
+    assertThat(asked()).hasSize(1);
+
+    streamFrom(source, 600);
+    fixture.advance(Duration.ofSeconds(601));
+
+    assertThat(asked()).hasSize(1);
+    assertThat(node.givenUp).isEmpty();
+    assertThat(node.delivered).containsExactly(1L, 0L);
+  }
+
+  @Test
+  void largeMessageThatWasNotRequestedDelaysFetchingOnlyOnceAndForThreeMinutes() {
+    streamFrom(source, 1_000);
+    fixture.advanceMillis(1);
+    publish(source, fixture.block(0));
+
+    fixture.advance(Duration.ofSeconds(175));
+    assertThat(asked()).isEmpty();
+    fixture.advance(Duration.ofSeconds(15));
+    publish(source, fixture.block(1));
+    fixture.advance(Duration.ofSeconds(10));
+
+    assertThat(node.delivered).containsExactly(0L, 1L);
   }
 }

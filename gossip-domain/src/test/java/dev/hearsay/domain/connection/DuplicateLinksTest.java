@@ -11,6 +11,7 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.LinkEnd;
+import dev.hearsay.domain.time.Progress;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,28 @@ class DuplicateLinksTest {
     assertThat(node.comm.finished).isEmpty();
     assertThat(node.comm.aborted).isEmpty();
     assertThat(node.connections.links()).isEqualTo(2);
+  }
+
+  @Test
+  void linkOnWhichALargeMessageIsArrivingStaysOpen() {
+    LinkId own = node.openOutbound(ANN);
+    node.openInbound(ANN);
+    node.connections.receiving(own, Progress.STEP_BYTES, node.now());
+
+    node.advance(GRACE);
+
+    assertThat(node.comm.finished).isEmpty();
+  }
+
+  @Test
+  void linkOnWhichALargeMessageIsBeingSentStaysOpen() {
+    node.comm.busy.add(node.openOutbound(ANN));
+    node.send(ANN, Lane.MEMBERSHIP, "x".repeat(2 * Progress.STEP_BYTES));
+    node.openInbound(ANN);
+
+    node.advance(GRACE);
+
+    assertThat(node.comm.finished).isEmpty();
   }
 
   @Test

@@ -144,4 +144,15 @@ class MessageReceiverTest {
 
     assertThat(node.listener.received).isEmpty();
   }
+
+  @Test
+  void progressCountsOnlyWhileTheLinkIsAuthenticatedAndOpen() {
+    node.connections.receiving(node.acceptLink(ConnectionsFixture.ZOE), LARGE, node.now());
+    node.connections.receiving(link, LARGE, node.now());
+    assertThat(node.connections.transfers()).map(Transfer::peer).containsExactly(ANN.pkiId());
+
+    node.connections.disconnect(ANN.pkiId(), "dead", node.now());
+    node.connections.receiving(link, LARGE, node.now());
+    assertThat(node.connections.transfers()).isEmpty();
+  }
 }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Which orderer is asked when, and for which blocks. */
@@ -290,6 +291,20 @@ class BlockStreamTest {
 
     assertThat(delivery.requests).hasSize(2);
     assertThat(delivery.stream.view().suspicions()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100000, 1", "1000, 2"})
+  void ordererIsKeptWhileALargeBlockArrivesButNotIfItTrickles(int bytesPerSecond, int requests) {
+    DeliveryFixture delivery = DeliveryFixture.staticLeader("one", "two");
+    delivery.statedHeight = 2;
+
+    for (int second = 0; second < 60; second++) {
+      delivery.stream.receiving(1, bytesPerSecond, delivery.time.now());
+      delivery.time.advance(Duration.ofSeconds(1));
+    }
+
+    assertThat(delivery.requests).hasSize(requests);
   }
 
   @Test

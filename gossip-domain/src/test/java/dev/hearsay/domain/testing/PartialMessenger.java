@@ -3,6 +3,7 @@ package dev.hearsay.domain.testing;
 
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.PeerAddress;
+import dev.hearsay.domain.connection.Transfer;
 import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
@@ -10,6 +11,7 @@ import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.time.Now;
+import java.util.List;
 
 /** Has empty queues and fails on every command, for tests that override what they expect. */
 public abstract class PartialMessenger implements Messenger {
@@ -47,6 +49,11 @@ public abstract class PartialMessenger implements Messenger {
   @Override
   public boolean isSending(PkiId peer, BlockId block) {
     return false;
+  }
+
+  @Override
+  public List<Transfer> transfers() {
+    return List.of();
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.hearsay.testkit.benchmarks;
 
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.PeerAddress;
+import dev.hearsay.domain.connection.Transfer;
 import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
@@ -10,6 +11,7 @@ import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.time.Now;
+import java.util.List;
 
 /** A messenger that discards everything. */
 final class NoMessenger implements Messenger {
@@ -37,6 +39,11 @@ final class NoMessenger implements Messenger {
   @Override
   public boolean isSending(PkiId peer, BlockId block) {
     return false;
+  }
+
+  @Override
+  public List<Transfer> transfers() {
+    return List.of();
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.SecretEnvelope;
 import dev.hearsay.domain.port.LinkEnd;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -70,6 +71,29 @@ public abstract class CommFlowContract extends CommTestBed {
     alice().writeAll(out, List.of(first, large));
 
     assertThat(bob().recorder().awaitEnvelopes(in, 2)).containsExactly(first, large);
+  }
+
+  @Test
+  void progressIsReportedOnlyForLargeMessagesAndInBothDirections() {
+    LinkId out = alice().connect(1, bob());
+    LinkId in = bob().recorder().awaitInbound().link();
+
+    assertProgress(alice(), out, bob(), in);
+    assertProgress(bob(), in, alice(), out);
+  }
+
+  private void assertProgress(CommStation writer, LinkId out, CommStation reader, LinkId in) {
+    long size = 4 * 1024 * 1024;
+    reader.comm().request(in, PLENTY);
+
+    writer.writeAll(out, Collections.nCopies(8, ENVELOPE_OF_32_KIB));
+    reader.recorder().awaitEnvelopes(in, 8);
+    assertThat(reader.recorder().progress(in)).isZero();
+
+    writer.writeAll(out, List.of(Envelope.unsigned(Bytes.wrap(new byte[(int) size]))));
+    reader.recorder().awaitEnvelopes(in, 9);
+    assertThat(reader.recorder().progress(in))
+        .isBetween(reportsProgress() ? size * 9 / 10 : 0, size * 11 / 10);
   }
 
   @Test

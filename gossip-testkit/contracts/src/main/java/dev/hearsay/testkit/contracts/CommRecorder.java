@@ -12,7 +12,9 @@ import dev.hearsay.domain.port.LinkInfo;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -39,6 +41,7 @@ public final class CommRecorder implements CommListener {
   private final Set<LinkId> up = new TreeSet<>();
   private final Set<LinkId> down = new TreeSet<>();
   private final Set<LinkId> inCall = new TreeSet<>();
+  private final Map<LinkId, Long> progress = new TreeMap<>();
 
   /** Creates a recorder whose {@code await} methods fail after 20 s. */
   public CommRecorder() {
@@ -65,6 +68,27 @@ public final class CommRecorder implements CommListener {
   @Override
   public void received(LinkId link, Envelope envelope) {
     record(link, new CommReport.Received(link, envelope), () -> checkUp(link, "received"));
+  }
+
+  @Override
+  public void receiving(LinkId link, int bytes) {
+    withLock(() -> {
+      checkUp(link, "receiving");
+      if (down.contains(link)) {
+        violations.add(link + ": receiving after linkDown");
+      }
+      progress.merge(link, (long) bytes, Long::sum);
+    });
+  }
+
+  /** Returns the total number of bytes in the progress reports for {@code link}. */
+  long progress(LinkId link) {
+    lock.lock();
+    try {
+      return progress.getOrDefault(link, 0L);
+    } finally {
+      lock.unlock();
+    }
   }
 
   @Override

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
  * order.
  *
  * <p>Methods such as {@link #secured()} describe optional capabilities of a transport. By default,
- * the tests expect every capability. If a subclass overrides one of these methods to return false,
- * the tests expect that capability to be absent.
+ * the tests expect every capability except {@link #reportsProgress()}. If a subclass overrides one
+ * of these methods to return false, the tests expect that capability to be absent.
  */
 public abstract class CommTestBed {
 
@@ -56,6 +56,14 @@ public abstract class CommTestBed {
    */
   protected boolean tellsTheDialledSideWhy() {
     return true;
+  }
+
+  /**
+   * Returns whether the transport always reports the progress of a large message. The default is
+   * false, in which case reports are optional, but must be correct.
+   */
+  protected boolean reportsProgress() {
+    return false;
   }
 
   @BeforeEach

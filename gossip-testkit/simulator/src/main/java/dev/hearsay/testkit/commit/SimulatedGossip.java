@@ -20,6 +20,7 @@ import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.LeadershipMessage;
 import dev.hearsay.domain.message.Content.Payload;
@@ -34,6 +35,7 @@ import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.trust.MessageSigner;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
 import dev.hearsay.testkit.simulation.SimulatedNode;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -160,6 +162,12 @@ public class SimulatedGossip implements ChannelGossip {
 
   private GossipMessage message(Content content) {
     return new GossipMessage(0, channel, Tag.CHAN_AND_ORG, content);
+  }
+
+  @Override
+  public CompletionStage<List<PkiId>> respondingPeers(Duration requestAge) {
+    return request(new Command.ListResponding(requestAge))
+        .thenApply(reply -> ((Reply.Responding) reply).peers());
   }
 
   @Override

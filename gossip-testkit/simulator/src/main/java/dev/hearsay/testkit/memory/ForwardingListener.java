@@ -30,6 +30,11 @@ public interface ForwardingListener extends CommListener {
   }
 
   @Override
+  default void receiving(LinkId link, int bytes) {
+    target().receiving(link, bytes);
+  }
+
+  @Override
   default void writable(LinkId link) {
     target().writable(link);
   }

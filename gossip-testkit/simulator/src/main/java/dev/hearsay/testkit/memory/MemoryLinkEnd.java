@@ -5,6 +5,7 @@ import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.LinkInfo;
+import dev.hearsay.domain.time.Progress;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A link end is in one of three states: dialing (outbound links only), up or down. Data from the
  * other side stays in {@code inTransit} until the {@link Delivery} delivers it. A message then
  * stays in {@code unread} until the node requests it. If the writer's {@link Uplink} has limited
- * bandwidth, a message waits in the writer's {@code flow} queue before either of these stages.
+ * bandwidth, a message waits in the writer's {@code flow} queue before either of these stages. Only
+ * such a link reports the progress of a large message.
  */
 final class MemoryLinkEnd {
 
@@ -55,6 +57,9 @@ final class MemoryLinkEnd {
      * window. Without it, the window would shrink permanently.
      */
     record Lost(long cost) implements Signal {}
+
+    /** More bytes of the next envelope. */
+    record Fragment(int bytes) implements Signal {}
 
     /** The writer may write more. */
     record Writable() implements Signal {}
@@ -232,9 +237,13 @@ final class MemoryLinkEnd {
     }
     if (flow == null) {
       onSent.run();
-    } else {
-      flow.send(WireSize.of(envelope), onSent);
+      return;
     }
+    int rest = WireSize.of(envelope);
+    for (; rest > Progress.STEP_BYTES; rest -= Progress.STEP_BYTES) {
+      flow.send(Progress.STEP_BYTES, () -> signal(new Signal.Fragment(Progress.STEP_BYTES)));
+    }
+    flow.send(rest, onSent);
   }
 
   private void discardUnsent() {
@@ -328,7 +337,7 @@ final class MemoryLinkEnd {
       to.receive(signal, ownerName(), way.signalDelay());
     } else if (signal instanceof Signal.Opened) {
       to.timeOutDial();
-    } else {
+    } else if (!(signal instanceof Signal.Fragment)) {
       halfOpen = true;
     }
   }
@@ -403,6 +412,11 @@ final class MemoryLinkEnd {
       case Signal.Message message -> {
         unread.add(message);
         readRequested();
+      }
+      case Signal.Fragment(int bytes) -> {
+        if (requested > 0 && unread.isEmpty()) {
+          owner.report(listener -> listener.receiving(id, bytes));
+        }
       }
       case Signal.Lost(long cost) -> acknowledge(cost);
       case Signal.Writable() -> owner.report(listener -> listener.writable(id));
