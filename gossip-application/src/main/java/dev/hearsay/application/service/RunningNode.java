@@ -237,6 +237,8 @@ public final class RunningNode implements GossipService {
   private void put(Input input) {
     if (input.isUrgent()) {
       queue.putUrgent(input);
+    } else if (input instanceof Input.Receiving) {
+      queue.putLazily(input); // On a fast link, the complete message follows immediately.
     } else {
       queue.put(input);
     }

@@ -18,8 +18,8 @@ import java.time.Duration;
 public final class Progress {
 
   /**
-   * The number of bytes of one message that Hearsay's transports receive between two reports. It is
-   * larger than a part of a block, so ordinary messages cause no reports.
+   * The number of bytes of one message that Hearsay's transports receive between two reports. On a
+   * slow link, the parts of a block are smaller than this and cause no reports.
    */
   public static final int STEP_BYTES = 80 * 1024;
 
