@@ -560,10 +560,11 @@ public final class Committer implements ChannelLedger, AutoCloseable {
   }
 
   /**
-   * Returns the number of the first block that is stored and verified, or empty if there is none.
+   * Returns the number of the first stored block, or empty if there is none. Block 0 is not counted
+   * until all blocks are verified, because callers take it as the sign of a complete ledger.
    */
   public OptionalLong firstStored() {
-    long first = verified.first();
+    long first = higher(ledger.first(), lower(verified.first(), 1));
     return isBelow(first, ledger.height()) ? OptionalLong.of(first) : OptionalLong.empty();
   }
 
