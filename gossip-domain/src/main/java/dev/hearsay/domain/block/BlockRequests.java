@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
+import java.util.Collections;
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.Transfer;
 import dev.hearsay.domain.id.PkiId;
@@ -124,7 +125,7 @@ final class BlockRequests {
    * specify which request it answers.
    */
   void declined(PkiId peer) {
-    for (Request request : recentByPeer.getOrDefault(peer, Set.of())) {
+    for (Request request : recentByPeer.getOrDefault(peer, Collections.emptySet())) {
       request.isAnswered |= request.isPull;
     }
   }
@@ -168,7 +169,7 @@ final class BlockRequests {
 
   /** Returns whether a transfer may be the response to any request. */
   boolean mayBeResponse(Transfer transfer, Now now) {
-    return recentByPeer.getOrDefault(transfer.peer(), Set.of()).stream()
+    return recentByPeer.getOrDefault(transfer.peer(), Collections.emptySet()).stream()
         .anyMatch(request -> mayAnswer(transfer, request, now));
   }
 
