@@ -60,6 +60,11 @@ public final class BlockLogDirectory implements LedgerStore {
   }
 
   @Override
+  public boolean contains(JoinBlock channel) {
+    return Files.exists(fileOf(channel));
+  }
+
+  @Override
   public boolean isOptional() {
     return true;
   }

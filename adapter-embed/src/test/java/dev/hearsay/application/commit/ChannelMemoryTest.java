@@ -3,14 +3,18 @@
 package dev.hearsay.application.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.fixtures.SampleNetwork;
+import dev.hearsay.ledger.BlockLogDirectory;
+import dev.hearsay.wire.config.FabricBlockFormat;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,10 +50,23 @@ class ChannelMemoryTest {
   }
 
   @Test
-  void addedChannelsLeaveThreeQuartersOfTheHeap(@TempDir Path folder) {
-    ChannelConfig channel = new SampleNetwork(folder).channels("mychannel").getFirst().config();
+  void addedChannelsLeaveThreeQuartersOfTheHeapUnlessTheyHaveALedger(@TempDir Path folder) {
+    SampleNetwork network = new SampleNetwork(folder);
+    JoinBlock channel = network.channels("mychannel").getFirst();
+    LedgerStore ledgers =
+        new BlockLogDirectory(folder.resolve("ledgers"), network.crypto(), new FabricBlockFormat())
+            .withoutBackfill();
+    IntConsumer addTo =
+        joined ->
+            ChannelMemory.requireRoomFor(
+                channel, Collections.nCopies(joined, channel), ledgers, 64L * MEGABYTE);
 
-    assertThat(ChannelMemory.fit(Collections.nCopies(140, channel), 64L * MEGABYTE)).isTrue();
-    assertThat(ChannelMemory.fit(Collections.nCopies(180, channel), 64L * MEGABYTE)).isFalse();
+    addTo.accept(140);
+    assertThatThrownBy(() -> addTo.accept(180))
+        .isInstanceOf(SetupException.class)
+        .hasMessageContaining("a heap of 64 MB has no room for more channels");
+
+    ledgers.open(channel).close();
+    assertThatCode(() -> addTo.accept(180)).doesNotThrowAnyException();
   }
 }

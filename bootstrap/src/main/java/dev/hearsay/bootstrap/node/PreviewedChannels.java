@@ -55,7 +55,7 @@ final class PreviewedChannels implements ChannelHost {
   @Override
   public void join(JoinBlock start) {
     JoinBlock file = ChannelFile.read(Path.of(start.source()));
-    ChannelMemory.requireRoomFor(file, channels.values());
+    ChannelMemory.requireRoomFor(file, channels.values(), startup.commit().ledgers());
     joinAll(List.of(file));
   }
 

@@ -178,7 +178,7 @@ public final class ChannelManager implements AutoCloseable {
       throw new IllegalStateException("channel '" + start.channel() + "' has already been added");
     }
     if (!configured.contains(start.channel())) {
-      ChannelMemory.requireRoomFor(start, joinBlocks);
+      ChannelMemory.requireRoomFor(start, joinBlocks, node.ports().ledgers());
     }
     joinBlocks.add(start);
     try {

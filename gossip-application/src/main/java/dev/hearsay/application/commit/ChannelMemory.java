@@ -65,21 +65,27 @@ public final class ChannelMemory {
   }
 
   /**
-   * Checks that one more channel leaves the rest of the heap to the node's buffers.
+   * Checks that one more channel leaves the rest of the heap to the node's buffers. A channel that
+   * already has a ledger is exempt, so that a restart or an upgrade does not drop any channels.
    *
    * @throws SetupException if it does not
    */
-  public static void requireRoomFor(JoinBlock added, Collection<JoinBlock> joined) {
-    long heap = Runtime.getRuntime().maxMemory();
-    if (!fit(
-        Stream.concat(joined.stream(), Stream.of(added)).map(JoinBlock::config).toList(), heap)) {
+  public static void requireRoomFor(
+      JoinBlock added, Collection<JoinBlock> joined, LedgerStore ledgers) {
+    requireRoomFor(added, joined, ledgers, Runtime.getRuntime().maxMemory());
+  }
+
+  static void requireRoomFor(
+      JoinBlock added, Collection<JoinBlock> joined, LedgerStore ledgers, long heap) {
+    Stream<JoinBlock> all = Stream.concat(joined.stream(), Stream.of(added));
+    if (!ledgers.contains(added) && !fit(all.map(JoinBlock::config).toList(), heap)) {
       throw new SetupException(
           "%s: a heap of %s MB has no room for more channels; increase the heap with -Xmx, or leave a channel"
               .formatted(added.source(), heap >> 20));
     }
   }
 
-  static boolean fit(List<ChannelConfig> channels, long heap) {
+  private static boolean fit(List<ChannelConfig> channels, long heap) {
     return of(channels) - NODE_BYTES <= (heap - NODE_BYTES) / HEAP_SHARE;
   }
 

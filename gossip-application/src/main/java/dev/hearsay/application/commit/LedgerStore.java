@@ -2,6 +2,7 @@
 package dev.hearsay.application.commit;
 
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.Ledger;
 
 /**
@@ -18,6 +19,12 @@ public interface LedgerStore {
    * @throws SetupException if the ledger cannot be used
    */
   Ledger open(JoinBlock channel);
+
+  /** Returns whether a channel is known to have a ledger, because the node has joined it before. */
+  @InternalApi
+  default boolean contains(JoinBlock channel) {
+    return false;
+  }
 
   /**
    * Returns whether these ledgers are optional, meaning that the node keeps them by default and not
@@ -56,6 +63,11 @@ public interface LedgerStore {
       @Override
       public Ledger open(JoinBlock channel) {
         return store.open(channel);
+      }
+
+      @Override
+      public boolean contains(JoinBlock channel) {
+        return store.contains(channel);
       }
 
       @Override

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
-import java.util.Collections;
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.Transfer;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
