@@ -2,6 +2,7 @@
 package dev.hearsay.domain.parts;
 
 import dev.hearsay.domain.time.Now;
+import dev.hearsay.domain.time.SlowLink;
 import java.time.Duration;
 
 /**
@@ -54,8 +55,11 @@ final class WindowSizer {
     return isWithinMinimum(blocks, bytes) || (isFresh && bytes <= windowBytes);
   }
 
-  /** Returns the time to send a block at the last delivery rate, or a huge value if unknown. */
+  /** Returns the time to send a block at the last delivery rate, or else on a slow link. */
   Duration timeFor(int size) {
+    if (bytesPerNano == 0) {
+      return SlowLink.timeFor(size);
+    }
     return Duration.ofNanos((long) (size / bytesPerNano));
   }
 
