@@ -31,8 +31,6 @@ public final class Bytes implements Comparable<Bytes> {
 
   private static final long ODD = 0x9E3779B97F4A7C15L;
 
-  private static final int MAX_HASHED_BYTES = 16 << 10;
-
   private final byte[] array;
   private final int offset;
   private final int length;
@@ -202,12 +200,12 @@ public final class Bytes implements Comparable<Bytes> {
 
   /**
    * Computes the hash code eight bytes at a time. Speed matters because every received message is
-   * hashed, so only the end of a long value is used. The end of a block holds its signatures.
+   * hashed.
    */
   private int computeHash() {
     long sum = length;
     int end = offset + length;
-    int at = Math.max(offset, end - MAX_HASHED_BYTES);
+    int at = offset;
     for (; at + Long.BYTES <= end; at += Long.BYTES) {
       sum = mix(sum, (long) LONGS.get(array, at));
     }
