@@ -271,7 +271,7 @@ final class SlowTransfersTest {
 
   @Test
   void blockIsNeitherRequestedAgainNorSkippedWhileItsResponseArrives() {
-    responsesTake(Duration.ofSeconds(600));
+    responsesTake(Duration.ofMinutes(10));
     publish(source, fixture.block(0));
     node.push(1);
     fixture.advanceMillis(300);

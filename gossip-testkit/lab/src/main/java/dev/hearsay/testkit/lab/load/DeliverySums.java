@@ -4,7 +4,7 @@ package dev.hearsay.testkit.lab.load;
 
 import dev.hearsay.testkit.lab.load.DeliveryReport.Latencies;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
@@ -18,10 +18,10 @@ final class DeliverySums {
   private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-  private final SortedMap<Long, Long> all;
-  private final SortedMap<Long, Long> pushed;
-  private final SortedMap<Long, Long> lastNode;
-  private final SortedMap<Long, Long> lastNodePushOnly;
+  private final NavigableMap<Long, Long> all;
+  private final NavigableMap<Long, Long> pushed;
+  private final NavigableMap<Long, Long> lastNode;
+  private final NavigableMap<Long, Long> lastNodePushOnly;
   private long published;
   private long expected;
   private long deliveries;
@@ -49,7 +49,7 @@ final class DeliverySums {
   }
 
   void discardLatencies() {
-    List.of(all, pushed, lastNode, lastNodePushOnly).forEach(SortedMap::clear);
+    List.of(all, pushed, lastNode, lastNodePushOnly).forEach(NavigableMap::clear);
   }
 
   /** The deliveries of one block. */
@@ -114,7 +114,7 @@ final class DeliverySums {
     return deliveries == expected;
   }
 
-  private static void count(long nanos, SortedMap<Long, Long> times) {
+  private static void count(long nanos, NavigableMap<Long, Long> times) {
     long unit = nanos < SECOND ? MICRO : MILLI;
     times.merge((nanos + unit / 2) / unit * unit, 1L, Long::sum);
   }
