@@ -15,8 +15,9 @@ import java.util.List;
  * determines when the next block can start.
  *
  * <p>A block is in flight until half of the members have acknowledged it, so a minority of slow or
- * dead members does not hold up the others. After that, the block is kept for a while so that
- * missing parts can be resent.
+ * dead members does not hold up the others. As in TCP, the acknowledgments of a later block count
+ * for the blocks before it, whose own acknowledgments may have been lost. After that, a block is
+ * kept for a while so that missing parts can be resent.
  */
 final class DealWindow {
 
@@ -125,6 +126,12 @@ final class DealWindow {
    * retires finished blocks.
    */
   void advance(Now now) {
+    long deliveredTurn =
+        started.stream()
+            .filter(each -> each.deal.hasReachedHalf())
+            .mapToLong(each -> each.turn)
+            .max()
+            .orElse(0);
     for (Started each : started) {
       boolean hasSent = each.deal.send(now);
       if (hasSent || each.isInFlight) {
@@ -133,10 +140,10 @@ final class DealWindow {
       if (hasSent) {
         progressNanos = now.elapsedNanos();
       }
-      if (each.isInFlight && each.deal.hasReachedHalf()) {
+      if (each.isInFlight && each.turn <= deliveredTurn) {
         sizer.delivered(each.start, each.layout.size(), now);
       }
-      each.isInFlight &= !each.deal.hasReachedHalf() && !isStuck(each.layout, now);
+      each.isInFlight &= each.turn > deliveredTurn && !isStuck(each.layout, now);
     }
     started.removeIf(each ->
         each.deal.hasReachedAll()

@@ -272,6 +272,16 @@ final class SpreadingTest {
   }
 
   @Test
+  void blocksWhoseAcknowledgmentsWereLostLeaveTheWindowWithALaterBlock() {
+    fixture.lost = sent -> sent.message() instanceof Status status && status.number() != 4;
+
+    LongStream.rangeClosed(1, 9).forEach(number -> source.publish(fixture.block(number, 500_000)));
+    fixture.advanceMillis(500);
+
+    assertThat(dealtBlocks()).containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L);
+  }
+
+  @Test
   void partsWaitUntilTheSendQueuesHaveRoom() {
     source.room = 0;
     source.publish(fixture.block(1));
