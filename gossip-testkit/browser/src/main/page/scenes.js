@@ -174,7 +174,8 @@ export const SCENES = [
     steps: [
       PUBLISH,
       { action: "strategy", value: () => "prefix-tree", isDue: (network) => hasSettled(network, 1) },
-      { ...PUBLISH, isDue: (network) => since(network, "strategy") > 3000 && areUnited(network) },
+      // The restarted nodes relay to each other only after they have exchanged StateInfo messages, which takes up to 4 s.
+      { ...PUBLISH, isDue: (network) => since(network, "strategy") > 5000 && areUnited(network) },
     ],
     before: (network) => justBefore(splitting(network)),
     look: (network) =>
