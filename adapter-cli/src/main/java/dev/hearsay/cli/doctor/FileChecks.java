@@ -3,6 +3,7 @@
 package dev.hearsay.cli.doctor;
 
 import dev.hearsay.application.base.NodeEndpoints;
+import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.cli.node.LocalCertificate;
 import dev.hearsay.cli.node.NodePreview;
 import dev.hearsay.cli.node.NodeProfile;
@@ -10,6 +11,7 @@ import dev.hearsay.crypto.msp.ChannelOrganizations;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.MessageCryptoService;
@@ -112,6 +114,8 @@ final class FileChecks {
     for (ChannelFile channel : node.channels()) {
       ConfigBlocks.creationTime(channel.block())
           .ifPresent(time -> checkClock(time, channel.file() + " was created at"));
+      ConfigBlocks.maxBlockBytes(channel.block())
+          .ifPresent(bytes -> checkBlockSize(channel.channel(), bytes));
       if (isMember(channel.config(), node.crypto())) {
         checkOrganizations(channel.config());
         server
@@ -137,6 +141,24 @@ final class FileChecks {
                     + " the CAs in %s, or the organization's peers do not have read access")
                 .formatted(channel.file(), own(), settings.mspFolder()));
       }
+    }
+  }
+
+  private void checkBlockSize(ChannelId channel, long allowedBytes) {
+    HeapLimits heap = HeapLimits.ofThisProcess();
+    int configured = settings.transport().limits().sizes().receive();
+    int accepted = heap.largestBlock(configured);
+    if (accepted < allowedBytes) {
+      add(
+          Problem.BLOCKS_TOO_LARGE,
+          "channel %s allows blocks of %s MiB, but the node accepts only %s MiB because of %s"
+              .formatted(
+                  channel,
+                  Math.ceilDiv(allowedBytes, 1 << 20),
+                  accepted >> 20,
+                  accepted == configured
+                      ? "peer.maxRecvMsgSize"
+                      : "its heap of " + (heap.heapBytes() >> 20) + " MiB"));
     }
   }
 

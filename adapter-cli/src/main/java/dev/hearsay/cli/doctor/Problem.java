@@ -91,6 +91,11 @@ enum Problem {
       "The node does not use this block, so it may be missing a channel.",
       "Replace the file with the channel's genesis block or latest configuration block, or remove"
           + " it."),
+  BLOCKS_TOO_LARGE(
+      "The channel stalls at the first block that exceeds the node's limit.",
+      "Give the node a heap of ten times the channel's largest block, for example with"
+          + " `HEARSAY_OPTS=-Xmx1g`, and do not set `peer.maxRecvMsgSize` below that block size."
+          + " Run the doctor with the node's JVM options and memory limit."),
   NOBODY_FETCHES_BLOCKS(
       "The orderers have new blocks, but no peer delivers them to this node.",
       "Set `peer.gossip.useLeaderElection` to `true` on all of the organization's peers, or"

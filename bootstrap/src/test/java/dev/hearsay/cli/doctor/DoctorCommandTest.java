@@ -198,6 +198,16 @@ class DoctorCommandTest {
     examineWithoutChannel().assertFound(Problem.KEEPALIVE_TOO_FREQUENT, "every 10 s");
   }
 
+  @Test
+  void findsThatTheChannelAllowsLargerBlocksThanTheNodeAccepts() {
+    configuration().with("peer.maxRecvMsgSize", "4194304");
+    String channel = configuration().channel("large", configuration().firstOrgInChannel());
+
+    network
+        .examine(channel)
+        .assertFound(Problem.BLOCKS_TOO_LARGE, "blocks of 10 MiB, but the node accepts only 4");
+  }
+
   /** It is no mistake of the node, so scripts that look at the exit code go on. */
   @Test
   void namesTheFaultsOfAnOldJava() {

@@ -3,6 +3,7 @@ package dev.hearsay.wire.config;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.config.ChannelLevel;
@@ -160,6 +161,20 @@ public final class ConfigBlocks {
    */
   public static Optional<OrderingService> orderingService(Bytes block) {
     return find(block).map(found -> orderingService(found.root()));
+  }
+
+  /**
+   * Reads the size of the largest block that the orderers may create ({@code AbsoluteMaxBytes})
+   * from a block that {@link #read} accepts.
+   *
+   * @return the size in bytes, or empty if the block is not a configuration block
+   */
+  @InternalApi
+  public static Optional<Long> maxBlockBytes(Bytes block) {
+    return find(block)
+        .map(found -> found.root().requireGroup(ChannelRules.ORDERER))
+        .flatMap(orderer -> orderer.value("BatchSize", BatchSize.getDefaultInstance()))
+        .map(size -> Integer.toUnsignedLong(size.getAbsoluteMaxBytes()));
   }
 
   /**
