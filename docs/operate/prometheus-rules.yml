@@ -19,6 +19,27 @@ groups:
           summary: "{{ $labels.instance }} is not responding"
           runbook: docs/howto/operate.md#hearsaynodedown
 
+      - alert: HearsayNodeGone
+        # A pod without an address is not a target, so it has no "up" series. A pod's IP address changes with every
+        # restart, so a target that is named by its IP address is reported only if its whole job has vanished.
+        expr: >-
+          max by (job, instance) (present_over_time(gossip_comm_links{instance!~"[0-9.]+:[0-9]+|.+]:[0-9]+"}[1d:5m]))
+          unless on (job, instance) up
+          or max by (job, instance) (present_over_time(gossip_comm_links[1d:5m])) unless on (job) up
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has vanished from the targets of {{ $labels.job }}"
+          runbook: docs/howto/operate.md#hearsaynodegone
+
+      - alert: HearsayChannelStalled
+        expr: gossip_channel_stalled == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} makes no progress on {{ or $labels.channel `a channel` }}: {{ $labels.cause }}"
+          runbook: docs/howto/operate.md#hearsaychannelstalled
+
       - alert: HearsayNodeAlone
         expr: gossip_membership_members{state="alive"} == 0
         for: 5m

@@ -2,6 +2,8 @@
 
 package dev.hearsay.metrics;
 
+import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.delivery.Stall;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.event.GossipEvent.DeathCause;
@@ -18,6 +20,7 @@ import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.Collector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -32,10 +35,13 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Defines all of a node's Prometheus metrics, and updates them from the node's events.
@@ -205,8 +211,17 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
   private final Map<PrivateDataStep, Histogram> privateDataDurations =
       new EnumMap<>(PrivateDataStep.class);
 
+  private volatile List<Stall> stalls = List.of();
+
   /** Registers all metrics. Per-channel metrics have no series until the channel is configured. */
   public PrometheusGossipMetrics() {
+    GaugeWithCallback.builder()
+        .name("gossip_channel_stalled")
+        .help("1 for each configured channel that makes no progress")
+        .labelNames(CHANNEL, "cause")
+        .callback(gauge ->
+            stalls.forEach(stall -> gauge.call(1, stall.channelName(), stall.cause().name())))
+        .register(registry);
     gauge(
             "gossip_start_time_seconds",
             "when the counters started from zero, in seconds since the Unix epoch")
@@ -284,6 +299,26 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
     identities.set(0);
     members.clear();
     channelPeers.clear();
+  }
+
+  /**
+   * Sets the channels that make no progress. Such a channel keeps reporting its height even if the
+   * node has left it, so that the lag remains visible. Calls must not be concurrent.
+   */
+  @InternalApi
+  public void onStalls(List<Stall> current) {
+    Set<String> names = current.stream().map(Stall::channelName).collect(Collectors.toSet());
+    for (Stall stall : stalls) {
+      if (!names.contains(stall.channelName())) {
+        ifLeft(stall.channel(), ledgerHeight::remove);
+      }
+    }
+    for (Stall stall : current) {
+      ifLeft(
+          stall.channel(),
+          channel -> ledgerHeight.labelValues(channel).set(unsigned(stall.height())));
+    }
+    stalls = List.copyOf(current);
   }
 
   @Override
@@ -468,6 +503,17 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
           update.accept(channel);
           return channel;
         });
+  }
+
+  private void ifLeft(@Nullable ChannelId id, Consumer<String> update) {
+    if (id != null) {
+      configuredChannels.computeIfAbsent(
+          id,
+          left -> {
+            update.accept(left.toString());
+            return null;
+          });
+    }
   }
 
   private static String routeLabel(BlockRoute route) {

@@ -3,6 +3,7 @@
 package dev.hearsay.bootstrap;
 
 import dev.hearsay.bootstrap.compatibility.Promises;
+import dev.hearsay.domain.delivery.Stall;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.metrics.MetricsEndpoint;
@@ -15,6 +16,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Instant;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
@@ -32,6 +34,7 @@ class MetricNamesTest {
     PrometheusGossipMetrics metrics = new PrometheusGossipMetrics();
     GossipEvents.everyKind().forEach(metrics::on);
     metrics.fetching(ChannelId.of("mychannel"), Endpoint.NONE, Instant.EPOCH);
+    metrics.onStalls(List.of(new Stall(null, 0, Stall.Cause.JOIN_BLOCK_UNUSABLE, "")));
     SortedMap<String, String> series = new TreeMap<>();
     for (MatchResult found : SERIES.matcher(scrape(metrics)).results().toList()) {
       series.put(found.group(1), found.group(2) == null ? "" : labels(found.group(2)));

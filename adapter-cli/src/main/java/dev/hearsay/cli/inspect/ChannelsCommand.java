@@ -67,6 +67,9 @@ public final class ChannelsCommand extends StateCommand {
       add(sentences, "%s is waiting: %s", name, channel.text("waiting"));
       add(sentences, "%s has stopped: %s", name, channel.text("stopped"));
     }
+    state
+        .objects("stalls")
+        .forEach(stall -> sentences.add(PrintableText.of(stall.text("message"))));
     return Stream.concat(table.lines().stream(), sentences.stream()).toList();
   }
 

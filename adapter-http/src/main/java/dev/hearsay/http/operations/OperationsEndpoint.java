@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpsExchange;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.domain.delivery.Stall;
 import dev.hearsay.metrics.MetricsEndpoint;
 import dev.hearsay.metrics.OperationsServer;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
@@ -16,6 +17,7 @@ import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -52,6 +54,7 @@ public final class OperationsEndpoint implements AutoCloseable {
    *
    * @param node supplies the current node, or empty if no node is running
    * @param signingProblem supplies the reason why the node cannot sign, or empty if it can
+   * @param stalls supplies the channels that make no progress
    * @return the endpoint, or empty if none is configured or its address cannot be used
    * @throws SetupException if metrics cannot be served
    * @throws dev.hearsay.domain.port.CommException if the TLS files cannot be used
@@ -61,13 +64,14 @@ public final class OperationsEndpoint implements AutoCloseable {
       ProcessInfo process,
       PrometheusGossipMetrics metrics,
       Supplier<Optional<GossipService>> node,
-      Supplier<Optional<String>> signingProblem) {
+      Supplier<Optional<String>> signingProblem,
+      Supplier<List<Stall>> stalls) {
     if (!(settings.address() instanceof HttpAddress.On(ListenAddress listen, String key))) {
       return Optional.empty();
     }
     HttpsConfigurator tls = OperationsTls.configurator(settings.security());
     NodeHealth health = new NodeHealth(node, signingProblem, HEALTH_TIME_LIMIT);
-    ReadinessMonitor readiness = new ReadinessMonitor(node);
+    ReadinessMonitor readiness = new ReadinessMonitor(node, stalls);
     try {
       OperationsServer server =
           OperationsServer.start(

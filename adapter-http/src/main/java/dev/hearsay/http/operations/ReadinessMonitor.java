@@ -5,12 +5,14 @@ package dev.hearsay.http.operations;
 import dev.hearsay.application.loop.SystemTime;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.startup.Readiness;
+import dev.hearsay.domain.delivery.Stall;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Reports the node's heights to {@link Readiness} at regular intervals, so that the result does not
@@ -22,6 +24,7 @@ final class ReadinessMonitor implements AutoCloseable {
   private final Readiness readiness = new Readiness();
   private final SystemTime time = new SystemTime();
   private final Supplier<Optional<GossipService>> node;
+  private final Supplier<List<Stall>> stalls;
   private volatile List<String> problems = List.of("the node is starting");
 
   /**
@@ -29,8 +32,9 @@ final class ReadinessMonitor implements AutoCloseable {
    *
    * @param node supplies the current node, or empty until a node has joined its channels
    */
-  ReadinessMonitor(Supplier<Optional<GossipService>> node) {
+  ReadinessMonitor(Supplier<Optional<GossipService>> node, Supplier<List<Stall>> stalls) {
     this.node = node;
+    this.stalls = stalls;
   }
 
   void start() {
@@ -45,9 +49,9 @@ final class ReadinessMonitor implements AutoCloseable {
         .ifPresent(heights -> problems = readiness.observe(heights, time.get()));
   }
 
-  /** Returns the reasons why the node has not caught up, or an empty list if it has. */
+  /** Returns the reasons why the node is not ready, or an empty list if it is. */
   List<String> problems() {
-    return problems;
+    return Stream.concat(stalls.get().stream().map(Stall::describe), problems.stream()).toList();
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.hearsay.application.service.GossipService;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.delivery.DeliveryView;
+import dev.hearsay.domain.delivery.Stall;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
@@ -39,6 +40,7 @@ public final class NodeReport {
   private final NodeObserver observer;
   private final NodeView view;
   private final NodeSummary summary;
+  private final List<Stall> stalls;
   private final Map<ChannelId, ChannelStatus> ledgers = new HashMap<>();
   private final Map<PkiId, String> orgs = new HashMap<>();
 
@@ -48,6 +50,7 @@ public final class NodeReport {
     this.observer = node.observer();
     this.view = service.view();
     this.summary = NodeSummary.of(view);
+    this.stalls = node.stalls().get();
     node.channels().get().forEach(status -> ledgers.put(status.channel(), status));
     view.identities().forEach(known -> orgs.put(known.pkiId(), known.org().mspId()));
   }
@@ -155,7 +158,8 @@ public final class NodeReport {
 
   /**
    * Returns the channels that the node is in, the channels whose ledgers have stopped, and the
-   * channels in which the node waits for its organization to be added.
+   * channels in which the node waits for its organization to be added. Also returns why channels
+   * make no progress.
    */
   public Map<String, Object> channels() {
     List<Map<String, Object>> channels = new ArrayList<>();
@@ -178,7 +182,18 @@ public final class NodeReport {
     ledgers.values().stream()
         .sorted(Comparator.comparing(ChannelStatus::channel))
         .forEach(status -> outside(status).ifPresent(channels::add));
-    return Map.of("channels", channels);
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("channels", channels);
+    json.put("stalls", stalls.stream().map(NodeReport::stall).toList());
+    return json;
+  }
+
+  private static Map<String, Object> stall(Stall stall) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("channel", stall.channelName());
+    json.put("cause", stall.cause().name());
+    json.put("message", stall.describe());
+    return json;
   }
 
   private Optional<Map<String, Object>> outside(ChannelStatus status) {

@@ -3,6 +3,7 @@
 package dev.hearsay.http.report;
 
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.domain.delivery.Stall;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -10,6 +11,10 @@ import java.util.function.Supplier;
  * A running node whose state can be read, together with the observer of its events.
  *
  * @param channels supplies the status of each channel that has a ledger
+ * @param stalls supplies the channels that make no progress
  */
 public record ObservedNode(
-    GossipService service, NodeObserver observer, Supplier<List<ChannelStatus>> channels) {}
+    GossipService service,
+    NodeObserver observer,
+    Supplier<List<ChannelStatus>> channels,
+    Supplier<List<Stall>> stalls) {}

@@ -79,7 +79,8 @@ class OperationsTlsTest {
             new ProcessInfo(new ProgramVersion("", ""), new StoredLevels()),
             new PrometheusGossipMetrics(),
             Optional::empty,
-            Optional::empty)
+            Optional::empty,
+            List::of)
         .orElseThrow();
   }
 

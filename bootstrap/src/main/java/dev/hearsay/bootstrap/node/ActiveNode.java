@@ -28,6 +28,7 @@ import java.util.function.Supplier;
  * @param port the port on which the node listens
  * @param admin executes admin requests on the node
  * @param channels supplies the status of the node's channels
+ * @param checkChannels joins the channels whose blocks have appeared, and looks for stalls
  * @param closer closes the node and the resources that only it uses
  */
 record ActiveNode(
@@ -36,6 +37,7 @@ record ActiveNode(
     int port,
     AdminBackend admin,
     Supplier<List<ChannelStatus>> channels,
+    Runnable checkChannels,
     Closer closer)
     implements AutoCloseable {
   /** The number of members per organization that a replacement node contacts. */

@@ -16,7 +16,6 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.http.admin.AdminServer;
 import dev.hearsay.http.admin.LedgerInfo;
 import dev.hearsay.ledger.ChannelFile;
-import java.util.List;
 import java.util.Optional;
 
 /** Executes admin API requests on a running node. */
@@ -27,7 +26,7 @@ final class AdminBackend implements AdminServer.Backend {
   private final ChannelManager channels;
   private final PublishedBlocks published;
 
-  /** Runs whenever the node may have joined a channel. */
+  /** Runs after a join command. */
   private final Runnable afterJoin;
 
   AdminBackend(
@@ -94,12 +93,5 @@ final class AdminBackend implements AdminServer.Backend {
   @Override
   public boolean leave(ChannelId channel) {
     return participation.leave(node.channels(), channel);
-  }
-
-  /** Joins the channels whose blocks have appeared, and returns the problems that remain. */
-  List<String> joinAvailable() {
-    List<String> problems = participation.joinAvailable(node.channels());
-    afterJoin.run();
-    return problems;
   }
 }

@@ -12,6 +12,7 @@ import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.LoadedJoinBlock;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.loop.SystemTime;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.participation.ChannelParticipation;
@@ -21,6 +22,7 @@ import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.startup.FullNode;
 import dev.hearsay.application.startup.NodeStartup;
+import dev.hearsay.application.startup.StallDetector;
 import dev.hearsay.application.startup.StartupPlan;
 import dev.hearsay.bootstrap.configuration.DataDirectory;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
@@ -33,6 +35,7 @@ import dev.hearsay.bootstrap.wiring.LogModule;
 import dev.hearsay.bootstrap.wiring.MetricsModule;
 import dev.hearsay.bootstrap.wiring.NodePlan;
 import dev.hearsay.cli.node.NodeOptions;
+import dev.hearsay.domain.delivery.Stall;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.provider.TransportAdapter;
@@ -82,6 +85,9 @@ final class NodeFactory implements AutoCloseable {
   private final EventFeed events = new EventFeed(MAX_EVENTS);
   private final NodeObserver observer = new NodeObserver(events, Clock.systemUTC());
   private final SigningHealth signing = closer.register(new SigningHealth(Duration.ofSeconds(1)));
+  private final StallDetector stallDetector = new StallDetector();
+  private final SystemTime time = new SystemTime();
+  private final PrometheusGossipMetrics metrics;
   private boolean hasStarted;
 
   /** The channels that {@link #reportUnusedOrderers} has reported. */
@@ -102,12 +108,13 @@ final class NodeFactory implements AutoCloseable {
       boolean keepsLedgers) {
     this.settings = settings;
     this.options = options;
+    this.metrics = metrics;
     this.overrides = Modules.combine(overrides);
     shared.add(new MetricsModule(metrics));
     // This initializes logging, which must not happen on two threads concurrently.
     shared.add(new LogModule("hearsay.node"));
     shared.add(new ListenerModule(options.tails()));
-    shared.add(new ListenerModule(List.of(observer, signing)));
+    shared.add(new ListenerModule(List.of(observer, signing, stallDetector)));
     try {
       this.adapters = new AdapterModules(settings, options.stop(), closer);
     } catch (RuntimeException | Error e) {
@@ -154,6 +161,11 @@ final class NodeFactory implements AutoCloseable {
   /** Returns the object that tracks whether the current node can sign. */
   SigningHealth signing() {
     return signing;
+  }
+
+  /** Returns the channels that make no progress. */
+  List<Stall> stalls() {
+    return stallDetector.stalls();
   }
 
   /** Returns the use case that decides which channels the nodes are in. */
@@ -241,8 +253,7 @@ final class NodeFactory implements AutoCloseable {
         }
         node.joinChannels();
         if (isFirst) {
-          var ignored = participation.joinAvailable(node.channels());
-          reportUnusedOrderers();
+          checkChannels(node);
         }
         contacts.forEach(service::contact);
         published.republish(service);
@@ -252,7 +263,8 @@ final class NodeFactory implements AutoCloseable {
         int port = transport.port().getAsInt();
         ChannelStatuses statuses =
             new ChannelStatuses(assembled.self().pkiId(), channels, leaders(service, own));
-        return new ActiveNode(service, assembled.self(), port, admin, statuses, own);
+        return new ActiveNode(
+            service, assembled.self(), port, admin, statuses, () -> checkChannels(node), own);
       } catch (RuntimeException | Error e) {
         own.close();
         throw e;
@@ -289,6 +301,14 @@ final class NodeFactory implements AutoCloseable {
       LOG.error("--record: {}; the node continues without a recording", e.getMessage());
       return NodeMaker.withStrategy(strategies);
     }
+  }
+
+  /** Joins the channels whose blocks have appeared, and finds those that make no progress. */
+  private void checkChannels(FullNode node) {
+    List<String> unusable = participation.joinAvailable(node.channels());
+    reportUnusedOrderers();
+    stallDetector.observe(unusable, channels.all(), node.service().view(), time.get());
+    metrics.onStalls(stallDetector.stalls());
   }
 
   /** Tells the operator if newly joined channels have orderers that the node never contacts. */

@@ -62,7 +62,7 @@ import org.slf4j.LoggerFactory;
 public final class NodeProcess implements NodeLauncher.Launched {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
-  /** The interval between two scans of the channel directory. */
+  /** The interval between two checks of the channels. */
   private static final int POLL_SECONDS = 1;
 
   private final Closer closer = new Closer();
@@ -109,14 +109,15 @@ public final class NodeProcess implements NodeLauncher.Launched {
               process,
               metrics,
               () -> running().map(ActiveNode::service),
-              factory.signing()::problem)
+              factory.signing()::problem,
+              factory::stalls)
           .ifPresent(closer::register);
       this.node = first.start(List.of());
       closer.register(() -> node.close());
       watch(node);
       serveAdmin();
       closer.register(credentials).start();
-      watchChannelDirectory();
+      watchChannels();
     } catch (RuntimeException | Error e) {
       closer.close();
       throw e;
@@ -166,23 +167,23 @@ public final class NodeProcess implements NodeLauncher.Launched {
   }
 
   /**
-   * Polls the channel directory, if there is one. File system notifications are not available for
+   * Polls the channels and the channel directory. File system notifications are not available for
    * network volumes, or for a directory that does not exist yet.
    */
-  private void watchChannelDirectory() {
-    if (settings.channelDirectory() == null) {
-      return;
-    }
+  private void watchChannels() {
     ScheduledExecutorService thread =
         closer.register(
             Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().daemon().name("hearsay-channel-directory").factory()));
+                Thread.ofPlatform().daemon().name("hearsay-channels").factory()));
     Runnable poll =
         () -> {
+          inUse.readLock().lock();
           try {
-            var ignored = withNode(AdminBackend::joinAvailable);
+            node.checkChannels().run();
           } catch (RuntimeException | Error bug) {
             fail(bug);
+          } finally {
+            inUse.readLock().unlock();
           }
         };
     var ignored = thread.scheduleWithFixedDelay(poll, POLL_SECONDS, POLL_SECONDS, TimeUnit.SECONDS);
@@ -228,8 +229,9 @@ public final class NodeProcess implements NodeLauncher.Launched {
 
   private Optional<ObservedNode> observed() {
     return running()
-        .map(
-            running -> new ObservedNode(running.service(), factory.observer(), running.channels()));
+        .map(running ->
+            new ObservedNode(
+                running.service(), factory.observer(), running.channels(), factory::stalls));
   }
 
   /**

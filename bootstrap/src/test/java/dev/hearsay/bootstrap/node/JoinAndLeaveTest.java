@@ -148,7 +148,7 @@ class JoinAndLeaveTest {
         Files.write(temporary.resolve("config" + (head.number() + 1)), block.toArray()));
   }
 
-  private static ConfigGroup.Builder withoutFirstOrg(ConfigGroup.Builder root) {
+  static ConfigGroup.Builder withoutFirstOrg(ConfigGroup.Builder root) {
     return root.putGroups(
         "Application",
         root.getGroupsOrThrow("Application").toBuilder().removeGroups("Org1MSP").build());

@@ -76,11 +76,14 @@ class MonitoringFilesTest {
 
   @BeforeAll
   @SuppressWarnings("try") // the node is only to be closed
-  void scrapeNodeInAChannel(@TempDir Path temporary) {
+  void scrapeNodeInAChannel(@TempDir Path temporary) throws IOException {
+    // An unusable join block exposes the metric for stalled channels.
+    Files.createFile(Files.createDirectory(temporary.resolve("blocks")).resolve("empty"));
     int port = TestPorts.next();
     NodeFolder folder =
         new NodeFolder(temporary)
             .with("metrics.address", "127.0.0.1:" + port)
+            .with("hearsay.channelDirectory", "blocks")
             .with("peer.gossip.orgLeader", "true");
     try (StubOrderer _ = StubOrderer.sending(folder);
         NodeProcess ignored =
@@ -120,7 +123,7 @@ class MonitoringFilesTest {
     selector
         .matchers()
         .forEach((label, pattern) -> {
-          if (!pattern.contains("$")) {
+          if (!pattern.contains("$") && !TARGET_LABELS.contains(label)) {
             assertThat(metrics.valuesOf(selector.metric(), label)).contains(pattern.split("\\|"));
           }
         });

@@ -21,6 +21,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -55,7 +56,8 @@ class OperationsEndpointTest {
         new ProcessInfo(ProgramVersion.of(Main.class), new LogbackLevels()),
         new PrometheusGossipMetrics(),
         () -> node,
-        Optional::empty);
+        Optional::empty,
+        List::of);
   }
 
   private OperationsEndpoint start(boolean metrics) {

@@ -43,6 +43,45 @@ tests:
           - {labels: '{alertname="HearsayMemberDead"}', value: 1}
           - {labels: '{alertname="HearsaySeedUnavailable"}', value: 1}
 
+  - name: a pod vanishes, another one restarts with a new address, and a third job loses its only pod
+    interval: 1m
+    input_series:
+      - {series: 'up{job="a", instance="n1"}', values: '1x30 stale'}
+      - {series: 'gossip_comm_links{job="a", instance="n1"}', values: '2x30 stale'}
+      - {series: 'up{job="a", instance="n2"}', values: '1x30 stale _ 1x30'}
+      - {series: 'gossip_comm_links{job="a", instance="n2"}', values: '2x30 stale _ 2x30'}
+      - {series: 'up{job="b", instance="10.0.0.1:9443"}', values: '1x30 stale'}
+      - {series: 'gossip_comm_links{job="b", instance="10.0.0.1:9443"}', values: '2x30 stale'}
+      - {series: 'gossip_comm_links{job="b", instance="[fd00::1]:9443"}', values: '2x30 stale'}
+      - {series: 'up{job="b", instance="10.0.0.2:9443"}', values: '_x31 1x30'}
+      - {series: 'up{job="c", instance="10.0.0.3:9443"}', values: '1x30 stale'}
+      - {series: 'gossip_comm_links{job="c", instance="10.0.0.3:9443"}', values: '2x30 stale'}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 40m
+        exp_samples:
+          - {labels: '{alertname="HearsayNodeGone", instance="n1"}', value: 1}
+          - {labels: '{alertname="HearsayNodeGone", instance="10.0.0.3:9443"}', value: 1}
+
+  - name: two stalls last, and a third one clears by itself
+    interval: 1m
+    input_series:
+      - {series: 'gossip_channel_stalled{job="a", instance="n1", channel="c", cause="CANNOT_STORE"}', values: '1x10'}
+      - {series: 'gossip_channel_stalled{job="a", instance="n2", cause="JOIN_BLOCK_UNUSABLE"}', values: '1x10'}
+      - {series: 'gossip_channel_stalled{job="a", instance="n3", channel="c", cause="NO_ORDERER"}', values: '_x6 1x3'}
+    alert_rule_test:
+      - alertname: HearsayChannelStalled
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: a, instance: n1, channel: c, cause: CANNOT_STORE}
+            exp_annotations:
+              summary: "n1 makes no progress on c: CANNOT_STORE"
+              runbook: docs/howto/operate.md#hearsaychannelstalled
+          - exp_labels: {severity: critical, job: a, instance: n2, cause: JOIN_BLOCK_UNUSABLE}
+            exp_annotations:
+              summary: "n2 makes no progress on a channel: JOIN_BLOCK_UNUSABLE"
+              runbook: docs/howto/operate.md#hearsaychannelstalled
+
   - name: one node switches orderers, and another cannot reach any
     interval: 1m
     input_series:

@@ -407,6 +407,20 @@ public final class ChannelLifecycle {
         .orElse("");
   }
 
+  /** Returns whether the configuration accepts this node's organization and certificate. */
+  public boolean isAdmitted() {
+    return committer.isMember()
+        && Optional.ofNullable(run)
+            .map(current -> current.catchUp)
+            .map(CatchUp::acceptsCertificate)
+            .orElse(true);
+  }
+
+  /** Returns a stage that completes when the channel's loop has finished its current work. */
+  public CompletionStage<Void> ping() {
+    return CompletableFuture.runAsync(() -> {}, loop::execute);
+  }
+
   /** Returns the progress of backfilling. */
   public BackfillStatus backfill() {
     return Optional.ofNullable(run)

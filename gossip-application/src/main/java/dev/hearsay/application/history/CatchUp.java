@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * join block that is ahead of the ledger moves the ledger past the gap, because only an operator
  * can supply such a block.
  *
- * <p>Confined to the follower's loop, except for {@link #problem}.
+ * <p>Confined to the follower's loop, except where noted.
  */
 public final class CatchUp implements FetchTarget {
 
@@ -68,7 +68,7 @@ public final class CatchUp implements FetchTarget {
   /** The last configuration that was checked, and whether it accepts this node's certificate. */
   private @Nullable ChannelConfig checked;
 
-  private boolean acceptsCertificate;
+  private volatile boolean acceptsCertificate = true;
 
   /** The height at the last check, and the last time that the ledger grew or lacked nothing. */
   private long height;
@@ -111,6 +111,11 @@ public final class CatchUp implements FetchTarget {
   /** Returns what the channel is waiting for and what to do about it, or empty. Thread-safe. */
   public String problem() {
     return problem;
+  }
+
+  /** Returns false if the last configuration checked rejects this node. Thread-safe. */
+  public boolean acceptsCertificate() {
+    return acceptsCertificate;
   }
 
   private void check() {

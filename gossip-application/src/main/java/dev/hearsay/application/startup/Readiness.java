@@ -34,8 +34,9 @@ import java.util.Optional;
  *
  * <p>A node that finds no peers in a channel stops waiting for them after {@link #TIMEOUT}.
  *
- * <p>Once the node has been ready, claims and the absence of peers no longer matter. The node is
- * unready only while a ledger has been far below the proven height for {@link #TIMEOUT} or longer.
+ * <p>Once the node has been ready, claims and the absence of peers no longer matter. The heights
+ * make the node unready only while a ledger has been far below the proven height for {@link
+ * #TIMEOUT} or longer. The {@link StallDetector} finds the other reasons.
  *
  * <p>Only the end of a ledger counts. A node that lacks old blocks at the start of its ledger can
  * be ready.
@@ -80,13 +81,14 @@ public final class Readiness {
           view.peers().stream().map(peer -> peer.properties().ledgerHeight()).toList());
     }
 
-    private long highestClaim() {
+    long highestClaim() {
       return claims.stream().reduce(0L, BlockNumbers::higher);
     }
 
-    /** Returns the greatest height that more than half of the peers claim to have reached. */
-    private long majorityClaim() {
-      return claims.stream().sorted(BlockNumbers.ORDER).toList().get((claims.size() - 1) / 2);
+    /** Returns the greatest height that more than half of the peers claim to have reached, or 0. */
+    long majorityClaim() {
+      int lowerHalf = Math.max(0, claims.size() - 1) / 2;
+      return claims.stream().sorted(BlockNumbers.ORDER).skip(lowerHalf).findFirst().orElse(0L);
     }
   }
 

@@ -36,6 +36,11 @@ public final class FakeOrderer implements OrdererClient {
     Objects.requireNonNull(listener).receiving(current, bytes);
   }
 
+  /** Ends the last request. */
+  public void end(DeliveryEnd cause) {
+    Objects.requireNonNull(listener).ended(current, cause, "no route");
+  }
+
   @Override
   public void start(OrdererListener next) {
     listener = next;
@@ -47,7 +52,7 @@ public final class FakeOrderer implements OrdererClient {
     current = delivery;
     requests.add(request.first());
     if (isUnreachable) {
-      Objects.requireNonNull(listener).ended(delivery, DeliveryEnd.UNREACHABLE, "no route");
+      end(DeliveryEnd.UNREACHABLE);
     } else if (answer != null) {
       send(answer);
     }

@@ -219,6 +219,6 @@ public final class LocalNode {
     NodeObserver reported = observer;
     return reported == null
         ? Optional.empty()
-        : service().map(service -> new ObservedNode(service, reported, List::of));
+        : service().map(service -> new ObservedNode(service, reported, List::of, List::of));
   }
 }

@@ -1,0 +1,221 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.application.startup;
+
+import static dev.hearsay.domain.id.BlockNumbers.higher;
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+
+import dev.hearsay.application.commit.ChannelLifecycle;
+import dev.hearsay.application.ledger.RefusedBlockException;
+import dev.hearsay.application.log.PrintableText;
+import dev.hearsay.application.node.NodeView;
+import dev.hearsay.application.startup.Readiness.Heights;
+import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.delivery.DeliveryView;
+import dev.hearsay.domain.delivery.Stall;
+import dev.hearsay.domain.delivery.Stall.Cause;
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.DeliveryEnd;
+import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.time.Now;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the channels that make no progress, and logs when that changes. Readiness, the admin API
+ * and the metrics all report the result, so they always agree.
+ *
+ * <p>The detector runs outside the channels' loops, so it also notices a loop that hangs. Call
+ * {@link #observe} about once a second, from one thread at a time. The other methods are
+ * thread-safe.
+ */
+@InternalApi
+public final class StallDetector implements GossipMetrics {
+
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+
+  /**
+   * How long a condition that often clears by itself may last while the ledger does not grow. This
+   * is long enough for an election, and ends before {@link Readiness} stops waiting for peers.
+   */
+  static final Duration GRACE_PERIOD = Readiness.TIMEOUT.minusSeconds(5);
+
+  private static final String SIZE_ADVICE =
+      "; increase the heap or peer.maxRecvMsgSize, as 'hearsay doctor' recommends";
+
+  private final AtomicLong oversizedMessages = new AtomicLong();
+  private final Map<ChannelLifecycle, Watch> watches = new HashMap<>();
+  private volatile List<Stall> stalls = List.of();
+
+  @Override
+  public void on(GossipEvent event) {
+    if (event instanceof GossipEvent.Rejected rejected
+        && rejected.reason() == Rejection.OVERSIZED_MESSAGE) {
+      oversizedMessages.incrementAndGet();
+    }
+  }
+
+  /** Returns the result of the last observation, with at most one entry per channel. */
+  public List<Stall> stalls() {
+    return stalls;
+  }
+
+  /**
+   * Examines all channels.
+   *
+   * @param unusableBlocks one line for each join block that cannot be used
+   */
+  public void observe(
+      List<String> unusableBlocks, List<ChannelLifecycle> channels, NodeView node, Now now) {
+    Map<ChannelId, Heights> heights = new HashMap<>();
+    Heights.of(node).forEach(each -> heights.put(each.channel(), each));
+    watches.keySet().retainAll(Set.copyOf(channels));
+    List<Stall> current = new ArrayList<>();
+    if (!unusableBlocks.isEmpty()) {
+      int others = unusableBlocks.size() - 1;
+      String more = others == 0 ? "" : " (and " + others + " more, which the log lists)";
+      current.add(new Stall(null, 0, Cause.JOIN_BLOCK_UNUSABLE, unusableBlocks.getFirst() + more));
+    }
+    for (ChannelLifecycle channel : channels) {
+      ChannelId name = channel.joinBlock().channel();
+      watches
+          .computeIfAbsent(channel, first -> new Watch(first, now))
+          .observe(heights.getOrDefault(name, new Heights(name, 0, 0, List.of())), now)
+          .ifPresent(current::add);
+    }
+    current.sort(Comparator.comparing(Stall::channelName));
+    logChanges(current);
+    stalls = List.copyOf(current);
+  }
+
+  private void logChanges(List<Stall> current) {
+    Map<String, Cause> before = new TreeMap<>();
+    stalls.forEach(stall -> before.put(stall.channelName(), stall.cause()));
+    for (Stall stall : current) {
+      if (before.remove(stall.channelName()) != stall.cause()) {
+        LOG.warn("not ready: {}", stall.describe());
+      }
+    }
+    before.forEach((channel, cause) ->
+        LOG.info(
+            "resolved: {}", channel.isEmpty() ? cause : cause + " in channel '" + channel + "'"));
+  }
+
+  /** The observations of one channel. */
+  private final class Watch {
+    private final ChannelLifecycle channel;
+    private CompletableFuture<Void> ping = CompletableFuture.completedFuture(null);
+    private long height;
+
+    /** The last time that the ledger grew or had no {@linkplain #obstacle obstacle}. */
+    private long healthyNanos;
+
+    /** The number of oversized messages when the ledger last grew or lacked no block. */
+    private long oversizedBefore = oversizedMessages.get();
+
+    Watch(ChannelLifecycle channel, Now now) {
+      this.channel = channel;
+      this.healthyNanos = now.elapsedNanos();
+    }
+
+    Optional<Stall> observe(Heights heights, Now now) {
+      long before = height;
+      height = channel.committer().position().height();
+      if (height != before || !isBelow(height, higher(heights.proven(), heights.highestClaim()))) {
+        oversizedBefore = oversizedMessages.get();
+      }
+      Optional<Stall> obstacle = obstacle(heights);
+      if (height != before || obstacle.isEmpty()) {
+        healthyNanos = now.elapsedNanos();
+      }
+      if (ping.isDone()) {
+        ping = channel.ping().toCompletableFuture();
+      }
+      return failure()
+          .or(() -> missingBlock(heights))
+          .or(() -> obstacle.filter(lasting -> now.hasPassed(GRACE_PERIOD, healthyNanos)));
+    }
+
+    /** Returns a condition that stops the channel at once. */
+    private Optional<Stall> failure() {
+      Throwable failure = channel.failure().orElse(null);
+      if (failure != null) {
+        return stall(
+            failure instanceof RefusedBlockException ? Cause.BLOCK_REJECTED : Cause.CANNOT_STORE,
+            String.valueOf(failure.getMessage()));
+      }
+      if (!channel.isAdmitted()) {
+        return stall(
+            Cause.NOT_A_MEMBER,
+            "its configuration does not accept this node's organization or certificate; wait for a"
+                + " block that does, join with a newer block, or run 'hearsay channel leave'");
+      }
+      return channel
+          .delivery()
+          .filter(orderers -> !orderers.problem().isEmpty())
+          .filter(orderers -> orderers.ends().containsKey(DeliveryEnd.BLOCK_TOO_LARGE))
+          .flatMap(orderers -> stall(Cause.BLOCK_TOO_LARGE, orderers.problem() + SIZE_ADVICE));
+    }
+
+    /**
+     * Returns the block that the ledger has been waiting for. The heights that a minority of the
+     * peers report may be false, so they are not enough evidence that the block exists.
+     */
+    private Optional<Stall> missingBlock(Heights heights) {
+      String waiting = channel.waiting();
+      if (waiting.isEmpty()) {
+        return Optional.empty();
+      }
+      if (oversizedMessages.get() != oversizedBefore) {
+        return stall(
+            Cause.BLOCK_TOO_LARGE,
+            "block %s has not arrived, and peers are sending messages that are too large%s"
+                .formatted(Long.toUnsignedString(height), SIZE_ADVICE));
+      }
+      return isBelow(height, higher(heights.proven(), heights.majorityClaim()))
+          ? stall(Cause.BLOCK_MISSING, waiting)
+          : Optional.empty();
+    }
+
+    /**
+     * Returns a condition that keeps blocks from arriving, but often clears by itself. A channel
+     * without orderers needs no source, because its blocks are published by hand.
+     */
+    private Optional<Stall> obstacle(Heights heights) {
+      if (!ping.isDone()) {
+        return stall(Cause.CANNOT_STORE, "the ledger is not responding; check the disk");
+      }
+      if (channel.committer().orderers().orderers().isEmpty()) {
+        return Optional.empty();
+      }
+      Optional<String> ordererProblem = channel.delivery().map(DeliveryView::problem);
+      if (ordererProblem.isEmpty() && heights.claims().isEmpty()) {
+        return stall(
+            Cause.NO_PEERS,
+            "the node has no peers in it and is not a leader; check peer.gossip.bootstrap, or set"
+                + " peer.gossip.useLeaderElection to true");
+      }
+      return ordererProblem
+          .filter(problem -> !problem.isEmpty())
+          .flatMap(problem -> stall(Cause.NO_ORDERER, problem));
+    }
+
+    private Optional<Stall> stall(Cause cause, String detail) {
+      return Optional.of(
+          new Stall(channel.joinBlock().channel(), height, cause, PrintableText.of(detail)));
+    }
+  }
+}

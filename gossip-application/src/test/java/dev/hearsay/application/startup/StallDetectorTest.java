@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.application.startup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.application.commit.ChannelLifecycle;
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.testing.Chain;
+import dev.hearsay.application.testing.ChannelFixture;
+import dev.hearsay.domain.delivery.Stall;
+import dev.hearsay.domain.delivery.Stall.Cause;
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.DeliveryEnd;
+import dev.hearsay.domain.time.Now;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests when a channel counts as stalled, and when it stops being stalled. */
+class StallDetectorTest extends ChannelFixture {
+  private static final Chain CHAIN = Chain.of("C.......");
+  private static final long GRACE = StallDetector.GRACE_PERIOD.toSeconds();
+
+  private final StallDetector detector = new StallDetector();
+
+  private List<Cause> observe(ChannelLifecycle channel) {
+    detector.observe(List.of(), List.of(channel), gossip.view(), loop.now());
+    return detector.stalls().stream().map(Stall::cause).toList();
+  }
+
+  private List<Cause> after(long seconds, ChannelLifecycle channel) {
+    for (int second = 0; second < seconds; second++) {
+      observe(channel);
+      loop.advance(1);
+    }
+    return observe(channel);
+  }
+
+  /** Adds a peer that reports a height but has no blocks. */
+  private void claim(String peer, long height) {
+    gossip.peer(peer, height, height, CHAIN::block);
+  }
+
+  private void rejectOversizedMessage() {
+    detector.on(new GossipEvent.Rejected(Rejection.OVERSIZED_MESSAGE, "peer", ""));
+  }
+
+  @Test
+  void idleChannelIsNotStalled() {
+    claim("peer", 1);
+
+    assertThat(after(600, join(CHAIN, 0))).isEmpty();
+  }
+
+  @Test
+  void leaderNeedsNoPeers() {
+    leadership = Leadership.STATIC;
+
+    assertThat(after(600, join(CHAIN, 0))).isEmpty();
+  }
+
+  @Test
+  void loneNodeElectsItselfWithinTheGracePeriod() {
+    leadership = Leadership.ELECTED;
+
+    assertThat(after(GRACE, join(CHAIN, 0))).isEmpty();
+  }
+
+  @Test
+  void nodeWithoutASourceIsStalledUntilAPeerAppears() {
+    ChannelLifecycle channel = join(CHAIN, 0);
+    assertThat(after(GRACE - 1, channel)).isEmpty();
+    assertThat(after(1, channel)).containsExactly(Cause.NO_PEERS);
+
+    claim("peer", 1);
+
+    assertThat(after(1, channel)).isEmpty();
+  }
+
+  @Test
+  void leaderWithoutAnOrdererIsStalledUnlessPeersSupplyBlocks() {
+    leadership = Leadership.STATIC;
+    orderer.isUnreachable = true;
+    ChannelLifecycle channel = join(CHAIN, 0);
+    assertThat(after(GRACE + 1, channel)).containsExactly(Cause.NO_ORDERER);
+
+    deliver(CHAIN, 1);
+
+    assertThat(after(GRACE - 1, channel)).isEmpty();
+  }
+
+  @Test
+  void blockFromAnOrdererThatIsTooLargeStallsTheLeaderAtOnce() {
+    leadership = Leadership.STATIC;
+    ChannelLifecycle channel = join(CHAIN, 0);
+    loop.advance(1);
+
+    orderer.end(DeliveryEnd.BLOCK_TOO_LARGE);
+
+    assertThat(after(1, channel)).containsExactly(Cause.BLOCK_TOO_LARGE);
+  }
+
+  @Test
+  void fullDiskStallsTheChannelUntilThereIsSpace() {
+    claim("peer", 1);
+    ChannelLifecycle channel = join(CHAIN, 0);
+    ledger.isFull = true;
+    deliver(CHAIN, 1);
+    assertThat(observe(channel)).containsExactly(Cause.CANNOT_STORE);
+
+    ledger.isFull = false;
+
+    assertThat(after(5, channel)).isEmpty();
+  }
+
+  @Test
+  void loopThatHangsIsNoticed() {
+    claim("peer", 1);
+    ChannelLifecycle channel = join(CHAIN, 0);
+    observe(channel);
+
+    Duration later = StallDetector.GRACE_PERIOD;
+    Now now = new Now(later.toNanos(), Instant.EPOCH.plus(later));
+    detector.observe(List.of(), List.of(channel), gossip.view(), now);
+
+    assertThat(detector.stalls()).extracting(Stall::cause).containsExactly(Cause.CANNOT_STORE);
+  }
+
+  @Test
+  void gapStallsTheChannelUntilTheBlockArrives() {
+    claim("peer", 1);
+    ChannelLifecycle channel = join(CHAIN, 0);
+    deliver(CHAIN, 2);
+    assertThat(after(30, channel)).containsExactly(Cause.BLOCK_MISSING);
+
+    deliver(CHAIN, 1);
+
+    assertThat(after(2, channel)).isEmpty();
+  }
+
+  @Test
+  void onlyAMajorityOfPeersIsBelievedThatABlockExists() {
+    claim("honest", 1);
+    claim("liar", 7);
+    ChannelLifecycle channel = join(CHAIN, 0);
+    assertThat(after(600, channel)).isEmpty();
+
+    claim("third", 2);
+
+    assertThat(after(1, channel)).containsExactly(Cause.BLOCK_MISSING);
+  }
+
+  @Test
+  void oversizedMessageExplainsAMissingBlockOnlyIfItArrivedWhileTheBlockWasMissing() {
+    claim("peer", 1);
+    ChannelLifecycle channel = join(CHAIN, 0);
+    rejectOversizedMessage();
+    assertThat(after(2, channel)).isEmpty();
+    claim("peer", 2);
+    assertThat(after(40, channel)).containsExactly(Cause.BLOCK_MISSING);
+
+    rejectOversizedMessage();
+
+    assertThat(observe(channel)).containsExactly(Cause.BLOCK_TOO_LARGE);
+  }
+
+  @Test
+  void largeBlockThatIsStillArrivingIsNoStall() {
+    gossip.peer("peer", 0, 7, CHAIN::block);
+    gossip.isSilent = true;
+    gossip.responding.add(new PkiId(Bytes.utf8("peer")));
+
+    assertThat(after(600, join(CHAIN, 0))).isEmpty();
+  }
+
+  @Test
+  void unusableJoinBlocksAreReportedTogetherUntilTheyAreGone() {
+    detector.observe(List.of("a: empty", "b: empty"), List.of(), gossip.view(), loop.now());
+    assertThat(detector.stalls())
+        .extracting(Stall::detail)
+        .containsExactly("a: empty (and 1 more, which the log lists)");
+
+    detector.observe(List.of(), List.of(), gossip.view(), loop.now());
+
+    assertThat(detector.stalls()).isEmpty();
+  }
+}
