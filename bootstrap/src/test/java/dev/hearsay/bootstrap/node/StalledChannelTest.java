@@ -268,7 +268,9 @@ class StalledChannelTest {
       await()
           .untilAsserted(() ->
               assertThat(network.get("/metrics").body())
-                  .containsPattern("gossip_state_height\\{channel=\"mychannel\"} [12]"));
+                  .contains(
+                      "gossip_state_height{channel=\"mychannel\"} "
+                          + (cause == Cause.NOT_A_MEMBER ? 2 : 1)));
     }
   }
 }

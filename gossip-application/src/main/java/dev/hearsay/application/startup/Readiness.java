@@ -73,7 +73,7 @@ public final class Readiness {
       return node.channels().stream().filter(view -> !view.left()).map(Heights::of).toList();
     }
 
-    private static Heights of(ChannelView view) {
+    static Heights of(ChannelView view) {
       return new Heights(
           view.channel(),
           view.ledgerHeight(),

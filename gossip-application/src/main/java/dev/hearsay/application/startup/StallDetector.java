@@ -81,7 +81,7 @@ public final class StallDetector implements GossipMetrics {
   public void observe(
       List<String> unusableBlocks, List<ChannelLifecycle> channels, NodeView node, Now now) {
     Map<ChannelId, Heights> heights = new HashMap<>();
-    Heights.of(node).forEach(each -> heights.put(each.channel(), each));
+    node.channels().forEach(view -> heights.put(view.channel(), Heights.of(view)));
     watches.keySet().retainAll(Set.copyOf(channels));
     List<Stall> current = new ArrayList<>();
     if (!unusableBlocks.isEmpty()) {
@@ -133,7 +133,8 @@ public final class StallDetector implements GossipMetrics {
 
     Optional<Stall> observe(Heights heights, Now now) {
       long before = height;
-      height = channel.committer().position().height();
+      // The committer counts a block that it has failed to store; the node does not.
+      height = channel.isAdmitted() ? heights.ledger() : channel.committer().position().height();
       if (height != before || !isBelow(height, higher(heights.proven(), heights.highestClaim()))) {
         oversizedBefore = oversizedMessages.get();
       }
