@@ -118,7 +118,8 @@ public final class WebSocketTransport implements StreamTransport {
     WebSocketClientProtocolConfig config =
         WebSocketClientProtocolConfig.newBuilder()
             .webSocketUri(URI.create((secure ? "wss://" : "ws://") + address + PATH))
-            .customHeaders(new DefaultHttpHeaders().set(HttpHeaderNames.HOST, address.text()))
+            .customHeaders(
+                new DefaultHttpHeaders().set(HttpHeaderNames.HOST, hostHeader(address, secure)))
             .generateOriginHeader(false)
             .build();
     Connection connection = tcp.dial(address);
@@ -136,6 +137,17 @@ public final class WebSocketTransport implements StreamTransport {
     handlers.add(new HttpObjectAggregator(MAX_BODY_BYTES));
     handlers.add(new WebSocketClientProtocolHandler(config));
     return upgrade(connection, handlers);
+  }
+
+  /**
+   * Omits the scheme's default port and the zone of an IPv6 address, as browsers and curl do,
+   * because proxies usually match the header literally.
+   */
+  static String hostHeader(Endpoint address, boolean secure) {
+    String host = address.text().substring(0, address.text().lastIndexOf(':'));
+    int zone = host.indexOf('%');
+    String name = host.startsWith("[") && zone >= 0 ? host.substring(0, zone) + "]" : host;
+    return address.port() == (secure ? 443 : 80) ? name : name + ":" + address.port();
   }
 
   private static Connection upgrade(Connection tcp, List<ChannelHandler> handlers) {

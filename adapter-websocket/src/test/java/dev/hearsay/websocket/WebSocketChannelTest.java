@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node without TLS talks to clients and servers that write HTTP and WebSocket frames by hand. */
@@ -113,6 +114,20 @@ class WebSocketChannelTest {
         assertThat(recorder.awaitDown(LinkId.outbound(1)).detail()).contains("502 Bad Gateway");
       }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "peer0_org1:443, true, peer0_org1",
+    "peer:80, false, peer",
+    "peer:80, true, peer:80",
+    "peer:443, false, peer:443",
+    "peer:8443, true, peer:8443",
+    "[2001:db8::443]:443, true, [2001:db8::443]",
+    "[fe80::1%eth0]:7051, false, [fe80::1]:7051"
+  })
+  void hostHeaderHasThePortUnlessItIsTheDefault(String endpoint, boolean secure, String header) {
+    assertThat(WebSocketTransport.hostHeader(new Endpoint(endpoint), secure)).isEqualTo(header);
   }
 
   @ParameterizedTest
