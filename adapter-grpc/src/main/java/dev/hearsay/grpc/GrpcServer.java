@@ -56,7 +56,8 @@ final class GrpcServer {
       RejectionListener rejections) {
     NettyServerBuilder builder = NettyServerBuilder.forAddress(resolve(listen));
     if (tls != null) {
-      builder.protocolNegotiator(new ServerTlsNegotiator(tls, rejections));
+      builder.protocolNegotiator(
+          new ServerTlsNegotiator(tls, settings.timeouts().establishment(), rejections));
     }
     setLimits(builder, settings);
     ConnectionLimiter limiter = new ConnectionLimiter(settings.limits().counts(), rejections);

@@ -2,10 +2,12 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.socket.tls.HealthChecks;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiator;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiators;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelPipeline;
@@ -13,6 +15,8 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslClientHelloHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.grpc.netty.shaded.io.netty.util.AsciiString;
 import io.grpc.netty.shaded.io.netty.util.concurrent.Future;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -26,24 +30,27 @@ import org.jspecify.annotations.Nullable;
  * therefore served with the JDK's TLS.
  *
  * <p>The negotiator also reports why a TLS handshake failed, because gRPC would only log the
- * reason.
+ * reason. It does not report {@link HealthChecks}.
  */
 final class ServerTlsNegotiator implements InternalProtocolNegotiator.ProtocolNegotiator {
-
-  /** The messages with which BoringSSL and the JDK report that a client sent no certificate. */
-  private static final List<String> NO_CERTIFICATE =
-      List.of("PEER_DID_NOT_RETURN_A_CERTIFICATE", "Empty client certificate chain");
 
   private final InternalProtocolNegotiator.ProtocolNegotiator boringSsl;
   private final Supplier<InternalProtocolNegotiator.ProtocolNegotiator> jdk;
   private final TlsLibrary library;
   private final RejectionListener rejections;
 
-  ServerTlsNegotiator(TlsContexts tls, RejectionListener rejections) {
+  /**
+   * The age at which a closed connection counts as stalled. gRPC closes a connection that has timed
+   * out without giving a reason, so only the age distinguishes it from a health check.
+   */
+  private final Duration stalledAfter;
+
+  ServerTlsNegotiator(TlsContexts tls, Duration timeout, RejectionListener rejections) {
     this.boringSsl = InternalProtocolNegotiators.serverTls(tls.server());
     this.jdk = new Memoized<>(() -> InternalProtocolNegotiators.serverTls(tls.jdkServer().get()));
     this.library = tls.library();
     this.rejections = rejections;
+    this.stalledAfter = timeout.dividedBy(2);
   }
 
   @Override
@@ -61,17 +68,6 @@ final class ServerTlsNegotiator implements InternalProtocolNegotiator.ProtocolNe
     boringSsl.close();
   }
 
-  private void report(String host, @Nullable Throwable failure) {
-    if (failure != null) {
-      String detail = StatusText.of(failure);
-      boolean noCertificate = NO_CERTIFICATE.stream().anyMatch(detail::contains);
-      rejections.rejected(
-          noCertificate ? Rejection.NO_TLS_CERTIFICATE : Rejection.TLS_HANDSHAKE_FAILED,
-          host,
-          detail);
-    }
-  }
-
   /**
    * A handler that waits for the client's first message and then hands over to the chosen library.
    */
@@ -80,6 +76,10 @@ final class ServerTlsNegotiator implements InternalProtocolNegotiator.ProtocolNe
     private static final int HANDSHAKE_RECORD = 22;
 
     private final GrpcHttp2ConnectionHandler http2;
+    private final long createdNanos = System.nanoTime();
+
+    /** Whether the client offers HTTP/2, as a peer does and a TLS health check does not. */
+    private boolean isGrpcClient;
 
     /** The event with which gRPC starts the negotiation. */
     private @Nullable Object start;
@@ -109,6 +109,7 @@ final class ServerTlsNegotiator implements InternalProtocolNegotiator.ProtocolNe
 
     @Override
     protected Future<Boolean> lookup(ChannelHandlerContext context, @Nullable ByteBuf hello) {
+      isGrpcClient = hello != null && ClientHello.offersHttp2(hello);
       return context.executor().newSucceededFuture(hello != null && ClientHello.needsJdk(hello));
     }
 
@@ -132,6 +133,20 @@ final class ServerTlsNegotiator implements InternalProtocolNegotiator.ProtocolNe
       }
       pipeline.remove(this);
     }
+
+    private void report(String host, @Nullable Throwable failure) {
+      if (failure == null) {
+        return;
+      }
+      boolean stalled = System.nanoTime() - createdNanos > stalledAfter.toNanos();
+      if (HealthChecks.isMissingCertificate(failure)) {
+        if (isGrpcClient) {
+          rejections.rejected(Rejection.NO_TLS_CERTIFICATE, host, "");
+        }
+      } else if (stalled || !HealthChecks.isDisconnect(failure)) {
+        rejections.rejected(Rejection.TLS_HANDSHAKE_FAILED, host, StatusText.of(failure));
+      }
+    }
   }
 
   /** The first message of a TLS client (RFC 8446, section 4.1.2). */
@@ -139,6 +154,7 @@ final class ServerTlsNegotiator implements InternalProtocolNegotiator.ProtocolNe
 
     private static final int VERSION_AND_RANDOM_BYTES = 34;
     private static final int SIGNATURE_ALGORITHMS = 13;
+    private static final int APPLICATION_PROTOCOLS = 16;
     private static final int ECDSA_P521 = 0x0603;
     private static final int ED25519 = 0x0807;
     private static final Set<Integer> ONLY_JDK = Set.of(ECDSA_P521, ED25519);
@@ -146,6 +162,21 @@ final class ServerTlsNegotiator implements InternalProtocolNegotiator.ProtocolNe
     private ClientHello() {}
 
     static boolean needsJdk(ByteBuf hello) {
+      ByteBuf algorithms = list(hello, SIGNATURE_ALGORITHMS);
+      while (algorithms.isReadable(Short.BYTES)) {
+        if (ONLY_JDK.contains(algorithms.readUnsignedShort())) {
+          return true;
+        }
+      }
+      return false;
+    }
+
+    static boolean offersHttp2(ByteBuf hello) {
+      return list(hello, APPLICATION_PROTOCOLS).toString(StandardCharsets.US_ASCII).contains("h2");
+    }
+
+    /** Returns the list in an extension, without its length. A missing list is empty. */
+    private static ByteBuf list(ByteBuf hello, int extensionType) {
       try {
         ByteBuf in = hello.slice().skipBytes(VERSION_AND_RANDOM_BYTES);
         in.skipBytes(in.readUnsignedByte()); // Session ID.
@@ -155,23 +186,14 @@ final class ServerTlsNegotiator implements InternalProtocolNegotiator.ProtocolNe
         while (in.isReadable()) {
           int type = in.readUnsignedShort();
           ByteBuf extension = in.readSlice(in.readUnsignedShort());
-          if (type == SIGNATURE_ALGORITHMS) {
-            return containsOneOf(ONLY_JDK, extension.skipBytes(Short.BYTES));
+          if (type == extensionType) {
+            return extension.skipBytes(Short.BYTES);
           }
         }
-        return false;
+        return Unpooled.EMPTY_BUFFER;
       } catch (IndexOutOfBoundsException malformed) { // The TLS library will report the error.
-        return false;
+        return Unpooled.EMPTY_BUFFER;
       }
-    }
-
-    private static boolean containsOneOf(Set<Integer> algorithms, ByteBuf list) {
-      while (list.isReadable()) {
-        if (algorithms.contains(list.readUnsignedShort())) {
-          return true;
-        }
-      }
-      return false;
     }
   }
 }

@@ -49,7 +49,6 @@ final class ChannelSocket extends Socket {
     return 0;
   }
 
-  /** Returns a stream that supports {@link InputStream#mark}. */
   @Override
   public InputStream getInputStream() {
     return in;

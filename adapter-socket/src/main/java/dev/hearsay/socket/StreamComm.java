@@ -14,9 +14,9 @@ import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.socket.Frame.Signal;
 import dev.hearsay.socket.StreamTransport.Connection;
+import dev.hearsay.socket.tls.HealthChecks;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.Socket;
 import java.util.List;
 import java.util.Map;
@@ -207,9 +207,6 @@ public final class StreamComm implements Comm, TlsTrust {
     Rejection reason = tls == null ? Rejection.HANDSHAKE_EXPECTED : Rejection.TLS_HANDSHAKE_FAILED;
     try {
       Socket socket = session.attach(connection);
-      if (isClosedUnused(socket) && !session.hasEnded()) {
-        return;
-      }
       Established established =
           establish(session, tls == null ? socket : tls.accept(socket), connection);
       reason = Rejection.HANDSHAKE_EXPECTED;
@@ -222,21 +219,16 @@ public final class StreamComm implements Comm, TlsTrust {
             .run(stream, established.info());
       }
     } catch (IOException | RuntimeException e) {
+      if (!session.hasEnded()
+          && (HealthChecks.isDisconnect(e) || HealthChecks.isMissingCertificate(e))) {
+        return;
+      }
       Rejection rejection = reason;
       String detail = session.end(e);
       events.report(node -> node.refused(rejection, remoteHost, detail));
     } finally {
       session.end("served");
     }
-  }
-
-  /** Returns whether the client left without sending anything, as a health check does. */
-  private static boolean isClosedUnused(Socket socket) throws IOException {
-    InputStream in = socket.getInputStream();
-    in.mark(1);
-    boolean closed = in.read() < 0;
-    in.reset();
-    return closed;
   }
 
   // ---- all connections

@@ -19,6 +19,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -87,6 +88,37 @@ class WebSocketChannelTest {
       assertThat(client.getInputStream())
           .asString(StandardCharsets.UTF_8)
           .startsWith("HTTP/1.1 404");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "GET / HTTP/1.1\r\nHost: node\r\n\r\n",
+        "GET /gossip HTTP/1.1\r\nHost: node\r\n\r\n",
+        "HEAD /gossip HTTP/1.0\r\n\r\n",
+        "OPTIONS / HTTP/1.0\r\n\r\n",
+        UPGRADE
+      })
+  void healthCheckIsNotReported(String request) throws IOException {
+    for (boolean waits : List.of(false, !request.isEmpty())) {
+      for (boolean resets : List.of(true, false)) {
+        try (Socket check = new Socket(InetAddress.ofLiteral(HOST), node.port())) {
+          check.setSoLinger(resets, 0);
+          send(check, Bytes.utf8(request));
+          if (waits) {
+            skipHeader(check);
+          }
+        }
+      }
+    }
+
+    try (Socket garbage = upgradedClient()) {
+      send(garbage, Bytes.hex("828100000000ff"));
+
+      assertThat(awaitRefused().detail()).contains("a different transport");
+      assertThat(recorder.reports()).hasSize(1);
     }
   }
 

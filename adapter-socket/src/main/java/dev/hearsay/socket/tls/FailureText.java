@@ -48,14 +48,19 @@ public final class FailureText {
 
   /** Describes the root cause of a failure. */
   public static String rootCause(Throwable cause) {
+    Throwable root = root(cause);
+    String message = root.getMessage();
+    return message == null ? root.getClass().getSimpleName() : explained(message);
+  }
+
+  static Throwable root(Throwable cause) {
     Throwable root = cause;
     Throwable next = cause.getCause();
     for (int depth = 0; next != null && depth < MAX_CAUSES; depth++) {
       root = next;
       next = root.getCause();
     }
-    String message = root.getMessage();
-    return message == null ? root.getClass().getSimpleName() : explained(message);
+    return root;
   }
 
   /** Translates the error messages of the TLS libraries into plain language. */
