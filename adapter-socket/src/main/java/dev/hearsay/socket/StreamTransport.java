@@ -86,7 +86,10 @@ public interface StreamTransport extends TransportProvider {
    * A reliable, ordered byte stream in both directions.
    *
    * @param bytes a blocking channel. One thread reads while another thread writes. A third thread
-   *     closes the channel, which must make blocked reads and writes return or throw
+   *     closes the channel, which must make blocked reads and writes return or throw. A read or
+   *     write may transfer only part of its buffer, but at least one byte, and must advance the
+   *     buffer by exactly that count. After the remote side has closed its channel, reads return
+   *     the remaining bytes and then -1
    * @param remoteAddress the remote side, as {@code host:port} if it has such an address. It is
    *     used in log messages and to limit the connections from one host
    */

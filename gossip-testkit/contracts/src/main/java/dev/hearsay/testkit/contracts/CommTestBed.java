@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * The fixture for {@link CommContract}. It starts two transports, Alice's and Bob's, before each
@@ -20,7 +22,11 @@ import org.junit.jupiter.api.BeforeEach;
  * the tests expect every capability except {@link #reportsProgress()}. If a subclass overrides one
  * of these methods to return false, the tests expect that capability to be absent.
  */
+@Timeout(value = CommTestBed.TIMEOUT_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 public abstract class CommTestBed {
+
+  /** The deadline for a test, and for its setup and cleanup, even if it ignores interrupts. */
+  static final int TIMEOUT_SECONDS = 60;
 
   private final List<CommStation> stations = new ArrayList<>();
   private CommStation alice;
@@ -67,12 +73,14 @@ public abstract class CommTestBed {
   }
 
   @BeforeEach
-  void startTwoStations() {
+  @Timeout(value = TIMEOUT_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void startTwoStations(TestInfo test) {
     alice = added(newStation("alice")).start();
     bob = added(newStation("bob")).start();
   }
 
   @AfterEach
+  @Timeout(value = TIMEOUT_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void closeAllAndCheckTheOrderOfReports() {
     stations.forEach(station -> station.comm().close());
     stations.forEach(station -> station.recorder().assertOrderly());

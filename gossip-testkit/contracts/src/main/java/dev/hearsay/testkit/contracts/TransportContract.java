@@ -37,11 +37,13 @@ import org.junit.jupiter.api.io.TempDir;
  * CommContract}, {@link TlsTrustContract} and the tests that need control over a node's
  * configuration.
  *
+ * <p>If the provider is a {@code StreamTransport}, its byte stream is tested first, and the other
+ * tests run only if the byte stream is correct.
+ *
  * <p>If the transport does not use TLS, override {@link #secured()} to return false.
  */
-public abstract class TransportContract extends CommContract {
+public abstract class TransportContract extends ByteStreamContract {
 
-  private static final String HOST = "127.0.0.1";
   private static final int MAX_MESSAGE_BYTES = 9 * 1024 * 1024;
   private static final int SMALL_MAX_MESSAGE_BYTES = 256 * 1024;
 
@@ -272,12 +274,17 @@ public abstract class TransportContract extends CommContract {
     return authority().issue(HOST, authority());
   }
 
-  private TransportAdapter create(int port, TlsCredentials files, int maxMessageBytes) {
+  @Override
+  final TransportProvider sharedProvider() {
     if (provider == null) {
       provider = provider();
     }
+    return provider;
+  }
+
+  private TransportAdapter create(int port, TlsCredentials files, int maxMessageBytes) {
     Path home = directory.resolve("node-" + ++nodes);
-    return provider.create(new Node(port, secured() ? files : null, maxMessageBytes, home));
+    return sharedProvider().create(new Node(port, secured() ? files : null, maxMessageBytes, home));
   }
 
   private static CommStation station(TransportAdapter adapter) {
