@@ -1,6 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 # A release runs one node, because every node has its own identity. See docs/howto/kubernetes.md.
 
+# The node's NAME, which is also its host name. The default is RELEASE, or RELEASE-ALIAS for a dependency with an alias.
+# Changing the name creates a new node with an empty volume.
+fullnameOverride: ""
+# Sets the name to RELEASE-nameOverride.
+nameOverride: ""
+
 image:
   # Required. The repository to which you pushed the Hearsay image.
   repository: ""
@@ -31,9 +37,9 @@ channels:
 gossip:
   # Other peers in the same organization, as host:port.
   bootstrap: []
-  # The address for peers in the same organization. The default is RELEASE.NAMESPACE.svc:PORT.
+  # The address for peers in the same organization. The default is NAME.NAMESPACE.svc:PORT.
   endpoint: ""
-  # The address for other organizations. The default is ingress.host:443 with an ingress, and the endpoint otherwise.
+  # The address for other organizations. The default is the host of the TLSRoute or Ingress, or else the endpoint.
   # Use "none" in an organization that has Fabric peers, so that service discovery does not list the node.
   externalEndpoint: ""
   # Whether the node fetches blocks from the orderers: always (static), when it is elected (election), or never (none).
@@ -49,10 +55,11 @@ extraVolumes: []
 extraVolumeMounts: []
 
 admin:
-  # Opens the admin API on port 9444 of the RELEASE-operations Service, for hearsay publish. kubectl exec works either way.
+  # Opens the admin API on port 9444 of the NAME-operations Service, for hearsay publish. kubectl exec works either way.
   expose: false
 
 persistence:
+  # Before you raise the size of an existing volume, enlarge its claim. See "Enlarge a volume" in the manual.
   size: 10Gi
   # The default is the cluster's default storage class.
   storageClass: ""
@@ -65,13 +72,25 @@ service:
   port: 7051
   annotations: {}
 
+# A Gateway API route for peers outside the cluster. The Gateway needs a TLS listener in Passthrough mode.
+tlsRoute:
+  enabled: false
+  host: ""
+  # The port on which peers reach the listener.
+  port: 443
+  # The Gateway, as in [{name: gateway, namespace: infrastructure, sectionName: passthrough}].
+  parentRefs: []
+  annotations: {}
+
 # An Ingress for peers outside the cluster. The controller must pass TLS through instead of terminating it.
 ingress:
   enabled: false
   host: ""
   className: ""
+  # On OpenShift, add route.openshift.io/termination: passthrough.
   annotations:
     haproxy.org/ssl-passthrough: "true"
+    # For existing installations of ingress-nginx, which is retired.
     nginx.ingress.kubernetes.io/ssl-passthrough: "true"
 
 # The next two resources require the Prometheus Operator.

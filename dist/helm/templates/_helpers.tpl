@@ -1,11 +1,21 @@
 {{- /* SPDX-License-Identifier: Apache-2.0 */ -}}
 
+{{/* The chart's alias in a parent chart, unless the node already runs under the name of the release. */}}
+{{- define "hearsay.alias" -}}
+{{- if and (not .Chart.IsRoot) (ne .Chart.Name "hearsay") -}}
+{{- $owner := lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name | dig "metadata" "labels" "helm.sh/chart" "" -}}
+{{- if not (regexMatch (printf `^%s-\d+\.` .Chart.Name) $owner) }}{{ .Chart.Name | lower | replace "_" "-" }}{{ end -}}
+{{- end -}}
+{{- end -}}
+
 {{/* The name of the node's resources. It is also a host name, so the rules are stricter than for a release name. */}}
 {{- define "hearsay.name" -}}
-{{- if not (regexMatch "^[a-z][a-z0-9-]{0,51}$" .Release.Name) -}}
-{{- fail (printf "the release name %q is also the node's host name: start with a letter, omit dots, and use at most 52 characters, as in peer0-org1" .Release.Name) -}}
+{{- $suffix := .Values.nameOverride | default (include "hearsay.alias" .) -}}
+{{- $name := .Values.fullnameOverride | default (list .Release.Name $suffix | compact | join "-") -}}
+{{- if not (regexMatch "^[a-z]([a-z0-9-]{0,50}[a-z0-9])?$" $name) -}}
+{{- fail (printf "%q is also the node's host name: choose a release name or fullnameOverride that starts with a letter, has no dots, and has at most 52 characters, as in peer0-org1" $name) -}}
 {{- end -}}
-{{- .Release.Name -}}
+{{- $name -}}
 {{- end -}}
 
 {{- define "hearsay.selectorLabels" -}}
@@ -37,7 +47,29 @@ annotations:
 
 {{- define "hearsay.externalEndpoint" -}}
 {{- $default := .Values.ingress.enabled | ternary (print .Values.ingress.host ":443") (include "hearsay.endpoint" .) -}}
+{{- if (.Values.tlsRoute).enabled }}{{ $default = printf "%s:%d" .Values.tlsRoute.host (.Values.tlsRoute.port | default 443 | int) }}{{ end -}}
 {{- if ne (.Values.gossip.externalEndpoint | default "") "none" }}{{ .Values.gossip.externalEndpoint | default $default }}{{ end -}}
+{{- end -}}
+
+{{/* Converts a quantity such as 1.5Gi to whole kilobytes. */}}
+{{- define "hearsay.kilobytes" -}}
+{{- $units := dict "" 1 "m" 1e-3 "k" 1e3 "K" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "P" 1e15 "Ki" 0x1p10 "Mi" 0x1p20 "Gi" 0x1p30 "Ti" 0x1p40 "Pi" 0x1p50 -}}
+{{- mulf (regexFind "^[0-9.]+" .) (regexFind "[A-Za-z]*$" . | get $units) 1e-3 | int64 -}}
+{{- end -}}
+
+{{/* The size in the claim template. Kubernetes does not allow it to change, so a volume grows through its claim. */}}
+{{- define "hearsay.templateSize" -}}
+{{- $name := include "hearsay.name" . -}}
+{{- $size := .Values.persistence.size -}}
+{{- $claimed := lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-0" $name) | dig "spec" "resources" "requests" "storage" $size -}}
+{{- range lookup "apps/v1" "StatefulSet" .Release.Namespace $name | dig "spec" "volumeClaimTemplates" list -}}
+{{- $size = .spec.resources.requests.storage -}}
+{{- $kilobytes := max (include "hearsay.kilobytes" $size) (include "hearsay.kilobytes" $claimed) -}}
+{{- if gt (include "hearsay.kilobytes" $.Values.persistence.size | int64) $kilobytes -}}
+{{- fail (printf `enlarge the volume before you raise persistence.size: kubectl -n %s patch pvc data-%s-0 -p '{"spec":{"resources":{"requests":{"storage":"%s"}}}}'` $.Release.Namespace $name $.Values.persistence.size) -}}
+{{- end -}}
+{{- end -}}
+{{- $size -}}
 {{- end -}}
 
 {{/* Whether the operations endpoint uses TLS: "true" or an empty string. */}}

@@ -12,8 +12,13 @@ spec:
     - host: {{ required "ingress.host is required if ingress.enabled is true" .Values.ingress.host | quote }}
       http:
         paths:
+          {{- if eq (dig "annotations" "route.openshift.io/termination" "" .Values.ingress | lower) "passthrough" }}
+          # OpenShift rejects a passthrough route that has a path.
+          - pathType: ImplementationSpecific
+          {{- else }}
           - path: /
             pathType: Prefix
+          {{- end }}
             backend:
               service:
                 name: {{ include "hearsay.name" . | quote }}

@@ -1,4 +1,7 @@
 {{- /* SPDX-License-Identifier: Apache-2.0 */ -}}
+{{- if eq (toString .Values.enabled) "false" -}}
+{{- fail (printf "enabled takes effect only through a parent chart: add 'condition: %s.enabled' to the dependency" .Chart.Name) -}}
+{{- end -}}
 {{- $name := include "hearsay.name" . -}}
 {{- $scheme := include "hearsay.operationsTls" . | empty | ternary "HTTP" "HTTPS" -}}
 apiVersion: apps/v1
@@ -121,5 +124,5 @@ spec:
         {{- end }}
         resources:
           requests:
-            storage: {{ .Values.persistence.size | quote }}
+            storage: {{ include "hearsay.templateSize" . | quote }}
   {{- end }}
