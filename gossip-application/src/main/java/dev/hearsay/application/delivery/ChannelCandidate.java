@@ -76,7 +76,7 @@ public final class ChannelCandidate {
   /** Starts participating in the election. */
   public void start() {
     gossip.metrics().on(new GossipEvent.LeaderChanged(gossip.channel(), false));
-    scope.onClose(election::stop);
+    scope.onClose(this::withdraw);
     gossip.subscribe(scope, election::receive);
     scope.run(() -> election.start(scope.now()));
   }
@@ -84,6 +84,14 @@ public final class ChannelCandidate {
   /** Withdraws from the election. Afterward, the leader adds no more blocks to the ledger. */
   public void stop() {
     scope.close();
+  }
+
+  private void withdraw() {
+    try {
+      election.resign();
+    } catch (UnknownChannelException left) {
+      // The node has already left the channel, so it can no longer tell its peers.
+    }
   }
 
   private void expired(ElectionTimer timer) {

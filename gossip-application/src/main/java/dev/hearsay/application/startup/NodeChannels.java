@@ -3,6 +3,7 @@
 package dev.hearsay.application.startup;
 
 import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.base.Pacer;
 import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.ChannelManager.ChannelInfo;
@@ -16,6 +17,7 @@ import dev.hearsay.application.service.GossipService;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.OrdererClient;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +36,9 @@ final class NodeChannels implements ChannelHost, AutoCloseable {
 
   /** The number of channels that may backfill at the same time, which limits the memory used. */
   private static final int MAX_BACKFILLS = 2;
+
+  /** The time for sending a leader's resignation. A stopping node discards unsent messages. */
+  private static final Duration RESIGNATION_TIME = Duration.ofMillis(100);
 
   private final GossipService service;
   private final NodeStartup startup;
@@ -129,8 +134,21 @@ final class NodeChannels implements ChannelHost, AutoCloseable {
   public void close() {
     locked(() -> {
       closed = true;
+      boolean wasElected =
+          startup.plan().delivery().leadership() == Leadership.ELECTED && !deliveries().isEmpty();
       closer.close();
+      if (wasElected) {
+        awaitResignation();
+      }
     });
+  }
+
+  private static void awaitResignation() {
+    try {
+      Pacer.pause(RESIGNATION_TIME);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private void locked(Runnable change) {

@@ -22,6 +22,9 @@ import java.time.Duration;
  * <p>Unlike a Fabric peer, a Hearsay node ignores a leader that does not forward blocks. In that
  * case, a second leader is elected alongside the first.
  *
+ * <p>A leader that shuts down {@linkplain #resign resigns}, and the Hearsay nodes immediately hold
+ * a short election.
+ *
  * <p>This class is not thread-safe.
  */
 @InternalApi
@@ -32,6 +35,18 @@ public final class LeaderElection {
    * leaderAliveThreshold}.
    */
   private static final int YIELD_THRESHOLDS = 6;
+
+  /**
+   * The highest unsigned sequence number, which marks a leader's last declaration. To a Fabric
+   * peer, such a message is an ordinary declaration.
+   */
+  private static final long RESIGNATION = -1;
+
+  /**
+   * The election duration is divided by this number after a resignation, because all candidates
+   * start at the same time. If that is too short, the additional leaders step down again.
+   */
+  private static final int SUCCESSION_FRACTION = 20;
 
   /** A listener for changes in this node's leadership status. */
   @FunctionalInterface
@@ -124,7 +139,9 @@ public final class LeaderElection {
       return;
     }
     boolean precedes = message.pkiId().compareTo(self) < 0;
-    if (message.declaration()) {
+    if (message.declaration() && message.time().sequence() == RESIGNATION) {
+      seekSuccessor();
+    } else if (message.declaration()) {
       BlockProgress progress = peers.blocks();
       silent.recordDeclaration(message.pkiId(), progress);
       if (!silent.contains(message.pkiId(), progress)) {
@@ -132,6 +149,15 @@ public final class LeaderElection {
       }
     } else {
       outbid |= precedes;
+    }
+  }
+
+  private void seekSuccessor() {
+    if (!leading && !yielding) {
+      leaderExists = false;
+      outbid = false;
+      gossip(false);
+      enter(State.PROPOSED, settings.leaderElectionDuration().dividedBy(SUCCESSION_FRACTION));
     }
   }
 
@@ -246,6 +272,15 @@ public final class LeaderElection {
   public void stop() {
     state = State.STOPPED;
     stopLeading();
+  }
+
+  /** Withdraws like {@link #stop}. If this node was the leader, it also tells its peers. */
+  public void resign() {
+    boolean wasLeading = leading;
+    stop();
+    if (wasLeading) {
+      peers.gossip(new LeadershipMessage(self, new PeerTime(incarnation, RESIGNATION), true));
+    }
   }
 
   private void stopLeading() {

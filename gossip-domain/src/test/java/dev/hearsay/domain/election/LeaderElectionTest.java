@@ -291,6 +291,54 @@ final class LeaderElectionTest {
     assertThat(changes).containsExactly(false);
   }
 
+  // ---- resigning
+
+  private void resign(PkiId author) {
+    election.receive(new LeadershipMessage(author, new PeerTime(1, -1), true));
+  }
+
+  @Test
+  void onlyALeaderAnnouncesItsResignation() {
+    becomeLeader();
+    election.resign();
+    election.resign();
+
+    assertThat(changes).containsExactly(false);
+    assertThat(declarations()).containsExactly(true);
+    assertThat(sent.getFirst().time().sequence()).isEqualTo(-1);
+  }
+
+  @Test
+  void followerSucceedsALeaderThatResigns() {
+    startAndPropose();
+    declare(SMALLER);
+    propose(SMALLER);
+    resign(SMALLER);
+    time.advance(Duration.ofMillis(250));
+
+    assertThat(election.isLeader()).isTrue();
+  }
+
+  @Test
+  void smallerIdWinsTheSuccession() {
+    startAndPropose();
+    declare(GREATER);
+    resign(GREATER);
+    propose(SMALLER);
+    time.advance(ELECTION);
+
+    assertThat(changes).isEmpty();
+  }
+
+  @Test
+  void leaderIgnoresTheResignationOfASecondLeader() {
+    becomeLeader();
+    resign(SMALLER);
+
+    assertThat(changes).isEmpty();
+    assertThat(sent).isEmpty();
+  }
+
   // ---- yielding
 
   @Test
