@@ -26,6 +26,8 @@ import java.util.Optional;
  *       overdue.
  *   <li>If the node is far behind, or a gap persists, state transfer requests ranges of blocks.
  *       Pull requests nothing while these ranges are arriving.
+ *   <li>While the {@link PushSource} is lost, state transfer requests blocks as soon as another
+ *       organization has them.
  *   <li>Blocks that the {@link BlockGate} would reject are not requested.
  *   <li>Blocks that are already {@link InTransit} are not requested.
  *   <li>Blocks are skipped once {@link LostBlockDetector} concludes that no peer has them, unless
@@ -85,6 +87,7 @@ final class BlockFetcher {
   private final BlockPull blocks;
   private final PullEngine pull;
   private final LazyPush lazyPush;
+  private final PushSource source;
 
   BlockFetcher(
       ChannelId channel,
@@ -103,6 +106,7 @@ final class BlockFetcher {
     this.pending = pending;
     this.gate = gate;
     this.receiver = receiver;
+    this.source = new PushSource(services.messenger());
     this.missing =
         new MissingBlocks(
             delivered, pending, receiver::comesInParts, this::gapTimeout, services.timers());
@@ -262,8 +266,11 @@ final class BlockFetcher {
     missing.heightClaimed(height);
   }
 
-  void heightClaimedByOtherOrg(long height) {
+  void heightClaimedByOtherOrg(long height, Now now) {
     missing.heightClaimedByOtherOrg(height);
+    if (source.checkLost()) {
+      stateTransfer.start(now);
+    }
   }
 
   /**
@@ -272,6 +279,7 @@ final class BlockFetcher {
    */
   void onPushFrom(PkiId peer) {
     lost.onPushFrom(peer);
+    source.pushed(peer);
   }
 
   /**
@@ -325,7 +333,7 @@ final class BlockFetcher {
   private void fetchWhatIsOverdue(Now now) {
     MissingBlocks.Due due = missing.gapDue();
     boolean isArrivingByRange =
-        due.isFarBehind() ? stateTransfer.farBehind(now) : stateTransfer.isDelivering();
+        due.isFarBehind() ? stateTransfer.start(now) : stateTransfer.isDelivering();
     if (gate.mayPull() && !isArrivingByRange) {
       switch (due.need()) {
         case NONE -> {}

@@ -363,8 +363,10 @@ public final class ChannelBlocks {
    * Records a ledger height published by a peer in another organization. Missing blocks below this
    * height are requested by state transfer unless they arrive some other way.
    */
-  public void heightClaimedByOtherOrg(long height) {
-    fetcher.heightClaimedByOtherOrg(height);
+  public void heightClaimedByOtherOrg(long height, Now now) {
+    if (!stopped) {
+      fetcher.heightClaimedByOtherOrg(height, now);
+    }
   }
 
   // ---- verification
@@ -590,6 +592,7 @@ public final class ChannelBlocks {
 
     @Override
     public void assembled(SignedMessage block, PkiId source, Now now) {
+      fetcher.onPushFrom(source);
       Copy copy = copyOf(block, source, BlockRoute.PUSHED, true);
       admit(copy, block, now)
           .ifPresent(reason -> {

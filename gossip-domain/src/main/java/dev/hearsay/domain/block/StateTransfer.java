@@ -28,10 +28,10 @@ import java.util.Optional;
  * Requests ranges of older blocks from several peers in parallel.
  *
  * <p>Fabric peers offer only their newest eleven blocks by pull, but serve older blocks from their
- * ledgers. When this node is {@linkplain #farBehind far behind}, or the lowest gap has not moved
- * for a while, the missing blocks are therefore requested from peers that claim to have them. Each
- * peer is asked for a different range, one range at a time. {@link TransferPeers} chooses the peers
- * and ranges. If no peer can be asked, the transfer waits. It does not end until the gap is closed.
+ * ledgers. When this node is far behind, or the lowest gap has not moved for a while, the missing
+ * blocks are therefore requested from peers that claim to have them. Each peer is asked for a
+ * different range, one range at a time. {@link TransferPeers} chooses the peers and ranges. If no
+ * peer can be asked, the transfer waits. It does not end until the gap is closed.
  *
  * <p>Only one request is sent at first. Once a block from the response is delivered, more requests
  * follow. These requests extend only a limited distance beyond the lowest missing block, because a
@@ -124,12 +124,11 @@ final class StateTransfer {
   }
 
   /**
-   * Starts requesting blocks immediately, because so many are missing that pull would take too
-   * long.
+   * Starts requesting blocks immediately, because push and pull would take too long.
    *
    * @return whether any request is outstanding
    */
-  boolean farBehind(Now now) {
+  boolean start(Now now) {
     active = true;
     request(now);
     return !requests.isEmpty();

@@ -70,7 +70,8 @@
  *     <td>{@code PullRound} tracks requests until the round ends, because a request needs the nonce
  *     of a hello.</td></tr>
  * <tr><td>{@code StateTransfer}</td>
- *     <td>The block is older than the blocks that peers offer, or many blocks are missing.</td>
+ *     <td>The block is older than the blocks that peers offer, many blocks are missing, or the
+ *     {@code PushSource} is lost.</td>
  *     <td>{@code RangeRequests} tracks requests, and {@code TransferPeers} tracks how each peer
  *     responds.</td></tr>
  * </table>

@@ -240,7 +240,7 @@ final class StateInfoAdmission {
       publisher.heightClaimed(entry.author(), height);
       blocks.heightClaimed(height, now);
     } else if (!node.isOwn(entry.org()) && !entry.properties().leftChannel()) {
-      blocks.heightClaimedByOtherOrg(entry.properties().ledgerHeight());
+      blocks.heightClaimedByOtherOrg(entry.properties().ledgerHeight(), now);
     }
     if (pushed) {
       messenger.gossip(entry.message(), from, now);

@@ -41,6 +41,9 @@ public interface Messenger {
   /** Sends an already encoded response on the link that the request arrived on. */
   void respond(ConnectionInfo to, SignedMessage encoded, Now now);
 
+  /** Returns whether there is an open link to a peer. */
+  boolean isConnected(PkiId peer);
+
   /** Returns whether a peer's block queue is less than half full. */
   boolean hasRoomForBlocks(PkiId peer);
 

@@ -55,6 +55,11 @@ public final class GossipMessenger implements Messenger {
   }
 
   @Override
+  public boolean isConnected(PkiId peer) {
+    return connections.isConnected(peer);
+  }
+
+  @Override
   public boolean hasRoomForBlocks(PkiId peer) {
     return connections.hasRoomForBlocks(peer);
   }

@@ -175,6 +175,7 @@ final class BlockFixture {
     Duration checkDuration = Duration.ofMillis(1);
     Duration readDuration = Duration.ofMillis(1);
     boolean overloaded;
+    boolean connected = true;
 
     /** The blocks that are still being sent to every peer. */
     final Set<Long> sending = new LinkedHashSet<>();
@@ -220,6 +221,11 @@ final class BlockFixture {
               responder,
               new BlockMemory(settings.checks()),
               this::happened);
+    }
+
+    @Override
+    public boolean isConnected(PkiId peer) {
+      return connected;
     }
 
     @Override

@@ -168,7 +168,7 @@ final class StateTransferTest {
     late.foreign.addAll(ledgers(3, 0, 1_000));
     late.known.clear();
     late.started();
-    late.blocks.heightClaimedByOtherOrg(1_000);
+    late.blocks.heightClaimedByOtherOrg(1_000, fixture.time.now());
     fixture.advance(Duration.ofSeconds(1));
 
     assertThatAllAreDelivered(1_000);

@@ -42,6 +42,11 @@ public abstract class PartialMessenger implements Messenger {
   }
 
   @Override
+  public boolean isConnected(PkiId peer) {
+    return true;
+  }
+
+  @Override
   public boolean hasRoomForBlocks(PkiId peer) {
     return true;
   }

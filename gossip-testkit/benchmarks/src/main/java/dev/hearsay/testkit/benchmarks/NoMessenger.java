@@ -32,6 +32,11 @@ final class NoMessenger implements Messenger {
   public void respond(ConnectionInfo to, SignedMessage encoded, Now now) {}
 
   @Override
+  public boolean isConnected(PkiId peer) {
+    return true;
+  }
+
+  @Override
   public boolean hasRoomForBlocks(PkiId peer) {
     return true;
   }
