@@ -113,13 +113,13 @@ class StalledChannelTest {
           folder.with("peer.maxRecvMsgSize", "100000");
           start(List.of(genesis));
           folder.without("peer.maxRecvMsgSize");
-          startSecondPeer();
+          startSecondPeer(List.of(genesis));
           publish(folder.value("hearsay.adminAddress"), "200000");
           yield "increase the heap or peer.maxRecvMsgSize";
         }
         case BLOCK_MISSING -> {
           start(List.of(genesis));
-          var ignored = startSecondPeer().service().updateLedgerHeight(9, CHANNEL);
+          var ignored = startSecondPeer(List.of(genesis)).service().updateLedgerHeight(9, CHANNEL);
           yield "block 1 has not arrived, although later blocks exist";
         }
         case NO_ORDERER -> {
@@ -128,7 +128,8 @@ class StalledChannelTest {
         }
         case NO_PEERS -> {
           start(List.of(genesis));
-          yield "has no peers";
+          startSecondPeer(List.of());
+          yield "is not a leader";
         }
       };
     }
@@ -147,13 +148,13 @@ class StalledChannelTest {
       start(List.of(genesis));
     }
 
-    private NodeProcess startSecondPeer() {
+    private NodeProcess startSecondPeer(List<ChannelFile> channels) {
       folder
           .with("peer.gossip.bootstrap", folder.value("peer.gossip.endpoint"))
           .configureSecondPeer()
           .without("metrics.address")
           .with("hearsay.adminAddress", "127.0.0.1:" + TestPorts.next());
-      return start(List.of(genesis));
+      return start(channels);
     }
 
     private void publish(String address, String size) {

@@ -93,7 +93,7 @@ public final class StallDetector implements GossipMetrics {
       ChannelId name = channel.joinBlock().channel();
       watches
           .computeIfAbsent(channel, first -> new Watch(first, now))
-          .observe(heights.getOrDefault(name, new Heights(name, 0, 0, List.of())), now)
+          .observe(heights.getOrDefault(name, new Heights(name, 0, 0, List.of())), node, now)
           .ifPresent(current::add);
     }
     current.sort(Comparator.comparing(Stall::channelName));
@@ -131,14 +131,14 @@ public final class StallDetector implements GossipMetrics {
       this.healthyNanos = now.elapsedNanos();
     }
 
-    Optional<Stall> observe(Heights heights, Now now) {
+    Optional<Stall> observe(Heights heights, NodeView node, Now now) {
       long before = height;
       // The committer counts a block that it has failed to store; the node does not.
       height = channel.isAdmitted() ? heights.ledger() : channel.committer().position().height();
       if (height != before || !isBelow(height, higher(heights.proven(), heights.highestClaim()))) {
         oversizedBefore = oversizedMessages.get();
       }
-      Optional<Stall> obstacle = obstacle(heights);
+      Optional<Stall> obstacle = obstacle(heights, node);
       if (height != before || obstacle.isEmpty()) {
         healthyNanos = now.elapsedNanos();
       }
@@ -193,9 +193,11 @@ public final class StallDetector implements GossipMetrics {
 
     /**
      * Returns a condition that keeps blocks from arriving, but often clears by itself. A channel
-     * without orderers needs no source, because its blocks are published by hand.
+     * without orderers needs no source, because its blocks are published by hand. A node that is
+     * all alone is not stalled either, because the first node of a network must be able to become
+     * ready.
      */
-    private Optional<Stall> obstacle(Heights heights) {
+    private Optional<Stall> obstacle(Heights heights, NodeView node) {
       if (!ping.isDone()) {
         return stall(Cause.CANNOT_STORE, "the ledger is not responding; check the disk");
       }
@@ -203,11 +205,11 @@ public final class StallDetector implements GossipMetrics {
         return Optional.empty();
       }
       Optional<String> ordererProblem = channel.delivery().map(DeliveryView::problem);
-      if (ordererProblem.isEmpty() && heights.claims().isEmpty()) {
+      if (ordererProblem.isEmpty() && heights.claims().isEmpty() && !node.alive().isEmpty()) {
         return stall(
             Cause.NO_PEERS,
-            "the node has no peers in it and is not a leader; check peer.gossip.bootstrap, or set"
-                + " peer.gossip.useLeaderElection to true");
+            "none of the node's peers is in it, and the node is not a leader; join another peer to"
+                + " it, or set peer.gossip.useLeaderElection to true");
       }
       return ordererProblem
           .filter(problem -> !problem.isEmpty())

@@ -59,20 +59,28 @@ class StallDetectorTest extends ChannelFixture {
 
   @Test
   void leaderNeedsNoPeers() {
+    gossip.outsiders.add("outsider");
     leadership = Leadership.STATIC;
 
     assertThat(after(600, join(CHAIN, 0))).isEmpty();
   }
 
   @Test
-  void loneNodeElectsItselfWithinTheGracePeriod() {
+  void firstNodeOfANetworkIsNotStalled() {
+    assertThat(after(600, join(CHAIN, 0))).isEmpty();
+  }
+
+  @Test
+  void onlyNodeInAChannelElectsItselfWithinTheGracePeriod() {
+    gossip.outsiders.add("outsider");
     leadership = Leadership.ELECTED;
 
     assertThat(after(GRACE, join(CHAIN, 0))).isEmpty();
   }
 
   @Test
-  void nodeWithoutASourceIsStalledUntilAPeerAppears() {
+  void nodeWithoutASourceIsStalledUntilAPeerJoins() {
+    gossip.outsiders.add("outsider");
     ChannelLifecycle channel = join(CHAIN, 0);
     assertThat(after(GRACE - 1, channel)).isEmpty();
     assertThat(after(1, channel)).containsExactly(Cause.NO_PEERS);

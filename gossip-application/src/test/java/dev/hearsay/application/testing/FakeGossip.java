@@ -35,6 +35,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A gossip node that records what it is told. All of its peers are in the local organization. */
@@ -51,6 +52,9 @@ public final class FakeGossip implements ChannelGossip {
 
   /** The peers that are sending a large message. */
   public final List<PkiId> responding = new ArrayList<>();
+
+  /** The live members that are not in the channel. */
+  public final List<String> outsiders = new ArrayList<>();
 
   public boolean isSilent;
   public long reportedHeight;
@@ -111,7 +115,9 @@ public final class FakeGossip implements ChannelGossip {
     return new NodeView(
         channelPeer("local", 0).member(),
         Chain.ORG,
-        others.stream().map(ChannelPeer::member).toList(),
+        Stream.concat(others.stream(), outsiders.stream().map(name -> channelPeer(name, 0)))
+            .map(ChannelPeer::member)
+            .toList(),
         List.of(),
         peers.keySet().stream().map(ChainCrypto::identity).toList(),
         config == null

@@ -32,7 +32,7 @@ public record Stall(@Nullable ChannelId channel, long height, Cause cause, Strin
     BLOCK_MISSING,
     /** The node is a leader, but no orderer sends it blocks. */
     NO_ORDERER,
-    /** The node is not a leader, and has no peers in the channel. */
+    /** The node is not a leader, and none of its peers is in the channel. */
     NO_PEERS
   }
 
