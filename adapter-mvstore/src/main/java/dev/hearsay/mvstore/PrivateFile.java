@@ -4,6 +4,7 @@ package dev.hearsay.mvstore;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -27,7 +28,8 @@ final class PrivateFile {
   private PrivateFile() {}
 
   /**
-   * Creates the directory and the file. If they already exist, revokes other users' access to them.
+   * Creates the directory and the file. If they already exist, revokes other users' access to them
+   * where possible.
    */
   static void create(Path file) throws IOException {
     Path folder = file.toAbsolutePath().getParent();
@@ -74,7 +76,12 @@ final class PrivateFile {
   private static void restrict(boolean posix, Path path, Set<PosixFilePermission> allowed)
       throws IOException {
     if (posix && !Files.getPosixFilePermissions(path).equals(allowed)) {
-      Files.setPosixFilePermissions(path, allowed);
+      try {
+        Files.setPosixFilePermissions(path, allowed);
+      } catch (FileSystemException notOwner) {
+        // Only the owner can change permissions, and some volumes do not support changes at all.
+        // The owner has granted this user access, for example through a group.
+      }
     }
   }
 }

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content.PrivatePayload;
@@ -85,6 +86,30 @@ final class MvTransientStoreTest extends TransientStoreContract {
     open(SPACE).close();
     assertThat(permissions(file())).isEqualTo("rw-------");
     assertThat(permissions(folder())).isEqualTo("rwx------");
+  }
+
+  /** Without the capability FOWNER, even root cannot change the mode of another user's file. */
+  @Test
+  void storeOfAnotherUserInTheSameGroupIsUsed() throws IOException, InterruptedException {
+    List<String> unprivileged = List.of("/usr/bin/setpriv", "--bounding-set=-fowner");
+    assumeTrue(Files.isExecutable(Path.of(unprivileged.getFirst())), "requires setpriv");
+    assumeTrue(Files.getOwner(temporary).getName().equals("root"), "requires root");
+    open(SPACE).close();
+    for (Path path : List.of(folder(), file())) {
+      Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxrwx---"));
+      Files.setAttribute(path, "unix:uid", 61_001);
+    }
+    ProcessBuilder command = writer().redirectError(ProcessBuilder.Redirect.INHERIT);
+    command.command().addAll(0, unprivileged);
+
+    Process writer = command.start();
+    try (BufferedReader lines = writer.inputReader()) {
+      assertThat(lines.readLine()).isEqualTo("tx0");
+    } finally {
+      writer.destroyForcibly().waitFor();
+    }
+
+    assertThat(permissions(file())).isEqualTo("rwxrwx---");
   }
 
   private static String permissions(Path path) throws IOException {
