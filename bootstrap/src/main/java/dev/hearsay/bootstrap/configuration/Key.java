@@ -31,6 +31,7 @@ record Key<T>(
   boolean meansDefault(T value) {
     return zeroMeansDefault
         && (value.equals(0)
+            || value.equals(0L)
             || value.equals(Duration.ZERO)
             || value.equals("")
             || value.equals(Endpoint.NONE)

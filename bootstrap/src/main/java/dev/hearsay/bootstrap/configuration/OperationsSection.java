@@ -31,7 +31,6 @@ final class OperationsSection {
   /** A Fabric metrics provider that pushes metrics. */
   private static final String STATSD = "statsd";
 
-  private static final String OFF = "off";
   private static final ListenAddress DEFAULT_ADMIN_ADDRESS =
       new ListenAddress("127.0.0.1", AdminSettings.DEFAULT_PORT);
 
@@ -158,8 +157,8 @@ final class OperationsSection {
     Key<String> key = PeerKeys.ADMIN_ADDRESS;
     HttpAddress address =
         switch (values.get(key)) {
-          case "" -> new HttpAddress.Default(DEFAULT_ADMIN_ADDRESS, key.path());
-          case OFF -> new HttpAddress.Off();
+          case "", "on" -> new HttpAddress.Default(DEFAULT_ADMIN_ADDRESS, key.path());
+          case "off" -> new HttpAddress.Off();
           default -> new HttpAddress.On(listenAddress(key), key.path());
         };
     return new AdminSettings(

@@ -116,25 +116,25 @@ final class PeerKeys {
   static final Key<String> DISSEMINATION =
       text("hearsay.dissemination", AdapterNames.DEFAULTS.dissemination());
 
-  static final Key<Integer> BLOCK_STORE_BYTES = number("hearsay.blockStoreBytes", 64 << 20);
-  static final Key<Integer> MAX_UNPUSHED_BYTES = number("hearsay.maxUnpushedBytes", 32 << 20);
+  static final Key<Long> BLOCK_STORE_BYTES = size("hearsay.blockStoreBytes", 64 << 20);
+  static final Key<Long> MAX_UNPUSHED_BYTES = size("hearsay.maxUnpushedBytes", 32 << 20);
 
-  static final Key<Integer> TRANSIENT_STORE_BYTES = number("hearsay.transientStoreBytes", 1 << 30);
+  static final Key<Long> TRANSIENT_STORE_BYTES = size("hearsay.transientStoreBytes", 1 << 30);
 
   /** Whether blocks are stored even if no block log file is specified on the command line. */
-  static final Key<String> LEDGER = text("hearsay.ledger", "on");
+  static final Key<String> LEDGER = key("hearsay.ledger", ValueParser.SWITCH, "on");
 
   /** Whether the stored blocks are backfilled to block 0. */
-  static final Key<String> BACKFILL = text("hearsay.backfill", "on");
+  static final Key<String> BACKFILL = key("hearsay.backfill", ValueParser.SWITCH, "on");
 
   /** The directory whose join blocks the node uses as they appear. */
   static final Key<String> CHANNEL_DIRECTORY = text("hearsay.channelDirectory", "");
 
   /**
-   * The address of the admin API. If this key is unset, the API uses a default address, provided
-   * that the address is free.
+   * The address of the admin API, or {@code off}. If this key is unset or {@code on}, the API uses
+   * a default address, provided that the address is free.
    */
-  static final Key<String> ADMIN_ADDRESS = text("hearsay.adminAddress", "");
+  static final Key<String> ADMIN_ADDRESS = key("hearsay.adminAddress", ValueParser.SWITCH, "");
 
   /**
    * Whether the admin API uses the {@code operations.tls} files and requires client certificates.
@@ -280,6 +280,10 @@ final class PeerKeys {
 
   private static Key<Integer> number(String path, int fallback) {
     return key(path, ValueParser.COUNT, fallback);
+  }
+
+  private static Key<Long> size(String path, long fallback) {
+    return key(path, ValueParser.SIZE, fallback);
   }
 
   private static Key<Endpoint> endpoint(String path) {

@@ -23,6 +23,9 @@ import java.util.Optional;
  * GrpcLimits}.
  */
 final class TransportSection {
+  /** A message must fit in an array. This limit also lets a reader ask for one byte too many. */
+  private static final int MAX_ARRAY_BYTES = Integer.MAX_VALUE - 8;
+
   private final ConfigValues values;
 
   TransportSection(ConfigValues values) {
@@ -67,7 +70,7 @@ final class TransportSection {
     GrpcLimits.Sizes defaults = GrpcLimits.Sizes.DEFAULTS;
     return new GrpcLimits(
         new GrpcLimits.Sizes(
-            values.get(PeerKeys.MAX_RECEIVE),
+            Math.min(values.get(PeerKeys.MAX_RECEIVE), MAX_ARRAY_BYTES),
             values.get(PeerKeys.MAX_SEND),
             defaults.first(),
             defaults.window()),

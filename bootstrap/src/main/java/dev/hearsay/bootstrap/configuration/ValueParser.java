@@ -6,11 +6,13 @@ import dev.hearsay.bootstrap.configuration.ValueParser.Result.Invalid;
 import dev.hearsay.bootstrap.configuration.ValueParser.Result.Valid;
 import dev.hearsay.cli.support.GoDuration;
 import dev.hearsay.domain.id.Endpoint;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -33,17 +35,29 @@ interface ValueParser<T> {
    */
   Pattern TYPOGRAPHIC = Pattern.compile("[^\\p{ASCII}\\p{L}\\p{M}\\p{N}]");
 
+  /** Matches a decimal number. Helm writes large integers in the form {@code 2.147483648e+09}. */
+  Pattern NUMBER = Pattern.compile("[+-]?\\d{1,50}(\\.\\d{1,50})?([eE][+-]?\\d{1,2})?");
+
   /** Any string, with surrounding whitespace removed. */
   ValueParser<String> TEXT = ValueParser::text;
 
   /** Any string, unmodified. The value must never appear in an error message or a log. */
   ValueParser<String> SECRET = raw -> new Valid<>(raw.toString());
 
-  /** True or false. */
+  /** A boolean in any spelling that YAML or Fabric allows, such as true, on, or yes. */
   ValueParser<Boolean> BOOLEAN = ValueParser::bool;
 
+  /**
+   * Like {@link #TEXT}, but returns every boolean as {@code on} or {@code off}. Tools such as Helm
+   * rewrite those two words as true and false.
+   */
+  ValueParser<String> SWITCH = ValueParser::onOrOff;
+
   /** An integer from 0 to 2,147,483,647. */
-  ValueParser<Integer> COUNT = ValueParser::count;
+  ValueParser<Integer> COUNT = raw -> number(raw, Integer.MAX_VALUE, BigDecimal::intValue);
+
+  /** A number of bytes, which may exceed 2 GiB. */
+  ValueParser<Long> SIZE = raw -> number(raw, Long.MAX_VALUE, BigDecimal::longValue);
 
   /** A duration in the format that {@link GoDuration} parses. */
   ValueParser<Duration> DURATION = ValueParser::duration;
@@ -91,20 +105,30 @@ interface ValueParser<T> {
 
   private static Result<Boolean> bool(Object raw) {
     return switch (trimmed(raw).toLowerCase(Locale.ROOT)) {
-      case "true", "t", "1" -> new Valid<>(true);
-      case "false", "f", "0", "" -> new Valid<>(false);
+      case "true", "t", "on", "yes", "y", "1" -> new Valid<>(true);
+      case "false", "f", "off", "no", "n", "0", "" -> new Valid<>(false);
       default -> new Invalid<>("neither true nor false", "use true or false");
     };
   }
 
-  private static Result<Integer> count(Object raw) {
-    String text = trimmed(raw);
-    try {
-      int number = text.isEmpty() ? 0 : Integer.parseInt(text);
-      return number >= 0 ? new Valid<>(number) : new Invalid<>("it is negative", "use 0 or more");
-    } catch (NumberFormatException e) {
-      return new Invalid<>("not a whole number below 2147483648", "use a number such as 10");
+  private static Result<String> onOrOff(Object raw) {
+    return !trimmed(raw).isEmpty() && bool(raw) instanceof Valid<Boolean>(Boolean isOn)
+        ? new Valid<>(isOn ? "on" : "off")
+        : text(raw);
+  }
+
+  private static <N> Result<N> number(Object raw, long max, Function<BigDecimal, N> convert) {
+    String text = trimmed(raw).isEmpty() ? "0" : trimmed(raw);
+    BigDecimal number = NUMBER.matcher(text).matches() ? new BigDecimal(text) : null;
+    if (number == null || number.stripTrailingZeros().scale() > 0) {
+      return new Invalid<>("not a whole number", "use a number such as 10, without a unit");
     }
+    if (number.signum() < 0) {
+      return new Invalid<>("it is negative", "use 0 or more");
+    }
+    return number.compareTo(BigDecimal.valueOf(max)) > 0
+        ? new Invalid<>("it is too large", "use at most " + max)
+        : new Valid<>(convert.apply(number));
   }
 
   private static Result<Duration> duration(Object raw) {
