@@ -126,9 +126,14 @@ public final class GossipNode implements DrivenNode {
       case Input.LinkUp(var link, var info) -> components.connections.linkUp(link, info, now);
       case Input.Receiving(var link, int bytes) ->
           components.connections.receiving(link, bytes, now);
-      case Input.Writable(var link) -> components.connections.writable(link, now);
-      case Input.LinkDown(var link, var cause, String detail) ->
-          components.connections.linkDown(link, cause, detail, now);
+      case Input.Writable(var link) -> {
+        components.connections.writable(link, now);
+        components.transferResponder.startReads();
+      }
+      case Input.LinkDown(var link, var cause, String detail) -> {
+        components.connections.linkDown(link, cause, detail, now);
+        components.transferResponder.startReads();
+      }
       case Input.Pinged(long token, boolean answered, String detail) ->
           components.connections.pinged(token, answered, detail, now);
       case Input.ConnectionJobDone(var result) -> components.connections.jobDone(result, now);

@@ -6,9 +6,12 @@ import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.ResourceUsage;
+import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.ConnectionInfo;
+import dev.hearsay.domain.message.Content.RemoteStateResponse;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.BlockReader;
@@ -36,9 +39,10 @@ import java.util.function.Supplier;
  * have the block.
  *
  * <p>A {@link RangeReader} reads the blocks outside the node loop. Only a few requests are served
- * at a time, and only one per peer. The remaining requests are queued. If the queue is full, a new
- * request receives an empty response. As long as a large backlog of data is waiting to be sent to
- * slow peers, each response contains only one block.
+ * at a time, and only one per peer. A request also waits until the previous response has been sent,
+ * because several large responses would overflow the peer's send queue. If too many requests are
+ * waiting, a new request receives an empty response. As long as a large backlog of data is waiting
+ * to be sent to slow peers, each response contains only one block.
  *
  * <p>Owned by the node loop.
  */
@@ -57,6 +61,16 @@ public final class StateTransferResponder {
   private final Rejections rejections;
   private final Map<PkiId, ConnectionInfo> reading = new HashMap<>();
   private final Queue<Waiting> waiting = new ArrayDeque<>();
+
+  /** The first block of each response that may not have been sent completely. */
+  private final Map<Route, BlockId> unsent = new HashMap<>();
+
+  /** The origin of a request. A stalled link does not delay the requests on a peer's new link. */
+  private record Route(PkiId peer, LinkId link) {
+    Route(ConnectionInfo from) {
+      this(from.peer().pkiId(), from.link());
+    }
+  }
 
   /** The result of an offloaded read, to be passed to {@link #complete}. */
   public sealed interface Completed {
@@ -133,11 +147,14 @@ public final class StateTransferResponder {
             < MAX_WAITING_PER_PEER;
   }
 
-  private void startReads() {
+  /** Starts the reads that are possible now. Call this when a link becomes writable or closes. */
+  public void startReads() {
+    unsent.entrySet().removeIf(each -> !messenger.isSending(each.getKey().peer(), each.getValue()));
     Iterator<Waiting> next = waiting.iterator();
     while (reading.size() < MAX_READS && next.hasNext()) {
       Waiting candidate = next.next();
-      if (!reading.containsKey(candidate.peer())) {
+      if (!reading.containsKey(candidate.peer())
+          && !unsent.containsKey(new Route(candidate.from()))) {
         next.remove();
         candidate.request().get().ifPresent(this::start);
       }
@@ -164,12 +181,19 @@ public final class StateTransferResponder {
       throw new IllegalStateException("no read is in progress for " + completed.requester());
     }
     switch (completed) {
-      case Completed.Answered(var ignored, SignedMessage response) ->
-          messenger.respond(from, response, now);
+      case Completed.Answered(var ignored, SignedMessage response) -> send(from, response, now);
       case Completed.NotReader(PkiId peer, ChannelId channel) ->
           rejections.add(Rejection.READERS_RULE_NOT_MET, peer, channel + ": a block range request");
     }
     startReads();
+  }
+
+  private void send(ConnectionInfo to, SignedMessage response, Now now) {
+    messenger.respond(to, response, now);
+    if (response.content() instanceof RemoteStateResponse(var blocks) && !blocks.isEmpty()) {
+      BlockId first = new BlockId(blocks.getFirst().number(), response.message().channel());
+      unsent.put(new Route(to), first);
+    }
   }
 
   /** Returns the number of queued requests and the queue's limit. */

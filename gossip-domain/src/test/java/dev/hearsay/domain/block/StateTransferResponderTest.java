@@ -95,6 +95,22 @@ final class StateTransferResponderTest {
   }
 
   @Test
+  void requestWaitsUntilThePreviousResponseHasBeenSent() {
+    store(0, 1, 2);
+    send(requester, 0, 0);
+    owner.sending.add(0L);
+    request(requester, 1, 1);
+    request(fixture.node("other"), 2, 2);
+    assertThat(answers()).containsExactly(List.of(0L), List.of(2L));
+
+    owner.sending.clear();
+    owner.responder.startReads();
+    fixture.advance(Duration.ofMillis(5));
+
+    assertThat(answers()).containsExactly(List.of(0L), List.of(2L), List.of(1L));
+  }
+
+  @Test
   void peerWithTooManyRequestsGetsAnEmptyResponseAtOnce() {
     store(0);
     owner.readDuration = Duration.ofSeconds(1);
