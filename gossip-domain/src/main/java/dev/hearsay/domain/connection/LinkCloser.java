@@ -138,6 +138,7 @@ final class LinkCloser {
     switch (link.state()) {
       case Link.State.Open open -> {
         rejectionOf(cause)
+            .filter(reason -> !mayBeSeveralBlocks(cause, open.peerId()))
             .ifPresent(reason -> context.countRejection(reason, open.peerId().toString(), detail));
         closed(link, open.connection(), cause == LinkEnd.FAILED, textOf(cause, detail), now);
       }
@@ -157,6 +158,16 @@ final class LinkCloser {
       case Link.State.VerifyingHandshake ignored -> failed(link, true, cause, detail, now);
       case Link.State.HandshakeDecided ignored -> failed(link, true, cause, detail, now);
     }
+  }
+
+  /**
+   * Returns whether an oversized message may be a response with several blocks, whose total size a
+   * Fabric peer does not limit. That is no fault: the next request asks for fewer blocks. A block
+   * that is too large by itself is counted when it is requested alone.
+   */
+  private boolean mayBeSeveralBlocks(LinkEnd cause, PkiId peer) {
+    return cause == LinkEnd.OVERSIZED
+        && context.links().findPeer(peer).map(Peer::pollAskedForSeveralBlocks).orElse(false);
   }
 
   private void failed(Link link, boolean established, LinkEnd cause, String detail, Now now) {

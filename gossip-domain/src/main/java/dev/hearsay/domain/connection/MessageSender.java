@@ -12,6 +12,7 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Lane;
+import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.Tag;
@@ -53,7 +54,19 @@ final class MessageSender {
    * @return the reason why the message was dropped, or empty if it was sent or queued
    */
   Optional<Rejection> send(PeerAddress target, GossipMessage message, Now now) {
-    return send(target, filter.encode(message, target.peer()), now);
+    Optional<Rejection> dropped = send(target, filter.encode(message, target.peer()), now);
+    if (asksForSeveralBlocks(message.content())) {
+      context.links().findPeer(target.peer()).ifPresent(Peer::askedForSeveralBlocks);
+    }
+    return dropped;
+  }
+
+  private static boolean asksForSeveralBlocks(Content content) {
+    return switch (content) {
+      case Content.RemoteStateRequest range -> range.first() != range.last();
+      case Content.DataRequest pull -> pull.type() == PullType.BLOCK && pull.digests().size() > 1;
+      default -> false;
+    };
   }
 
   /**

@@ -48,6 +48,7 @@ final class Peer {
   private int failures;
   private int unansweredDials;
   private int flaps;
+  private boolean wasAskedForSeveralBlocks;
 
   Peer(PkiId id, SendQueues sendQueues, Now now) {
     this.id = id;
@@ -75,6 +76,18 @@ final class Peer {
         && own == null
         && dialState instanceof DialState.Idle
         && sendQueues.isEmpty();
+  }
+
+  /** Records a request whose response may contain several blocks. */
+  void askedForSeveralBlocks() {
+    wasAskedForSeveralBlocks = true;
+  }
+
+  /** Returns whether several blocks have been requested in one message since the last call. */
+  boolean pollAskedForSeveralBlocks() {
+    boolean wasAsked = wasAskedForSeveralBlocks;
+    wasAskedForSeveralBlocks = false;
+    return wasAsked;
   }
 
   // ---- Links ----

@@ -81,4 +81,43 @@ final class MixedBlockSizesTest {
 
     assertThat(faults).isEmpty();
   }
+
+  /** Like a Fabric peer, the sender does not know the receiver's message size limit. */
+  @Test
+  void responseWithTooManyLargeBlocksIsNoFault() {
+    order(30, 50_000);
+    startLeader();
+    simulation.network().limitMessages(120_000);
+
+    network.awaitWholeChain(network.startAtLatest("backfilling", ORG1));
+    network.awaitWholeChain(network.startAtGenesis("late", ORG1));
+
+    assertThat(faults).isEmpty();
+  }
+
+  @Test
+  void blockThatIsTooLargeByItselfStopsTheBackfillAndIsCounted() {
+    assertCountedAsOversized(() -> network.startAtLatest("late", ORG1));
+  }
+
+  @Test
+  void blockThatIsTooLargeByItselfStopsCatchingUpAndIsCounted() {
+    assertCountedAsOversized(() -> network.startAtGenesis("late", ORG1));
+  }
+
+  private void assertCountedAsOversized(Runnable startNode) {
+    order(2, 150_000);
+    startLeader();
+    simulation.network().limitMessages(120_000);
+    startNode.run();
+
+    Duration took = network.await(() -> faults.stream().anyMatch(MixedBlockSizesTest::isOversized));
+
+    assertThat(took).isLessThan(Duration.ofMinutes(1));
+  }
+
+  private static boolean isOversized(GossipEvent event) {
+    return event instanceof GossipEvent.Rejected rejected
+        && rejected.reason() == Rejection.OVERSIZED_MESSAGE;
+  }
 }
