@@ -39,6 +39,7 @@ final class TwoOrganizations implements AutoCloseable {
           "peer.tls.clientCert.file",
           "peer.tls.clientKey.file",
           "peer.gossip.orgLeader",
+          "peer.maxRecvMsgSize",
           "peer.deliveryclient.addressOverrides");
 
   private final NodeFolder folder;
