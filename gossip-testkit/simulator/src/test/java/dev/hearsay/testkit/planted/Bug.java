@@ -182,7 +182,7 @@ enum Bug {
       "recover",
       withCall("height", Bug::heightOfFailedAppend),
       CommitInvariants.NO_SKIP.name(),
-      20),
+      42),
 
   /** A restarted node continues after its join block instead of its ledger. */
   LEDGER_IGNORED_AT_RESTART(
