@@ -111,7 +111,7 @@ abstract class ByteStreamContract extends CommContract {
   @Test
   void silentTcpClientDoesNotDelayOtherClients() throws IOException {
     Server server = listenOnTcp();
-    Socket silent = new Socket(InetAddress.getByName(HOST), server.address().port());
+    Socket silent = new Socket(InetAddress.getAllByName(HOST)[0], server.address().port());
     try (silent) {
       Callable<?> greet =
           () -> {
@@ -330,7 +330,7 @@ abstract class ByteStreamContract extends CommContract {
 
   private static boolean isFreeForTcp(int port) {
     try {
-      new ServerSocket(port, 1, InetAddress.getByName(HOST)).close();
+      new ServerSocket(port, 1, InetAddress.getAllByName(HOST)[0]).close();
       return true;
     } catch (IOException inUse) {
       return false;
