@@ -54,6 +54,16 @@ public final class ImageFiles {
           + "regex:/java.base/sun/security/tools/keytool/(Main|Resources).*";
 
   /**
+   * Library classes that Hearsay does not need: Netty's codecs for other protocols, and
+   * Prometheus's optional protobuf format. A scraper that prefers that format gets the text format
+   * instead.
+   */
+  private static final Pattern UNUSED_CLASSES =
+      Pattern.compile(
+          "io/grpc/netty/shaded/io/netty/handler/codec/(compression|rtsp|spdy|http/websocketx)/.+"
+              + "|io/prometheus/metrics/(shaded|expositionformats/(generated|internal))/.+");
+
+  /**
    * The shared libraries that are included even if nothing in the image links against them. The C
    * library loads some of them on demand, and agents and PKCS #11 modules expect the others.
    */
@@ -387,7 +397,8 @@ public final class ImageFiles {
         (name.matches("META-INF/native/.+") && !name.endsWith(ARM ? "aarch_64.so" : "x86_64.so"))
             || (name.matches("com/sun/jna/[^/]+-[^/]+/.+")
                 && !name.startsWith("com/sun/jna/linux-" + (ARM ? "aarch64/" : "x86-64/")));
-    return !entry.isDirectory() && !signature && !elsewhere && !name.equals(JarFile.MANIFEST_NAME);
+    boolean unused = signature || elsewhere || UNUSED_CLASSES.matcher(name).matches();
+    return !entry.isDirectory() && !unused && !name.equals(JarFile.MANIFEST_NAME);
   }
 
   private static ZipEntry entry(String name, ZipEntry original) {
