@@ -38,7 +38,7 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-socket</artifactId>
+      <artifactId>gossip-pki</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
@@ -103,7 +103,7 @@
                     <include>dev.hearsay:gossip-domain</include>
                     <include>dev.hearsay:gossip-application</include>
                     <include>dev.hearsay:gossip-proto</include>
-                    <include>dev.hearsay:adapter-socket</include>
+                    <include>dev.hearsay:gossip-pki</include>
                     <include>dev.hearsay:adapter-crypto-bc</include>
                     <include>dev.hearsay:adapter-grpc</include>
                     <include>dev.hearsay:adapter-http</include>

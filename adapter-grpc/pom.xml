@@ -25,9 +25,8 @@
       <artifactId>gossip-proto</artifactId>
     </dependency>
     <dependency>
-      <!-- Reads TLS files and verifies certificates. -->
       <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-socket</artifactId>
+      <artifactId>gossip-pki</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
@@ -36,6 +35,11 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-socket</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
@@ -69,7 +73,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>This adapter may depend only on the domain, proto, the TLS classes of adapter-socket and its own technology.</message>
+                  <message>This adapter may depend only on the domain, proto, pki and its own technology.</message>
                   <searchTransitive>false</searchTransitive>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>
@@ -80,7 +84,7 @@
                     <include>org.jspecify:jspecify</include>
                     <include>dev.hearsay:gossip-domain</include>
                     <include>dev.hearsay:gossip-proto</include>
-                    <include>dev.hearsay:adapter-socket</include>
+                    <include>dev.hearsay:gossip-pki</include>
                     <include>io.grpc:*</include>
                     <include>org.slf4j:slf4j-api</include>
                   </includes>

@@ -30,11 +30,7 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-grpc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-socket</artifactId>
+      <artifactId>gossip-pki</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
@@ -87,7 +83,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>This adapter may depend only on the core modules and on what it needs for TLS and metrics.</message>
+                  <message>This adapter may depend only on the core modules, the shared libraries, adapter-metrics and Jackson.</message>
                   <searchTransitive>false</searchTransitive>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>
@@ -99,8 +95,7 @@
                     <include>dev.hearsay:gossip-domain</include>
                     <include>dev.hearsay:gossip-application</include>
                     <include>dev.hearsay:gossip-proto</include>
-                    <include>dev.hearsay:adapter-socket</include>
-                    <include>dev.hearsay:adapter-grpc</include>
+                    <include>dev.hearsay:gossip-pki</include>
                     <include>dev.hearsay:adapter-metrics</include>
                     <include>com.fasterxml.jackson.jr:jackson-jr-objects</include>
                     <include>org.slf4j:slf4j-api</include>

@@ -36,7 +36,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>pki may depend only on the JDK and, for the Bytes type, on the domain.</message>
+                  <message>pki may depend only on the JDK and, for Bytes and CommException, on the domain.</message>
                   <searchTransitive>false</searchTransitive>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>

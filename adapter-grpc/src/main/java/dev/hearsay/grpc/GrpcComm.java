@@ -11,7 +11,7 @@ import dev.hearsay.domain.port.CommException;
 import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.TlsTrust;
-import dev.hearsay.socket.tls.TlsFileReader;
+import dev.hearsay.wire.tls.TlsFileReader;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;

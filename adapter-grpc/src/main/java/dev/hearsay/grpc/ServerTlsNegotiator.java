@@ -2,7 +2,7 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.socket.tls.HealthChecks;
+import dev.hearsay.wire.tls.HealthChecks;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiator;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiators;

@@ -3,8 +3,8 @@ package dev.hearsay.grpc;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.CommException;
-import dev.hearsay.socket.tls.SingleKeyManager;
-import dev.hearsay.socket.tls.TlsFileReader;
+import dev.hearsay.wire.tls.SingleKeyManager;
+import dev.hearsay.wire.tls.TlsFileReader;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.netty.shaded.io.netty.handler.ssl.DelegatingSslContext;

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.LinkId;
-import dev.hearsay.socket.tls.FabricTrustManager;
-import dev.hearsay.socket.tls.TlsFileReader;
 import dev.hearsay.testkit.contracts.CommReport;
 import dev.hearsay.testkit.contracts.CommStation;
+import dev.hearsay.wire.tls.FabricTrustManager;
+import dev.hearsay.wire.tls.TlsFileReader;
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.LazyX509Certificate;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;

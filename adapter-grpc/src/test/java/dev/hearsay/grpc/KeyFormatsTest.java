@@ -3,7 +3,8 @@ package dev.hearsay.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.socket.tls.TlsFileReader;
+import dev.hearsay.wire.tls.PemSslContext;
+import dev.hearsay.wire.tls.TlsFileReader;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -133,7 +134,7 @@ class KeyFormatsTest {
       Files.writeString(file, text, StandardCharsets.ISO_8859_1);
     }
 
-    assertThat(PemSslContext.of(files, List.of(root))).isNotNull();
+    assertThat(PemSslContext.of(files.certificate(), files.key(), List.of(root))).isNotNull();
   }
 
   @Test
@@ -141,7 +142,7 @@ class KeyFormatsTest {
     TransportSecurity.KeyFiles files = authority.issue("node");
     Path root = Files.write(folder.resolve("root.der"), authority.rootDer().toArray());
 
-    assertThat(PemSslContext.of(files, List.of(root))).isNotNull();
+    assertThat(PemSslContext.of(files.certificate(), files.key(), List.of(root))).isNotNull();
   }
 
   private Path write(String name, String text, Charset charset) throws IOException {

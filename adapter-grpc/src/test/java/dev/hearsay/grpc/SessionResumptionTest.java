@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.socket.tls.SingleKeyManager;
-import dev.hearsay.socket.tls.TlsFileReader;
 import dev.hearsay.testkit.contracts.CommStation;
+import dev.hearsay.wire.tls.SingleKeyManager;
+import dev.hearsay.wire.tls.TlsFileReader;
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.nio.file.Path;

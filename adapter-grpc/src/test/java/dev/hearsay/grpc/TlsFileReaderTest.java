@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.CommException;
-import dev.hearsay.socket.tls.TlsFileReader;
+import dev.hearsay.wire.tls.TlsFileReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.socket.tls.TlsFileReader;
-import dev.hearsay.socket.tls.UnderscoreHostName;
 import dev.hearsay.testkit.contracts.CommReport;
 import dev.hearsay.testkit.contracts.CommStation;
+import dev.hearsay.wire.tls.TlsFileReader;
+import dev.hearsay.wire.tls.UnderscoreHostName;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;

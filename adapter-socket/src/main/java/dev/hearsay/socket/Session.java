@@ -2,7 +2,7 @@
 package dev.hearsay.socket;
 
 import dev.hearsay.socket.StreamTransport.Connection;
-import dev.hearsay.socket.tls.FailureText;
+import dev.hearsay.wire.tls.FailureText;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.UnknownHostException;

@@ -14,7 +14,7 @@ import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.socket.Frame.Signal;
 import dev.hearsay.socket.StreamTransport.Connection;
-import dev.hearsay.socket.tls.HealthChecks;
+import dev.hearsay.wire.tls.HealthChecks;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;

@@ -9,7 +9,7 @@ import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.LinkInfo;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.socket.Frame.Signal;
-import dev.hearsay.socket.tls.FailureText;
+import dev.hearsay.wire.tls.FailureText;
 import java.io.IOException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;

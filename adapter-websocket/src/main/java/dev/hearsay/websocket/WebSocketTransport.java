@@ -6,7 +6,7 @@ import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.socket.StreamTransport;
 import dev.hearsay.socket.TcpTransport;
-import dev.hearsay.socket.tls.TlsFileReader;
+import dev.hearsay.wire.tls.TlsFileReader;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandler;
 import io.netty.handler.codec.http.DefaultHttpHeaders;

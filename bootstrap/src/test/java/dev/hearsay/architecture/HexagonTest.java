@@ -100,11 +100,9 @@ final class HexagonTest {
           .notDependOnEachOther()
           .ignoreDependency(not(ADAPTERS), alwaysTrue())
           .ignoreDependency(alwaysTrue(), not(ADAPTERS))
-          // Exception: adapters share the libraries for Fabric's formats and for DER and PEM.
+          // Exception: adapters share the libraries for Fabric's formats and for keys and
+          // certificates.
           .ignoreDependency(alwaysTrue(), in("wire.."))
-          // Exception: all adapters that use TLS accept the same key files and certificates. That
-          // logic needs java.security and files, so it cannot be in the domain.
-          .ignoreDependency(in("grpc..", "http..", "cli.."), in("socket.tls.."))
           // Exception: the WebSocket transport only carries the socket adapter's byte streams.
           .ignoreDependency(in("websocket.."), in("socket.."))
           // Exception: the CLI is the client of the admin API, and serves the live map.
@@ -113,8 +111,8 @@ final class HexagonTest {
           // and gRPC connections, which are these adapters' own technologies.
           .ignoreDependency(in("cli.."), in("crypto..", "grpc..", "ledger.."))
           // Exception: the HTTP endpoints serve the Prometheus registry on the metrics adapter's
-          // server, and read the same PEM files for TLS as the gRPC adapter.
-          .ignoreDependency(in("http.."), in("metrics..", "grpc.."))
+          // server.
+          .ignoreDependency(in("http.."), in("metrics.."))
           // Exception: a block file's hashes are checked before there is a node with a crypto port.
           .ignoreDependency(named("ledger.ChannelFile"), named("crypto.block.BlockHeadline"))
           .because("each adapter can be replaced without changing another one");
@@ -239,10 +237,10 @@ final class HexagonTest {
   @ArchTest
   static final ArchRule SOCKET_AND_EXAMPLE_ADAPTERS_NEED_ONLY_THE_DOMAIN_AND_THE_JDK =
       classes()
-          .that(in("wire.der..", "socket..", "testkit.examples.."))
+          .that(in("wire.der..", "wire.tls..", "socket..", "testkit.examples.."))
           .should()
           .onlyDependOnClassesThat(
-              in("domain..", "wire.der..", "socket..", "testkit.examples..")
+              in("domain..", "wire.der..", "wire.tls..", "socket..", "testkit.examples..")
                   .or(
                       resideInAnyPackage(
                           "java..", "javax.net.ssl..", "javax.security..", "org.jspecify..")))

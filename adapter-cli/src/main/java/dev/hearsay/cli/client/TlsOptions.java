@@ -3,8 +3,7 @@
 package dev.hearsay.cli.client;
 
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.grpc.PemSslContext;
-import dev.hearsay.grpc.TransportSecurity.KeyFiles;
+import dev.hearsay.wire.tls.PemSslContext;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +41,6 @@ public final class TlsOptions {
   public static AdminClient connect(Endpoint node, @Nullable TlsOptions tls) {
     return tls == null
         ? new AdminClient(node)
-        : new AdminClient(
-            node, PemSslContext.of(new KeyFiles(tls.certificate, tls.key), List.of(tls.root)));
+        : new AdminClient(node, PemSslContext.of(tls.certificate, tls.key, List.of(tls.root)));
   }
 }

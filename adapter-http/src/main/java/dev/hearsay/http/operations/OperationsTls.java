@@ -6,9 +6,8 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.CommException;
-import dev.hearsay.grpc.PemSslContext;
-import dev.hearsay.grpc.TransportSecurity.KeyFiles;
 import dev.hearsay.wire.der.PemFile;
+import dev.hearsay.wire.tls.PemSslContext;
 import java.security.KeyManagementException;
 import java.security.SecureRandom;
 import java.util.List;
@@ -62,8 +61,7 @@ public final class OperationsTls {
   }
 
   private SSLContext read() {
-    return PemSslContext.of(
-        new KeyFiles(settings.certificate(), settings.key()), settings.clientRoots());
+    return PemSslContext.of(settings.certificate(), settings.key(), settings.clientRoots());
   }
 
   /** Returns the current contents of the files. An unreadable file yields empty contents. */

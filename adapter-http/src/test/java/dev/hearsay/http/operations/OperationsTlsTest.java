@@ -12,9 +12,8 @@ import dev.hearsay.crypto.generate.GeneratorSettings;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
 import dev.hearsay.crypto.generate.OrganizationPlan;
 import dev.hearsay.domain.port.CommException;
-import dev.hearsay.grpc.PemSslContext;
-import dev.hearsay.grpc.TransportSecurity.KeyFiles;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
+import dev.hearsay.wire.tls.PemSslContext;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -87,8 +86,7 @@ class OperationsTlsTest {
   /** A client that trusts the authority of {@code server}, and has the certificate of itself. */
   private static SSLContext withCertificate(Path own, Path server) {
     return PemSslContext.of(
-        new KeyFiles(own.resolve("server.crt"), own.resolve("server.key")),
-        List.of(server.resolve("ca.crt")));
+        own.resolve("server.crt"), own.resolve("server.key"), List.of(server.resolve("ca.crt")));
   }
 
   private static int status(OperationsEndpoint endpoint, String path, SSLContext client)

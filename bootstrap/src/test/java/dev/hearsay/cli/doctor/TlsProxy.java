@@ -4,8 +4,7 @@ package dev.hearsay.cli.doctor;
 
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.grpc.PemSslContext;
-import dev.hearsay.grpc.TransportSecurity.KeyFiles;
+import dev.hearsay.wire.tls.PemSslContext;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -42,8 +41,7 @@ public final class TlsProxy implements AutoCloseable {
   public TlsProxy(Member member, Path root, Endpoint target, boolean presents) {
     Path tls = member.tlsFolder();
     SSLContext context =
-        PemSslContext.of(
-            new KeyFiles(tls.resolve("server.crt"), tls.resolve("server.key")), List.of(root));
+        PemSslContext.of(tls.resolve("server.crt"), tls.resolve("server.key"), List.of(root));
     this.upstreamContext = presents ? context : withoutCertificate(root);
     this.target = target;
     try {

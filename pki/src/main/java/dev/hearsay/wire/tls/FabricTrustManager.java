@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.socket.tls;
+package dev.hearsay.wire.tls;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.wire.der.Der;

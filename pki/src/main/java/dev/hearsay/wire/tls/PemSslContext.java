@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.grpc;
+package dev.hearsay.wire.tls;
 
-import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.CommException;
-import dev.hearsay.socket.tls.FabricTrustManager;
-import dev.hearsay.socket.tls.TlsFileReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -16,10 +13,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
 /**
- * A factory for the JDK TLS contexts of Hearsay's other servers and clients. These contexts use the
- * same PEM files as the gRPC transport.
+ * A factory for the JDK TLS contexts of HTTP servers and clients. These contexts use the same PEM
+ * files as the transports.
  */
-@InternalApi
 public final class PemSslContext {
   private static final char[] NO_PASSWORD = {};
 
@@ -28,12 +24,13 @@ public final class PemSslContext {
   /**
    * Creates a TLS context.
    *
-   * @param own the certificate and key to present
+   * @param certificate the file with the certificate to present
+   * @param key the file with that certificate's private key
    * @param roots the files that contain the CAs to trust for the remote side
    * @throws CommException if a file cannot be used; the message is a single line
    */
-  public static SSLContext of(TransportSecurity.KeyFiles own, List<Path> roots) {
-    TlsFileReader.CertifiedKey pair = TlsFileReader.certifiedKey(own.certificate(), own.key());
+  public static SSLContext of(Path certificate, Path key, List<Path> roots) {
+    TlsFileReader.CertifiedKey pair = TlsFileReader.certifiedKey(certificate, key);
     List<X509Certificate> trusted =
         roots.stream().flatMap(file -> TlsFileReader.certificates(file).stream()).toList();
     try {
@@ -50,7 +47,7 @@ public final class PemSslContext {
       return context;
     } catch (GeneralSecurityException | IOException e) {
       throw new CommException(
-          "TLS file %s cannot be used: %s".formatted(own.certificate(), e.getMessage()), e);
+          "TLS file %s cannot be used: %s".formatted(certificate, e.getMessage()), e);
     }
   }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.socket.tls;
+package dev.hearsay.wire.tls;
 
 import java.util.Locale;
 import java.util.regex.Matcher;
