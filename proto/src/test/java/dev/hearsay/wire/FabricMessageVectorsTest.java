@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.fail;
 import dev.hearsay.domain.channel.ChannelMac;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.DecodeFailure;
 import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
-import dev.hearsay.domain.message.MessageComparator;
 import dev.hearsay.domain.message.Secret;
 import dev.hearsay.domain.message.SecretEnvelope;
 import dev.hearsay.domain.message.SignedMessage;
@@ -21,6 +21,7 @@ import dev.hearsay.domain.message.SigningRules;
 import dev.hearsay.domain.message.TagRules;
 import dev.hearsay.wire.FabricMessageVectors.Vector;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,13 +55,26 @@ class FabricMessageVectorsTest {
         .isEqualTo(vector.text("mac_hex"));
   }
 
+  /** Only timestamps are compared here. A block store has its own rules for evicting blocks. */
   @ParameterizedTest
-  @MethodSource("dev.hearsay.wire.FabricMessageVectors#comparisons")
+  @MethodSource("timestampsOfOnePeer")
   void messagesReplaceEachOtherAsInFabric(Vector vector) {
-    MessageComparator comparator = new MessageComparator(vector.number("block_store_size"));
-    Content fresh = message(vector.bytes("this")).content();
-    Content stored = message(vector.bytes("that")).content();
-    assertThat(comparator.compare(fresh, stored)).hasToString(vector.text("result"));
+    assertThat(timeOf(vector.bytes("this")).isAfter(timeOf(vector.bytes("that"))))
+        .isEqualTo(vector.text("result").equals("INVALIDATES"));
+  }
+
+  static Stream<Vector> timestampsOfOnePeer() {
+    return FabricMessageVectors.comparisons()
+        .filter(vector -> vector.text("description").matches("(alive|state info|leadership),.*"))
+        .filter(vector -> !vector.text("result").equals("NO_ACTION"));
+  }
+
+  private PeerTime timeOf(Bytes message) {
+    return switch (message(message).content()) {
+      case Content.AliveMessage alive -> alive.time();
+      case Content.StateInfo info -> info.time();
+      case Content other -> ((Content.LeadershipMessage) other).time();
+    };
   }
 
   /** Fabric calls messages without a tag rule illegal, but accepts them; here they are exempt. */

@@ -45,12 +45,13 @@ final class LeadershipMessages {
                 authors,
                 (long) authors * node.limits().maxStateInfoBytes(),
                 node.settings().leadershipMemory()),
-            MessageRules.signed(LeadershipMessages::authorOf));
+            MessageRules.signed(
+                message -> contentOf(message).pkiId(), message -> contentOf(message).time()));
   }
 
-  private static PkiId authorOf(SignedMessage message) {
+  private static LeadershipMessage contentOf(SignedMessage message) {
     if (message.content() instanceof LeadershipMessage leadership) {
-      return leadership.pkiId();
+      return leadership;
     }
     throw new IllegalArgumentException("not a leadership message: " + message);
   }

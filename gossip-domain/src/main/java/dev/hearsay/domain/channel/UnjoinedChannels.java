@@ -55,7 +55,10 @@ final class UnjoinedChannels {
     this.shares =
         new FairShares<>(node.limits().maxUnknownStateInfos(), node.limits().maxUnknownBytes());
     this.newest =
-        new MessageStore<>(bounds, MessageRules.signed(UnjoinedChannels::keyOf), this::onRemoved);
+        new MessageStore<>(
+            bounds,
+            MessageRules.signed(UnjoinedChannels::keyOf, message -> stateInfo(message).time()),
+            this::onRemoved);
   }
 
   /** Called when a StateInfo is replaced or expires. */

@@ -16,9 +16,9 @@ import java.util.List;
  *
  * <p>To add a content type, add a field to {@code message.proto} and to the decoder in the {@code
  * proto} module. The compiler then flags every {@code switch} that must handle the new type. You
- * must check the following by hand: {@link TagRules#isExempt}, {@link MessageComparator}, the
- * routing rules in {@code domain.routing}, and the lists in {@code application.service} that
- * specify which types applications can publish and subscribe to.
+ * must check the following by hand: {@link TagRules#isExempt}, the routing rules in {@code
+ * domain.routing}, and the lists in {@code application.service} that specify which types
+ * applications can publish and subscribe to.
  */
 public sealed interface Content {
 

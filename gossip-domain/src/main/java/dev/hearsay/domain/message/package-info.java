@@ -6,9 +6,8 @@
  * <p>Start with {@link dev.hearsay.domain.message.Envelope}, the serialized form, and {@link
  * dev.hearsay.domain.message.Content}, which lists all content types. {@link
  * dev.hearsay.domain.message.TagRules} and {@link dev.hearsay.domain.message.SigningRules} define
- * who may receive a message and how it is verified. {@link
- * dev.hearsay.domain.message.MessageComparator} decides which of two messages supersedes the other.
- * {@link dev.hearsay.domain.port.MessageCodec} decodes and encodes messages.
+ * who may receive a message and how it is verified. {@link dev.hearsay.domain.port.MessageCodec}
+ * decodes and encodes messages.
  */
 @NullMarked
 package dev.hearsay.domain.message;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.msgstore;
 
-import dev.hearsay.domain.message.MessageComparator;
+import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.message.SignedMessage;
 import java.util.function.Function;
 
@@ -26,14 +26,15 @@ public interface MessageRules<K, M> {
   int weigh(M message);
 
   /**
-   * Returns the rules for signed messages. Fabric's comparator decides which message wins, and the
-   * weight is the size of the envelope (dissemination §5.1).
+   * Returns the rules for signed messages. As with Fabric's comparator, the later message wins
+   * (dissemination §5.1). The weight is the size of the envelope.
    *
    * @param keyOf a function that returns a message's key, which is usually the author, or the
    *     author and the channel if the store holds several channels
+   * @param timeOf a function that returns the author's timestamp in a message
    */
-  static <K> MessageRules<K, SignedMessage> signed(Function<SignedMessage, K> keyOf) {
-    MessageComparator comparator = new MessageComparator(0);
+  static <K> MessageRules<K, SignedMessage> signed(
+      Function<SignedMessage, K> keyOf, Function<SignedMessage, PeerTime> timeOf) {
     return new MessageRules<>() {
       @Override
       public K keyOf(SignedMessage message) {
@@ -42,8 +43,7 @@ public interface MessageRules<K, M> {
 
       @Override
       public boolean supersedes(SignedMessage fresh, SignedMessage stored) {
-        return comparator.compare(fresh.content(), stored.content())
-            == MessageComparator.Relation.INVALIDATES;
+        return timeOf.apply(fresh).isAfter(timeOf.apply(stored));
       }
 
       @Override

@@ -32,7 +32,9 @@ class MessageStoreTest {
   private MessageStore<PkiId, SignedMessage> store(int maxEntries, long maxBytes) {
     return new MessageStore<>(
         new MessageStoreSettings(maxEntries, maxBytes, TTL),
-        MessageRules.signed(message -> ((Content.AliveMessage) message.content()).author()),
+        MessageRules.signed(
+            message -> ((Content.AliveMessage) message.content()).author(),
+            message -> ((Content.AliveMessage) message.content()).time()),
         gone::add);
   }
 

@@ -68,7 +68,9 @@ public class MessageStoreBenchmark {
   private static MessageStore<PkiId, SignedMessage> newStore() {
     return new MessageStore<>(
         MessageStoreSettings.withoutExpiry(1 << 20, 1L << 30),
-        MessageRules.signed(MessageStoreBenchmark::author));
+        MessageRules.signed(
+            MessageStoreBenchmark::author,
+            message -> ((Content.AliveMessage) message.content()).time()));
   }
 
   private static PkiId author(SignedMessage message) {
