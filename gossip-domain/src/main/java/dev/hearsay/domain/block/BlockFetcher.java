@@ -132,6 +132,8 @@ final class BlockFetcher {
             settings,
             services,
             peers,
+            delivered,
+            pending,
             store,
             requests,
             gate.lookAhead(),
@@ -374,23 +376,8 @@ final class BlockFetcher {
     }
 
     @Override
-    public boolean isBeingVerified(long number) {
-      return pending.contains(number);
-    }
-
-    @Override
-    public boolean isPast(long number) {
-      return delivered.isPast(number);
-    }
-
-    @Override
     public boolean isBehind() {
       return gate.mayPull() && missing.isOverdue() && !stateTransfer.isDelivering();
-    }
-
-    @Override
-    public long deliveredHeight() {
-      return delivered.height();
     }
 
     @Override

@@ -37,7 +37,7 @@ import java.util.function.Predicate;
  */
 final class BlockPull implements PullMediator {
 
-  /** Receives pulled blocks and reports which blocks are missing. */
+  /** Receives pulled blocks and decides which blocks are wanted. */
   interface Receiver {
 
     /** Returns whether the block would be accepted and is not already in transit. */
@@ -46,28 +46,19 @@ final class BlockPull implements PullMediator {
     /** Returns whether this node is currently sending the block to the peer. */
     boolean isSending(PkiId peer, long number);
 
-    /** Returns whether the block was delivered, is in the ledger, or was skipped. */
-    boolean isPast(long number);
-
-    /** Returns whether a copy of the block is being verified. */
-    boolean isBeingVerified(long number);
-
     /** Called when a requested block arrives. */
     void pulled(long number, SignedMessage block, PkiId from, Now now);
 
     /**
      * Called when a peer has sent a complete list of its blocks.
      *
-     * @param lowest the lowest listed number at or above {@link #deliveredHeight}, or the highest
+     * @param lowest the lowest listed number at or above the delivered height, or the highest
      *     possible number if there is none
      */
     void listed(PkiId peer, long lowest, Now now);
 
     /** Returns whether any block is overdue. */
     boolean isBehind();
-
-    /** Returns the height below which no block is missing. */
-    long deliveredHeight();
   }
 
   private final ChannelId channel;
@@ -77,6 +68,8 @@ final class BlockPull implements PullMediator {
   private final MessageCodec codec;
   private final Rejections rejections;
   private final BlockPeers peers;
+  private final DeliveredBlocks delivered;
+  private final PendingBlocks pending;
   private final BlockStore store;
   private final BlockRequests requests;
   private final LookAhead lookAhead;
@@ -90,6 +83,8 @@ final class BlockPull implements PullMediator {
       BlockSettings settings,
       NodeServices<?> services,
       BlockPeers peers,
+      DeliveredBlocks delivered,
+      PendingBlocks pending,
       BlockStore store,
       BlockRequests requests,
       LookAhead lookAhead,
@@ -101,6 +96,8 @@ final class BlockPull implements PullMediator {
     this.codec = services.codec();
     this.rejections = services.rejections();
     this.peers = peers;
+    this.delivered = delivered;
+    this.pending = pending;
     this.store = store;
     this.requests = requests;
     this.lookAhead = lookAhead;
@@ -114,7 +111,7 @@ final class BlockPull implements PullMediator {
 
   @Override
   public List<Reachable> preferredPeers() {
-    return peers.ofOwnOrgAbove(receiver.deliveredHeight());
+    return peers.ofOwnOrgAbove(delivered.height());
   }
 
   @Override
@@ -133,7 +130,7 @@ final class BlockPull implements PullMediator {
 
   @Override
   public Bytes hint(PkiId peer, Now now) {
-    return BlockName.of(receiver.deliveredHeight());
+    return BlockName.of(delivered.height());
   }
 
   @Override
@@ -197,9 +194,9 @@ final class BlockPull implements PullMediator {
 
   private void takeRequested(PullItem item, ConnectionInfo from, Now now) {
     long number = numberOf(item.digest());
-    if (!receiver.isPast(number) && requests.wasSent(from.peer().pkiId(), number)) {
+    if (!delivered.isPast(number) && requests.wasSent(from.peer().pkiId(), number)) {
       deliver(item, from, now);
-    } else if (receiver.isPast(number) || receiver.isBeingVerified(number)) {
+    } else if (delivered.isPast(number) || pending.contains(number)) {
       onUnneeded(item, from);
     } else {
       rejections.add(Rejection.UNEXPECTED_ELEMENT, from, "block " + item.digest().toUtf8());
@@ -226,7 +223,7 @@ final class BlockPull implements PullMediator {
     return names.stream()
         .map(BlockName::parse)
         .flatMapToLong(OptionalLong::stream)
-        .filter(number -> !BlockNumbers.isBelow(number, receiver.deliveredHeight()))
+        .filter(number -> !BlockNumbers.isBelow(number, delivered.height()))
         .boxed()
         .min(BlockNumbers.ORDER)
         .orElse(BlockNumbers.HIGHEST);

@@ -5,6 +5,7 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockAdmission;
 import dev.hearsay.domain.block.BlockMemory;
 import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.block.ChannelBlocks;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.GossipEvent;
@@ -166,7 +167,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
             stateInfoMemory,
             now);
     directory.put(channel);
-    channel.requireEveryBlock(gapless.contains(name));
+    channel.blocks().requireEveryBlock(gapless.contains(name));
     channel.join(hidden, now);
   }
 
@@ -217,7 +218,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
    */
   public Optional<String> publishBlock(
       ChannelId channel, SignedMessage block, BlockLink link, Now now) {
-    return joined(channel).flatMap(found -> found.publish(block, link, now));
+    return blocksOf(channel).flatMap(blocks -> blocks.publish(block, link, now));
   }
 
   /**
@@ -255,12 +256,12 @@ public final class ChannelState implements ChannelAudience.Lookup {
     } else {
       gapless.remove(channel);
     }
-    joined(channel).ifPresent(found -> found.requireEveryBlock(required));
+    blocksOf(channel).ifPresent(blocks -> blocks.requireEveryBlock(required));
   }
 
   /** Sets which blocks a channel accepts, depending on how fast its subscribers read. */
   public void blockAdmission(ChannelId channel, BlockAdmission allowed, Now now) {
-    joined(channel).ifPresent(found -> found.blockAdmission(allowed, now));
+    blocksOf(channel).ifPresent(blocks -> blocks.setAdmission(allowed, now));
   }
 
   /**
@@ -268,7 +269,11 @@ public final class ChannelState implements ChannelAudience.Lookup {
    * ascending order. The list is empty if this node has not joined the channel or has left it.
    */
   public List<BlockRange> pastBlocks(ChannelId channel) {
-    return joined(channel).map(GossipChannel::pastBlocks).orElse(List.of());
+    return blocksOf(channel).map(ChannelBlocks::past).orElse(List.of());
+  }
+
+  private Optional<ChannelBlocks> blocksOf(ChannelId channel) {
+    return joined(channel).map(GossipChannel::blocks);
   }
 
   private Optional<GossipChannel> joined(ChannelId channel) {
@@ -407,7 +412,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
    * for each member that is expected to need it.
    */
   public long unsplitBytes() {
-    return directory.all().stream().mapToLong(GossipChannel::unsplitBytes).sum();
+    return directory.all().stream().mapToLong(channel -> channel.blocks().unsplitBytes()).sum();
   }
 
   /** Returns the resource usage of the stores in all channels. */

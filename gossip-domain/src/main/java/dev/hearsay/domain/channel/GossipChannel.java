@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.channel;
 
-import dev.hearsay.domain.block.BlockAdmission;
 import dev.hearsay.domain.block.BlockMemory;
-import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.ChannelBlocks;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.Rejections;
@@ -22,13 +20,11 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.port.GossipMetrics;
-import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.routing.ChannelAudience;
 import dev.hearsay.domain.time.Now;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -197,26 +193,10 @@ final class GossipChannel implements ChannelAudience {
     publisher.publish(now);
   }
 
-  void requireEveryBlock(boolean required) {
-    blocks.requireEveryBlock(required);
-  }
-
   void hide(boolean hidden, Now now) {
     if (!hasLeft() && own.hide(hidden, now)) {
       publisher.publish(now);
     }
-  }
-
-  Optional<String> publish(SignedMessage block, BlockLink link, Now now) {
-    return blocks.publish(block, link, now);
-  }
-
-  List<BlockRange> pastBlocks() {
-    return blocks.past();
-  }
-
-  void blockAdmission(BlockAdmission allowed, Now now) {
-    blocks.setAdmission(allowed, now);
   }
 
   // ---- messages
@@ -380,6 +360,10 @@ final class GossipChannel implements ChannelAudience {
     return session.channel();
   }
 
+  ChannelBlocks blocks() {
+    return blocks;
+  }
+
   ChannelConfig config() {
     return config;
   }
@@ -420,10 +404,6 @@ final class GossipChannel implements ChannelAudience {
   @Override
   public Set<PkiId> recipientsOfParts(long number) {
     return blocks.recipientsOfParts(number);
-  }
-
-  long unsplitBytes() {
-    return blocks.unsplitBytes();
   }
 
   private List<ChannelPeer> peers() {
