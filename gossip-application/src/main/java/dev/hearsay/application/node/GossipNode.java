@@ -236,16 +236,16 @@ public final class GossipNode implements DrivenNode {
    * Returns the usage of all bounded queues and tables. Must not be called concurrently with {@link
    * #step}.
    */
-  public List<ResourceUsage> fills() {
-    List<ResourceUsage> fills = new ArrayList<>(components.connections.fills());
-    fills.addAll(components.discovery.fills(now));
-    fills.addAll(components.identities.fills());
-    fills.addAll(components.push.fills());
-    fills.addAll(components.channels.fills(now));
-    fills.addAll(components.subscribers.fills());
-    fills.add(components.verifications.fill());
-    fills.add(components.blockVerifications.fill());
-    fills.add(components.transferResponder.fill());
-    return fills;
+  public List<ResourceUsage> usages() {
+    List<ResourceUsage> usages = new ArrayList<>(components.connections.usages());
+    usages.addAll(components.discovery.usages(now));
+    usages.addAll(components.identities.usages());
+    usages.addAll(components.push.usages());
+    usages.addAll(components.channels.usages(now));
+    usages.addAll(components.subscribers.usages());
+    usages.add(components.verifications.usage());
+    usages.add(components.blockVerifications.usage());
+    usages.add(components.transferResponder.usage());
+    return usages;
   }
 }

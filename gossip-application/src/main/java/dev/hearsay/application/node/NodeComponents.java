@@ -207,7 +207,7 @@ final class NodeComponents {
   }
 
   private static Supplier<Load> unsplit(ChannelState channels) {
-    return () -> new Load(0, channels.unsplitBytes());
+    return () -> new Load(0, channels.partBacklogBytes());
   }
 
   /**

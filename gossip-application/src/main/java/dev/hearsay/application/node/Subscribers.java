@@ -263,7 +263,7 @@ final class Subscribers {
    * Returns the queue usage of the subscriber with the largest backlog. For blocks, only
    * single-channel subscribers are considered.
    */
-  List<ResourceUsage> fills() {
+  List<ResourceUsage> usages() {
     Load bound = maxUnreadBlocks.plus(inVerification).plus(new Load(1, 0));
     int blocks = 0;
     int others = 0;

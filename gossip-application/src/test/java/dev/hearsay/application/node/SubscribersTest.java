@@ -134,7 +134,7 @@ class SubscribersTest {
     deliverBlocks(2);
     deliver(stateInfo());
 
-    assertThat(subscribers.fills())
+    assertThat(subscribers.usages())
         .containsExactly(
             new ResourceUsage("unread blocks", 2, 4 + 4 + 3 + 3 + 1),
             new ResourceUsage("other unread messages", 1, 4));

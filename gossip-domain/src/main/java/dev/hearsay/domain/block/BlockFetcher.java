@@ -61,7 +61,7 @@ final class BlockFetcher {
     boolean isSending(PkiId peer, long number);
 
     /** Returns whether the block is arriving in parts. */
-    boolean comesInParts(long number);
+    boolean isArrivingInParts(long number);
 
     /** Skips all missing blocks below the given number, because they will never arrive. */
     void giveUpBelow(long bound, Now now);
@@ -109,7 +109,7 @@ final class BlockFetcher {
     this.source = new PushSource(services.messenger());
     this.missing =
         new MissingBlocks(
-            delivered, pending, receiver::comesInParts, this::gapTimeout, services.timers());
+            delivered, pending, receiver::isArrivingInParts, this::gapTimeout, services.timers());
     TransferPeers ranges = new TransferPeers(peers, services.randomness());
     this.lost = new LostBlockDetector(delivered, peers, ranges, settings);
     this.requests = new BlockRequests(gate.lookAhead(), services.messenger());
@@ -155,7 +155,7 @@ final class BlockFetcher {
   }
 
   private boolean isInTransit(long number, Now now) {
-    return receiver.comesInParts(number)
+    return receiver.isArrivingInParts(number)
         || requests.timeLeft(number, now).isPositive()
         || (largePushes.await(number, now) && !missing.isLowestGapLong());
   }
@@ -322,7 +322,7 @@ final class BlockFetcher {
       case BlockTimer.Parts parts -> throw new IllegalArgumentException("not a fetch timer");
       case BlockTimer.GapDue over -> fetchWhatIsOverdue(now);
       case BlockTimer.DigestDue over -> lazyPush.digestDue(now);
-      case BlockTimer.QuestionDue over -> lazyPush.questionDue(now);
+      case BlockTimer.RequestDue over -> lazyPush.requestDue(now);
       case BlockTimer.StateResponseOverdue(long nonce) -> stateTransfer.responseOverdue(nonce, now);
       case BlockTimer.TransferPauseOver over -> stateTransfer.pauseOver(now);
       case BlockTimer.Sweep sweep -> {
@@ -358,7 +358,7 @@ final class BlockFetcher {
 
   private boolean isArriving(long number, Now now) {
     return requests.isArriving(number, now)
-        || receiver.comesInParts(number)
+        || receiver.isArrivingInParts(number)
         || pending.contains(number);
   }
 

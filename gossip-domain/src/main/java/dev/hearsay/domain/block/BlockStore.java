@@ -142,7 +142,7 @@ final class BlockStore implements MemoryBudget.Holder {
    * Returns the store's total size and the age of its oldest block, each with its limit. The limit
    * reported for the age is twice the time to live of a block.
    */
-  List<ResourceUsage> fills(Now now) {
+  List<ResourceUsage> usages(Now now) {
     return List.of(
         new ResourceUsage("bytes of cached blocks", window.bytes(), bounds.maxBytes()),
         new ResourceUsage(

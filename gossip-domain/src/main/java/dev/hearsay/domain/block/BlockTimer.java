@@ -36,5 +36,5 @@ public sealed interface BlockTimer {
   record DigestDue() implements BlockTimer {}
 
   /** Fires when the push of an expected block, or a lazy push response, may be overdue. */
-  record QuestionDue() implements BlockTimer {}
+  record RequestDue() implements BlockTimer {}
 }

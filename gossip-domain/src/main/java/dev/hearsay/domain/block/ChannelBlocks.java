@@ -561,13 +561,13 @@ public final class ChannelBlocks {
    * Returns the size in bytes of the blocks waiting to be sent in parts. A block is counted once
    * for each member that is expected to need it.
    */
-  public long unsplitBytes() {
+  public long partBacklogBytes() {
     return parts.backlogBytes();
   }
 
   /** Returns the resource usage of the block store and the part buffers. */
-  public List<ResourceUsage> fills(Now now) {
-    return Stream.concat(store.fills(now).stream(), parts.fills().stream()).toList();
+  public List<ResourceUsage> usages(Now now) {
+    return Stream.concat(store.usages(now).stream(), parts.usages().stream()).toList();
   }
 
   private Content.DataMessage dataOf(SignedMessage message) {
@@ -621,7 +621,7 @@ public final class ChannelBlocks {
     }
 
     @Override
-    public boolean comesInParts(long number) {
+    public boolean isArrivingInParts(long number) {
       return parts.isInTransit(number);
     }
 

@@ -234,17 +234,17 @@ final class LazyPush {
     DataDigest digest =
         new DataDigest(NO_HELLO, newest.stream().map(BlockName::of).toList(), PullType.BLOCK);
     int size = ring.size();
-    int told = Math.min(FANOUT, size);
+    int recipients = Math.min(FANOUT, size);
     int first = (int) Long.remainderUnsigned(BlockNumbers.scatter(newest.getFirst()), size);
-    for (int step = 0; step < told; step++) {
-      send(ring.get((first + step * size / told) % size).address(), digest, now);
+    for (int step = 0; step < recipients; step++) {
+      send(ring.get((first + step * size / recipients) % size).address(), digest, now);
     }
   }
 
   // ---- requesting
 
   /** Sends any requests that are due. */
-  void questionDue(Now now) {
+  void requestDue(Now now) {
     requestScheduled = false;
     ask(now);
   }
@@ -280,7 +280,7 @@ final class LazyPush {
         .ifPresent(rest -> {
           requestScheduled = true;
           requestDueNanos = now.elapsedNanos() + rest.toNanos();
-          timers.schedule(rest, new BlockTimer.QuestionDue());
+          timers.schedule(rest, new BlockTimer.RequestDue());
         });
   }
 
@@ -304,8 +304,8 @@ final class LazyPush {
       case Content.GossipHello ignored -> {
         return false;
       }
-      case DataDigest digest -> told(digest.digests(), from, now);
-      case DataRequest question -> answer(question, from, now);
+      case DataDigest digest -> receiveDigest(digest.digests(), from, now);
+      case DataRequest request -> answer(request, from, now);
       case DataUpdate answer -> pull.takeRequested(answer.data(), from, now);
     }
     return true;
@@ -316,16 +316,16 @@ final class LazyPush {
    * response, the peer would keep waiting, because it could not rule out that a large block was in
    * transit.
    */
-  private void answer(DataRequest question, ConnectionInfo from, Now now) {
-    if (question.digests().stream().anyMatch(name -> pull.item(name).isPresent())) {
-      engine.answer(question, from, now);
+  private void answer(DataRequest request, ConnectionInfo from, Now now) {
+    if (request.digests().stream().anyMatch(name -> pull.item(name).isPresent())) {
+      engine.answer(request, from, now);
     } else {
       messenger.respond(
           from, topic.message(new DataUpdate(NO_HELLO, List.of(), PullType.BLOCK)), now);
     }
   }
 
-  private void told(List<Bytes> names, ConnectionInfo from, Now now) {
+  private void receiveDigest(List<Bytes> names, ConnectionInfo from, Now now) {
     if (names.size() > MAX_NAMES) {
       rejections.add(Rejection.TOO_MANY_ELEMENTS, from, names.size() + " names in a digest");
       return;

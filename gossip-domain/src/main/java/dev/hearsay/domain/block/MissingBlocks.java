@@ -57,7 +57,7 @@ final class MissingBlocks {
 
   private final DeliveredBlocks delivered;
   private final PendingBlocks pending;
-  private final LongPredicate comesInParts;
+  private final LongPredicate isArrivingInParts;
   private final Supplier<Duration> gapTimeout;
   private final Scheduler<BlockTimer> timers;
 
@@ -82,8 +82,8 @@ final class MissingBlocks {
   /**
    * Creates an instance with no missing blocks.
    *
-   * @param comesInParts tests whether a block is arriving in parts, in which case it is treated
-   *     like a block that is being verified
+   * @param isArrivingInParts tests whether a block is arriving in parts, in which case it is
+   *     treated like a block that is being verified
    * @param gapTimeout how long to wait for a push
    * @param timers the scheduler whose {@link BlockTimer.GapDue} timers are routed to {@link
    *     #gapDue}
@@ -91,12 +91,12 @@ final class MissingBlocks {
   MissingBlocks(
       DeliveredBlocks delivered,
       PendingBlocks pending,
-      LongPredicate comesInParts,
+      LongPredicate isArrivingInParts,
       Supplier<Duration> gapTimeout,
       Scheduler<BlockTimer> timers) {
     this.delivered = delivered;
     this.pending = pending;
-    this.comesInParts = comesInParts;
+    this.isArrivingInParts = isArrivingInParts;
     this.gapTimeout = gapTimeout;
     this.timers = timers;
   }
@@ -222,7 +222,7 @@ final class MissingBlocks {
    */
   private long firstMissingFrom(long from, long bound) {
     long number = delivered.firstMissingFrom(from);
-    while (isBelow(number, bound) && (pending.contains(number) || comesInParts.test(number))) {
+    while (isBelow(number, bound) && (pending.contains(number) || isArrivingInParts.test(number))) {
       number = delivered.firstMissingFrom(number + 1);
     }
     return number;

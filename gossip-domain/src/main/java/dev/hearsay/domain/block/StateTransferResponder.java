@@ -197,7 +197,7 @@ public final class StateTransferResponder {
   }
 
   /** Returns the number of queued requests and the queue's limit. */
-  public ResourceUsage fill() {
+  public ResourceUsage usage() {
     return new ResourceUsage("queued block range requests", waiting.size(), MAX_WAITING);
   }
 }

@@ -411,14 +411,14 @@ public final class ChannelState implements ChannelAudience.Lookup {
    * Returns the size in bytes of the blocks waiting to be sent in parts. A block is counted once
    * for each member that is expected to need it.
    */
-  public long unsplitBytes() {
-    return directory.all().stream().mapToLong(channel -> channel.blocks().unsplitBytes()).sum();
+  public long partBacklogBytes() {
+    return directory.all().stream().mapToLong(channel -> channel.blocks().partBacklogBytes()).sum();
   }
 
   /** Returns the resource usage of the stores in all channels. */
-  public List<ResourceUsage> fills(Now now) {
-    List<ResourceUsage> fills = new ArrayList<>(List.of(unjoined.fill()));
-    directory.all().forEach(channel -> fills.addAll(channel.fills(now)));
-    return fills;
+  public List<ResourceUsage> usages(Now now) {
+    List<ResourceUsage> usages = new ArrayList<>(List.of(unjoined.usage()));
+    directory.all().forEach(channel -> usages.addAll(channel.usages(now)));
+    return usages;
   }
 }

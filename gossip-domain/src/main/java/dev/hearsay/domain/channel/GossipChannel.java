@@ -434,9 +434,9 @@ final class GossipChannel implements ChannelAudience {
     return current;
   }
 
-  List<ResourceUsage> fills(Now now) {
-    List<ResourceUsage> fills = new ArrayList<>(blocks.fills(now));
-    fills.add(store.fill());
-    return fills;
+  List<ResourceUsage> usages(Now now) {
+    List<ResourceUsage> usages = new ArrayList<>(blocks.usages(now));
+    usages.add(store.usage());
+    return usages;
   }
 }

@@ -130,7 +130,7 @@ final class StateInfoStore implements MemoryBudget.Holder {
     return others.get(author);
   }
 
-  ResourceUsage fill() {
+  ResourceUsage usage() {
     return new ResourceUsage("state infos", others.size(), maxEntries);
   }
 

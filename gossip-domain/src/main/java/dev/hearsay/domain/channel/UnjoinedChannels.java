@@ -78,7 +78,7 @@ final class UnjoinedChannels {
     throw new IllegalArgumentException("not a state info: " + message);
   }
 
-  ResourceUsage fill() {
+  ResourceUsage usage() {
     return new ResourceUsage("state infos of unknown channels", newest.size(), bounds.maxEntries());
   }
 

@@ -269,7 +269,7 @@ public final class Connections {
   }
 
   /** Returns the current usage of each limited resource. */
-  public List<ResourceUsage> fills() {
+  public List<ResourceUsage> usages() {
     LinkTable links = context.links();
     ConnectionSettings settings = context.settings();
     return List.of(

@@ -325,9 +325,9 @@ public final class Discovery implements MembershipView {
   }
 
   /** Returns the current usage of each bounded table. */
-  public List<ResourceUsage> fills(Now now) {
-    List<ResourceUsage> fills = new ArrayList<>(lifecycle.usages(now));
-    fills.add(sync.usage());
-    return fills;
+  public List<ResourceUsage> usages(Now now) {
+    List<ResourceUsage> usages = new ArrayList<>(lifecycle.usages(now));
+    usages.add(sync.usage());
+    return usages;
   }
 }

@@ -233,7 +233,7 @@ public final class IdentityMapper implements IdentityStore {
   }
 
   /** Returns the table's current usage relative to each of its limits. */
-  public List<ResourceUsage> fills() {
+  public List<ResourceUsage> usages() {
     return List.of(
         new ResourceUsage("identities", table.others(), settings.maxIdentities()),
         new ResourceUsage("bytes of identities", table.otherBytes(), settings.maxTotalBytes()));

@@ -317,7 +317,7 @@ final class Assembler {
         .filter(each -> isReliable(each) && !each.hasExpired(now));
   }
 
-  ResourceUsage fill() {
+  ResourceUsage usage() {
     return new ResourceUsage(
         "bytes of parts of blocks", budgets.parts().bytes(), budgets.parts().maxBytes());
   }

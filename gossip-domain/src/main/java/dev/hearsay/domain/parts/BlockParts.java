@@ -245,7 +245,7 @@ public final class BlockParts {
   }
 
   /** Returns the resource usage of the outgoing queue and the assembly buffer. */
-  public List<ResourceUsage> fills() {
-    return List.of(dealer.fill(), assembler.fill());
+  public List<ResourceUsage> usages() {
+    return List.of(dealer.usage(), assembler.usage());
   }
 }

@@ -307,7 +307,7 @@ final class Dealer implements MemoryBudget.Holder {
             .sum();
   }
 
-  ResourceUsage fill() {
+  ResourceUsage usage() {
     return new ResourceUsage("blocks to be split", queue.size(), MAX_QUEUED);
   }
 }

@@ -297,7 +297,7 @@ public final class PushGossip {
   }
 
   /** Returns the resource usage of the buffers. */
-  public List<ResourceUsage> fills() {
+  public List<ResourceUsage> usages() {
     int max = settings.emitter().maxPending();
     return List.of(
         new ResourceUsage("blocks to be pushed", blocks.size(), max),

@@ -88,7 +88,7 @@ public abstract class VerificationQueue<C extends Check, V> {
   /**
    * Creates an empty queue.
    *
-   * @param content the name under which {@link #fill} reports the running checks
+   * @param content the name under which {@link #usage} reports the running checks
    * @param maxChecks the maximum number of concurrent checks
    * @param maxBytes the size of the running checks at which no peer can start another check
    * @param shares the limit on each peer's share of those checks
@@ -246,7 +246,7 @@ public abstract class VerificationQueue<C extends Check, V> {
   }
 
   /** Returns the number of running checks, along with the limit. */
-  public ResourceUsage fill() {
+  public ResourceUsage usage() {
     return new ResourceUsage(content, running.size(), maxChecks);
   }
 }

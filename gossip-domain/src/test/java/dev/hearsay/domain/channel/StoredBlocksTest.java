@@ -88,8 +88,8 @@ final class StoredBlocksTest {
 
   /** The size of the stored blocks of each channel. */
   private List<Long> storedBytes() {
-    return fixture.state.fills(fixture.time.now()).stream()
-        .filter(fill -> fill.name().equals("bytes of cached blocks"))
+    return fixture.state.usages(fixture.time.now()).stream()
+        .filter(usage -> usage.name().equals("bytes of cached blocks"))
         .map(ResourceUsage::used)
         .toList();
   }

@@ -129,7 +129,7 @@ class MemberExpirationTest {
     node.advanceSeconds(30);
 
     assertThat(node.dead()).containsExactly("peer", "seed");
-    assertThat(node.discovery.fills(node.now()))
+    assertThat(node.discovery.usages(node.now()))
         .contains(new ResourceUsage("age of a dead member in ms", 30_000, 1_000_000));
   }
 
@@ -140,10 +140,10 @@ class MemberExpirationTest {
     node.advanceSeconds(30);
 
     node.time.pause(Duration.ofMinutes(20));
-    assertThat(node.discovery.fills(node.now())).allMatch(ResourceUsage::isWithinBound);
+    assertThat(node.discovery.usages(node.now())).allMatch(ResourceUsage::isWithinBound);
     node.advance(TICK);
     assertThat(node.dead()).containsExactly("peer");
-    assertThat(node.discovery.fills(node.now())).allMatch(ResourceUsage::isWithinBound);
+    assertThat(node.discovery.usages(node.now())).allMatch(ResourceUsage::isWithinBound);
   }
 
   @Test

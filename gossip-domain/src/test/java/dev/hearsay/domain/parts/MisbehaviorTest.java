@@ -43,7 +43,7 @@ final class MisbehaviorTest {
   }
 
   private static long buffered(Node node) {
-    return node.parts.fills().getLast().used();
+    return node.parts.usages().getLast().used();
   }
 
   private void sendAll(Node from, Node to, List<Part> parts) {

@@ -40,13 +40,15 @@ final class SizesAreBounded implements Invariant {
 
   /** Checks a running node immediately. */
   void check(SimulatedNode node) {
-    node.fills().forEach(fill -> check(node.name(), fill));
+    node.usages().forEach(usage -> check(node.name(), usage));
   }
 
-  void check(String node, ResourceUsage fill) {
-    if (!fill.isWithinBound()) {
+  void check(String node, ResourceUsage usage) {
+    if (!usage.isWithinBound()) {
       reporter.report(
-          this, node + " has " + fill.used() + " " + fill.name() + ", not " + fill.bound(), node);
+          this,
+          node + " has " + usage.used() + " " + usage.name() + ", not " + usage.bound(),
+          node);
     }
   }
 }

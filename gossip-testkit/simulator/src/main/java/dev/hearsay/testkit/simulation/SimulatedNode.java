@@ -333,8 +333,8 @@ public final class SimulatedNode {
    *
    * @throws IllegalStateException if the node is not running
    */
-  public List<ResourceUsage> fills() {
-    return running().fills();
+  public List<ResourceUsage> usages() {
+    return running().usages();
   }
 
   /**
