@@ -53,6 +53,19 @@ final class HexagonTest {
 
   private static final DescribedPredicate<JavaClass> DRIVING = in("cli..", "http..");
 
+  /** The peer context. The rest of the hexagon is the gossip context. */
+  private static final DescribedPredicate<JavaClass> PEER =
+      in(
+          "domain.(configupdate|delivery|election|privatedata)..",
+          "application.(commit|delivery|history|ledger|participation|privatedata|startup)..");
+
+  /**
+   * The ports that only the peer context uses. They are public API, so they keep their packages.
+   */
+  private static final DescribedPredicate<JavaClass> PEER_PORTS =
+      named("domain.port.(BackfillableLedger|BlockFormat|Ledger|OrdererClient|OrdererListener)")
+          .or(named("domain.(port.TransientStore|provider.TransientStoreProvider)"));
+
   private HexagonTest() {}
 
   // ---- from the outside in
@@ -162,6 +175,14 @@ final class HexagonTest {
                               type.getName()
                                   .matches("java\\.io\\.(RandomAccess)?File(?!NotFound).*"))))
           .because("files and sockets belong to adapters");
+
+  @ArchTest
+  static final ArchRule GOSSIP_DOES_NOT_KNOW_THE_PEER_FEATURES =
+      noClasses()
+          .that(in("domain..", "application..").and(not(PEER.or(PEER_PORTS))))
+          .should()
+          .dependOnClassesThat(PEER.or(PEER_PORTS))
+          .because("gossip can be read and used without ledgers, orderers or private data");
 
   @ArchTest
   static final ArchRule DOMAIN_IS_PURE =

@@ -72,6 +72,11 @@ class RulesCanFailTest {
   }
 
   @Test
+  void reportsGossipThatDependsOnAPeerFeature() {
+    assertFound(HexagonTest.GOSSIP_DOES_NOT_KNOW_THE_PEER_FEATURES, "domain.privatedata.Table");
+  }
+
+  @Test
   void reportsGuiceOutsideBootstrap() {
     assertFound(HexagonTest.ONLY_BOOTSTRAP_USES_GUICE, "com.google.inject.Guice");
   }
