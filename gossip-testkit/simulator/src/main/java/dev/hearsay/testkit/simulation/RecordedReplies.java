@@ -5,8 +5,6 @@ import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Output;
 import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.block.BlockEvent;
-import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.ReceivedMessage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,9 +19,6 @@ public final class RecordedReplies {
 
   private final Map<Long, Reply> replies = new LinkedHashMap<>();
   private final List<Output> forSubscribers = new ArrayList<>();
-
-  /** A range of blocks that was skipped for a subscriber. The upper bound is exclusive. */
-  public record Loss(long subscription, ChannelId channel, long from, long to) {}
 
   RecordedReplies() {}
 
@@ -47,16 +42,6 @@ public final class RecordedReplies {
   /** Returns the delivered messages, with one entry per subscription that received them. */
   public List<ChannelMessage> delivered() {
     return all(Output.Delivered.class).map(Output.Delivered::message).toList();
-  }
-
-  /** Returns the ranges of skipped blocks, with one entry per affected subscription. */
-  public List<Loss> losses() {
-    return all(Output.OfBlocks.class)
-        .flatMap(told ->
-            told.event() instanceof BlockEvent.GivenUp(var range)
-                ? Stream.of(new Loss(told.subscription(), told.channel(), range.from(), range.to()))
-                : Stream.empty())
-        .toList();
   }
 
   /** Returns the subscriptions that were reported as lagging, with one entry per report. */
