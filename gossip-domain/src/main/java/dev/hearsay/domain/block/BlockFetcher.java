@@ -166,8 +166,8 @@ final class BlockFetcher {
     return isUsed && lazy.compareTo(settings.gapPatience()) > 0 ? lazy : settings.gapPatience();
   }
 
-  void start(Now now) {
-    pull.start(now);
+  void start() {
+    pull.start();
   }
 
   void stop() {

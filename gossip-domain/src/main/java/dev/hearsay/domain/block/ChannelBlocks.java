@@ -146,7 +146,7 @@ public final class ChannelBlocks {
 
   /** Starts pulling. Requests from other peers are answered even before this method is called. */
   public void start(Now now) {
-    fetcher.start(now);
+    fetcher.start();
     timers.schedule(sweepInterval, new BlockTimer.Sweep());
   }
 

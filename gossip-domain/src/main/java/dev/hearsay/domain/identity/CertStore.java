@@ -87,7 +87,7 @@ public final class CertStore {
 
   /** Starts pulling. Requests from peers are answered even before this method is called. */
   public void start(Now now) {
-    engine.start(now);
+    engine.start();
   }
 
   /** Stops the store. All later inputs are ignored. */

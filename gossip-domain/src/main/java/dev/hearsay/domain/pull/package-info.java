@@ -5,8 +5,8 @@
  * request the items they are missing. Pull is used for identities and blocks.
  *
  * <p>{@link dev.hearsay.domain.pull.PullEngine} is the entry point, and relies on a {@link
- * dev.hearsay.domain.pull.PullMediator} to interpret the items. {@code PullInitiator} sends
- * requests, {@code PullResponder} answers them, and {@code PullRound} holds the state of a round.
+ * dev.hearsay.domain.pull.PullMediator} to interpret the items. The engine sends requests, {@code
+ * PullResponder} answers them, and {@code PullRound} holds the state of a round.
  */
 @NullMarked
 package dev.hearsay.domain.pull;

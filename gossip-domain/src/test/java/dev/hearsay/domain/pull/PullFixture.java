@@ -138,7 +138,7 @@ final class PullFixture {
     }
 
     Node started() {
-      engine.start(time.now());
+      engine.start();
       return this;
     }
 
