@@ -40,6 +40,19 @@ record ConnectionContext(
     emit(new GossipEvent.Rejected(reason, source, detail));
   }
 
+  /**
+   * Requests more messages on a link, unless the link is closed or enough have already been
+   * requested.
+   */
+  void requestMore(Link link) {
+    if (link.isReading()) {
+      int missing = link.receiveWindow().refill();
+      if (missing > 0) {
+        comm().request(link.id(), missing);
+      }
+    }
+  }
+
   void schedule(Duration delay, ConnectionTimer timer) {
     ports.timers().schedule(delay, timer);
   }

@@ -2,6 +2,7 @@
 package dev.hearsay.domain.connection;
 
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.event.GossipEvent.MessageReceived;
 import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.Endpoint;
@@ -9,6 +10,7 @@ import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.ConnectionInfo;
+import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
@@ -50,7 +52,6 @@ public final class Connections {
   private final MessageSender sender;
   private final EndpointProbes probes;
   private final LinkCloser closing;
-  private final MessageReceiver receiver;
   private final LinkOpener opening;
   private final Handshakes handshakes;
   private boolean stopped;
@@ -72,8 +73,7 @@ public final class Connections {
     sender = new MessageSender(context, dialer, acks);
     probes = new EndpointProbes(context, dialer);
     closing = new LinkCloser(context, dialer, probes, sender);
-    receiver = new MessageReceiver(context, acks, closing);
-    opening = new LinkOpener(context, dialer, probes, sender, receiver, closing);
+    opening = new LinkOpener(context, dialer, probes, sender, closing);
     handshakes = new Handshakes(context, opening, closing);
   }
 
@@ -323,9 +323,9 @@ public final class Connections {
     switch (link.state()) {
       case Link.State.AwaitingHandshake(LinkInfo info) ->
           handshakes.received(link, info, message, bytes, now);
-      case Link.State.Open open -> receiver.received(link, open.connection(), message, bytes, now);
+      case Link.State.Open open -> receivedFrom(link, open.connection(), message, bytes, now);
       case Link.State.Closing(var connection, boolean reading) when reading ->
-          receiver.received(link, connection, message, bytes, now);
+          receivedFrom(link, connection, message, bytes, now);
       case Link.State.Closing(var connection, var ignored) ->
           rejectLate(connection.peer().pkiId().toString());
       case Link.State.Discarded ignored -> rejectLate(link.address());
@@ -333,6 +333,50 @@ public final class Connections {
       case Link.State.Dialling ignored -> {}
       case Link.State.VerifyingHandshake ignored -> {}
       case Link.State.HandshakeDecided ignored -> {}
+    }
+  }
+
+  /**
+   * Handles a message from an authenticated peer, and requests more messages as the link's {@link
+   * ReceiveWindow} allows.
+   */
+  private void receivedFrom(
+      Link link, ConnectionInfo peer, Decoded<SignedMessage> message, int bytes, Now now) {
+    link.receiveWindow().received();
+    link.progress().complete(now);
+    int weight = bytes;
+    switch (message) {
+      case Decoded.Value<SignedMessage>(SignedMessage signed) -> {
+        weight = Math.max(bytes, signed.weight());
+        Lane lane = Lane.of(signed.content());
+        context.emit(new MessageReceived(peer.peer().pkiId(), lane, bytes));
+        handle(new ReceivedMessage(signed, peer), now);
+      }
+      case Decoded.Failed<SignedMessage> failed -> reject(link, peer.peer().pkiId(), failed, now);
+    }
+    link.receiveWindow().handled(weight);
+    context.requestMore(link);
+  }
+
+  /** Matches an acknowledgment to its message, and passes other messages to the listener. */
+  private void handle(ReceivedMessage message, Now now) {
+    switch (message.content()) {
+      case Content.ConnEstablish ignored -> {}
+      case Content.Empty ignored -> {}
+      case Content.Acknowledgement ack -> {
+        PkiId peer = message.from().peer().pkiId();
+        acks.complete(message.signed().message().nonce(), peer, ack.error(), now);
+      }
+      case Content ignored -> context.listener().received(message, now);
+    }
+  }
+
+  private void reject(Link link, PkiId peer, Decoded.Failed<SignedMessage> failed, Now now) {
+    Rejection reason = Rejection.of(failed.reason());
+    if (failed.reason().endsStream() && link.isOpen()) {
+      closing.rejectOpenLink(link, reason, failed.explanation(), now);
+    } else {
+      context.countRejection(reason, peer.toString(), failed.explanation());
     }
   }
 

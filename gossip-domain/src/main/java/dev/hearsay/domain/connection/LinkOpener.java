@@ -31,7 +31,6 @@ final class LinkOpener {
   private final Dialer dialer;
   private final EndpointProbes probes;
   private final MessageSender sender;
-  private final MessageReceiver receiver;
   private final LinkCloser closing;
 
   LinkOpener(
@@ -39,13 +38,11 @@ final class LinkOpener {
       Dialer dialer,
       EndpointProbes probes,
       MessageSender sender,
-      MessageReceiver receiver,
       LinkCloser closing) {
     this.context = context;
     this.dialer = dialer;
     this.probes = probes;
     this.sender = sender;
-    this.receiver = receiver;
     this.closing = closing;
   }
 
@@ -131,7 +128,7 @@ final class LinkOpener {
     limitLinks(peer, now);
     context.listener().proved(identity, now);
     sender.flush(peer);
-    receiver.requestMore(link);
+    context.requestMore(link);
   }
 
   // ---- Duplicate links ----

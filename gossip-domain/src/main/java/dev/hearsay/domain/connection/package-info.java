@@ -14,7 +14,7 @@
  *                                  v
  *                                Dialer -> DialQueue -> Comm
  *
- * message in:   Comm -> Connections -> MessageReceiver -> ConnectionListener
+ * message in:   Comm -> Connections -> ConnectionListener
  *                            |  first message on a link
  *                            v
  *                        Handshakes -> LinkOpener or LinkCloser

@@ -17,7 +17,7 @@ import dev.hearsay.domain.message.Rejection;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-class MessageReceiverTest {
+class ReceivedMessagesTest {
 
   private static final int WINDOW = 16;
   private static final int SMALL = 100;
