@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.PendingBlocks.Copy;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
@@ -10,12 +11,14 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.parts.BlockParts;
 import dev.hearsay.domain.pull.PullEngine;
 import dev.hearsay.domain.pull.PullTopic;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /**
  * Fetches a channel's missing blocks using {@link LazyPush}, pull, or {@link StateTransfer}. See
@@ -34,11 +37,13 @@ import java.util.Optional;
  *       the lowest of them is arriving.
  * </ul>
  *
- * <p>{@link ChannelBlocks} owns the fetcher and notifies it of block events, the heights that peers
- * claim, and timers. The fetcher only reads the channel's state and makes all changes through the
- * {@link Receiver}. Pull and lazy push also serve requests from other peers, using the block store.
+ * <p>{@link ChannelBlocks} owns the fetcher and notifies it of block events and timers. The channel
+ * passes it pull messages and the heights that peers claim. The fetcher only reads the channel's
+ * state and makes all changes through the {@link Receiver}. Pull and lazy push also serve requests
+ * from other peers, using the block store.
  */
-final class BlockFetcher {
+@InternalApi
+public final class BlockFetcher {
 
   /**
    * The number of push timeouts that must pass before a block is pulled. The wait gives lazy push
@@ -57,12 +62,6 @@ final class BlockFetcher {
      */
     Optional<Rejection> admit(SignedMessage block, PkiId from, Now now);
 
-    /** Returns whether this node is currently sending the block to the peer. */
-    boolean isSending(PkiId peer, long number);
-
-    /** Returns whether the block is arriving in parts. */
-    boolean isArrivingInParts(long number);
-
     /** Skips all missing blocks below the given number, because they will never arrive. */
     void giveUpBelow(long bound, Now now);
   }
@@ -78,6 +77,7 @@ final class BlockFetcher {
   private final DeliveredBlocks delivered;
   private final PendingBlocks pending;
   private final BlockGate gate;
+  private final BlockParts parts;
   private final Receiver receiver;
   private final MissingBlocks missing;
   private final LostBlockDetector lost;
@@ -88,6 +88,7 @@ final class BlockFetcher {
   private final PullEngine pull;
   private final LazyPush lazyPush;
   private final PushSource source;
+  private boolean stopped;
 
   BlockFetcher(
       ChannelId channel,
@@ -98,6 +99,8 @@ final class BlockFetcher {
       PendingBlocks pending,
       BlockStore store,
       BlockGate gate,
+      BlockParts parts,
+      BiPredicate<PkiId, Long> isSending,
       Receiver receiver) {
     this.settings = settings;
     this.peers = peers;
@@ -105,11 +108,12 @@ final class BlockFetcher {
     this.delivered = delivered;
     this.pending = pending;
     this.gate = gate;
+    this.parts = parts;
     this.receiver = receiver;
     this.source = new PushSource(services.messenger());
     this.missing =
         new MissingBlocks(
-            delivered, pending, receiver::isArrivingInParts, this::gapTimeout, services.timers());
+            delivered, pending, parts::isInTransit, this::gapTimeout, services.timers());
     TransferPeers ranges = new TransferPeers(peers, services.randomness());
     this.lost = new LostBlockDetector(delivered, peers, ranges, settings);
     this.requests = new BlockRequests(gate.lookAhead(), services.messenger());
@@ -137,6 +141,7 @@ final class BlockFetcher {
             store,
             requests,
             gate.lookAhead(),
+            isSending,
             new PulledBlocks());
     this.pull =
         new PullEngine(topic, settings.pull(), blocks, services.withTimers(BlockTimer.Pull::new));
@@ -155,7 +160,7 @@ final class BlockFetcher {
   }
 
   private boolean isInTransit(long number, Now now) {
-    return receiver.isArrivingInParts(number)
+    return parts.isInTransit(number)
         || requests.timeLeft(number, now).isPositive()
         || (largePushes.await(number, now) && !missing.isLowestGapLong());
   }
@@ -166,20 +171,21 @@ final class BlockFetcher {
     return isUsed && lazy.compareTo(settings.gapPatience()) > 0 ? lazy : settings.gapPatience();
   }
 
+  /** Returns the lazy push mechanism, which must see every block that is pushed or delivered. */
+  LazyPush lazyPush() {
+    return lazyPush;
+  }
+
   void start() {
     pull.start();
   }
 
   void stop() {
+    stopped = true;
     pull.stop();
   }
 
   // ---- block lifecycle, in order
-
-  /** Called when a peer pushes a copy of a block, before the copy is verified. */
-  void pushed(long number, PkiId from, Now now) {
-    lazyPush.pushed(number, from, now);
-  }
 
   /**
    * Called when a new block is stored and marked as delivered. The block no longer counts toward
@@ -193,26 +199,6 @@ final class BlockFetcher {
     missing.check();
     gate.lookAhead().delivered(bytes);
     stateTransfer.delivered(now);
-  }
-
-  /**
-   * Called after subscribers have received a block. At that point, the gate knows whether the
-   * subscribers can accept more blocks, so lazy push can request any missing blocks that precede
-   * this one.
-   *
-   * @return the peer, if any, that pushed the block while it was being requested from another peer
-   */
-  Optional<PkiId> delivered(long number, BlockRoute route, Now now) {
-    return lazyPush.held(number, route, now);
-  }
-
-  /**
-   * Advertises the newest block to other peers. If the block is to be forwarded, call this only
-   * after forwarding has started. Otherwise, the peers might request a block that is about to be
-   * pushed to them.
-   */
-  void announce(Now now) {
-    lazyPush.advertise(now);
   }
 
   /**
@@ -247,39 +233,36 @@ final class BlockFetcher {
     }
   }
 
-  /**
-   * Returns whether the block was fetched from a prefix tree member and has not been forwarded yet.
-   */
-  boolean hasOnlyPulled(long number) {
-    return lazyPush.hasOnlyPulled(number);
-  }
-
-  /**
-   * Called when a peer pushes a block that this node has already fetched, and this node forwards
-   * the block.
-   */
-  void pushedLate(long number) {
-    lazyPush.pushedLate(number);
-  }
-
   // ---- notifications from peers and subscribers
 
-  void heightClaimed(long height) {
-    missing.heightClaimed(height);
-  }
-
-  void heightClaimedByOtherOrg(long height, Now now) {
-    missing.heightClaimedByOtherOrg(height);
-    if (source.checkLost()) {
-      stateTransfer.start(now);
+  /**
+   * Records a ledger height published by a peer in the local organization. Missing blocks below
+   * this height will be pulled soon.
+   */
+  public void heightClaimed(long height) {
+    if (!stopped) {
+      missing.heightClaimed(height);
     }
   }
 
   /**
-   * Records that a peer in the local organization pushed a block. Such a peer may also have older
-   * blocks.
+   * Records a ledger height published by a peer in another organization. Missing blocks below this
+   * height are requested by state transfer unless they arrive some other way.
    */
-  void onPushFrom(PkiId peer) {
+  public void heightClaimedByOtherOrg(long height, Now now) {
+    if (!stopped) {
+      missing.heightClaimedByOtherOrg(height);
+      if (source.checkLost()) {
+        stateTransfer.start(now);
+      }
+    }
+  }
+
+  /**
+   * Records that a peer in the local organization is pushing blocks. Such a peer may have older
+   * blocks, even if its StateInfo is not known yet.
+   */
+  public void onPushFrom(PkiId peer) {
     lost.onPushFrom(peer);
     source.pushed(peer);
   }
@@ -298,7 +281,14 @@ final class BlockFetcher {
 
   // ---- messages
 
-  void receivePull(ReceivedMessage message, Now now) {
+  /**
+   * Handles a pull message that has a legal tag and comes from an eligible peer in the local
+   * organization.
+   */
+  public void receivePull(ReceivedMessage message, Now now) {
+    if (stopped) {
+      return;
+    }
     if (message.content() instanceof Content.DataUpdate update) {
       blocks.onUpdate(update.data(), message.from().peer().pkiId(), now);
     }
@@ -358,7 +348,7 @@ final class BlockFetcher {
 
   private boolean isArriving(long number, Now now) {
     return requests.isArriving(number, now)
-        || receiver.isArrivingInParts(number)
+        || parts.isInTransit(number)
         || pending.contains(number);
   }
 
@@ -368,11 +358,6 @@ final class BlockFetcher {
     @Override
     public boolean wants(long number, Now now) {
       return gate.wants(number) && !stateTransfer.isDelivering() && !isInTransit(number, now);
-    }
-
-    @Override
-    public boolean isSending(PkiId peer, long number) {
-      return receiver.isSending(peer, number);
     }
 
     @Override

@@ -22,6 +22,7 @@ import dev.hearsay.domain.time.Now;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -42,9 +43,6 @@ final class BlockPull implements PullMediator {
 
     /** Returns whether the block would be accepted and is not already in transit. */
     boolean wants(long number, Now now);
-
-    /** Returns whether this node is currently sending the block to the peer. */
-    boolean isSending(PkiId peer, long number);
 
     /** Called when a requested block arrives. */
     void pulled(long number, SignedMessage block, PkiId from, Now now);
@@ -73,6 +71,7 @@ final class BlockPull implements PullMediator {
   private final BlockStore store;
   private final BlockRequests requests;
   private final LookAhead lookAhead;
+  private final BiPredicate<PkiId, Long> isSending;
   private final Receiver receiver;
 
   /** The number of wanted blocks in the digest that is being handled. */
@@ -88,6 +87,7 @@ final class BlockPull implements PullMediator {
       BlockStore store,
       BlockRequests requests,
       LookAhead lookAhead,
+      BiPredicate<PkiId, Long> isSending,
       Receiver receiver) {
     this.channel = channel;
     this.maxBlockBytes = settings.checks().maxBlockBytes();
@@ -101,6 +101,7 @@ final class BlockPull implements PullMediator {
     this.store = store;
     this.requests = requests;
     this.lookAhead = lookAhead;
+    this.isSending = isSending;
     this.receiver = receiver;
   }
 
@@ -283,7 +284,7 @@ final class BlockPull implements PullMediator {
   @Override
   public Predicate<Bytes> disclosedTo(ConnectionInfo requester, Now now) {
     PkiId peer = requester.peer().pkiId();
-    return name -> BlockName.parse(name).stream().noneMatch(n -> receiver.isSending(peer, n));
+    return name -> BlockName.parse(name).stream().noneMatch(n -> isSending.test(peer, n));
   }
 
   @Override

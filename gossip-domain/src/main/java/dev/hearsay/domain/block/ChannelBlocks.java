@@ -34,7 +34,6 @@ import dev.hearsay.domain.trust.VerifiedBlock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
@@ -83,6 +82,7 @@ public final class ChannelBlocks {
   private final HashChain chain;
   private final BlockGate gate;
   private final BlockFetcher fetcher;
+  private final LazyPush lazyPush;
   private final BlockPeers peers;
   private final BlockParts parts;
   private final DuplicatePushDetector duplicatePushes = new DuplicatePushDetector();
@@ -141,7 +141,18 @@ public final class ChannelBlocks {
             new Assembled());
     this.fetcher =
         new BlockFetcher(
-            channel, settings, services, peers, delivered, pending, store, gate, new Fetched());
+            channel,
+            settings,
+            services,
+            peers,
+            delivered,
+            pending,
+            store,
+            gate,
+            parts,
+            this::isSending,
+            new Fetched());
+    this.lazyPush = fetcher.lazyPush();
   }
 
   /** Starts pulling. Requests from other peers are answered even before this method is called. */
@@ -226,8 +237,8 @@ public final class ChannelBlocks {
     } else {
       take(number, message.envelope(), link, now);
       reports.delivered(number, payload.block(), BlockRoute.PUBLISHED, PkiId.NONE, Duration.ZERO);
-      fetcher.delivered(number, BlockRoute.PUBLISHED, now);
-      fetcher.announce(now);
+      lazyPush.held(number, BlockRoute.PUBLISHED, now);
+      lazyPush.advertise(now);
     }
     return problem;
   }
@@ -256,7 +267,7 @@ public final class ChannelBlocks {
     if (!stopped) {
       long number = dataOf(message.signed()).payload().number();
       PkiId from = message.from().peer().pkiId();
-      fetcher.pushed(number, from, now);
+      lazyPush.pushed(number, from, now);
       admit(copyOf(message.signed(), from, BlockRoute.PUSHED, false), message.signed(), now)
           .ifPresent(reason -> {
             reports.rejected(reason, from, number);
@@ -278,9 +289,9 @@ public final class ChannelBlocks {
    * descendants in the prefix tree still depend on the push.
    */
   private void pushedAgain(long number, SignedMessage message, PkiId from, Now now) {
-    if (fetcher.hasOnlyPulled(number)
+    if (lazyPush.hasOnlyPulled(number)
         && store.get(number).filter(message.envelope()::equals).isPresent()) {
-      fetcher.pushedLate(number);
+      lazyPush.pushedLate(number);
       forward(message, number, from, now);
     }
   }
@@ -295,16 +306,6 @@ public final class ChannelBlocks {
       parts.offer(block, number, from, tree.size(), now);
     }
     messenger.gossip(block, from, now);
-  }
-
-  /**
-   * Handles a pull message that has a legal tag and comes from an eligible peer in the local
-   * organization.
-   */
-  public void receivePull(ReceivedMessage message, Now now) {
-    if (!stopped && !parts.receive(message, now)) {
-      fetcher.receivePull(message, now);
-    }
   }
 
   /** Handles a range request or response from a peer whose organization belongs to the channel. */
@@ -339,34 +340,6 @@ public final class ChannelBlocks {
 
   private boolean isSending(PkiId peer, long number) {
     return messenger.isSending(peer, new BlockId(number, channel)) || parts.isSending(peer, number);
-  }
-
-  /**
-   * Records that a peer in the local organization is pushing blocks. Such a peer may have older
-   * blocks, even if its StateInfo is not known yet.
-   */
-  public void onPushFrom(PkiId peer) {
-    fetcher.onPushFrom(peer);
-  }
-
-  /**
-   * Records a ledger height published by a peer in the local organization. Missing blocks below
-   * this height will be pulled soon.
-   */
-  public void heightClaimed(long height, Now now) {
-    if (!stopped) {
-      fetcher.heightClaimed(height);
-    }
-  }
-
-  /**
-   * Records a ledger height published by a peer in another organization. Missing blocks below this
-   * height are requested by state transfer unless they arrive some other way.
-   */
-  public void heightClaimedByOtherOrg(long height, Now now) {
-    if (!stopped) {
-      fetcher.heightClaimedByOtherOrg(height, now);
-    }
   }
 
   // ---- verification
@@ -441,6 +414,10 @@ public final class ChannelBlocks {
   /**
    * Delivers a block. A fetched block is forwarded only if a peer has also pushed it in the
    * meantime.
+   *
+   * <p>Lazy push may request earlier blocks, so it learns of the block after the subscribers, when
+   * the gate knows whether they can accept more. The block is advertised last. Otherwise, peers
+   * might request a block that is about to be pushed to them.
    */
   private void deliver(VerifiedBlock block, Copy copy, Duration sinceArrival, Now now) {
     long number = block.number();
@@ -450,7 +427,7 @@ public final class ChannelBlocks {
       pushedBlocks++;
     }
     listener.accept(new BlockEvent.Delivered(block, isBelow(number, delivered.height())), now);
-    Optional<PkiId> pusher = fetcher.delivered(number, copy.route(), now);
+    Optional<PkiId> pusher = lazyPush.held(number, copy.route(), now);
     if (copy.isPushed() && !copy.isAssembled()) {
       fetcher.pushedWhole(number, copy.envelope().weight(), copy.from(), now);
     }
@@ -459,7 +436,7 @@ public final class ChannelBlocks {
     } else {
       pusher.ifPresent(peer -> forward(block.message(), number, peer, now));
     }
-    fetcher.announce(now);
+    lazyPush.advertise(now);
   }
 
   /** Marks a new, trusted block as delivered, and offers it to other peers. */
@@ -522,47 +499,34 @@ public final class ChannelBlocks {
     return delivered.ranges();
   }
 
-  /** Returns whether peers are pushing many duplicates of blocks that this node already has. */
-  public boolean getsManyCopies() {
-    return duplicatePushes.areMany();
-  }
-
-  /** Returns the numbers of the blocks that are offered to other peers, in ascending order. */
-  public List<Long> storedNumbers() {
-    return store.numbers();
-  }
-
-  /** Returns the total size in bytes of the blocks that are offered to other peers. */
-  public long bytes() {
-    return store.bytes();
-  }
-
-  /** Returns the members that receive the block in parts, or an empty set if it is sent whole. */
-  public Set<PkiId> recipientsOfParts(long number) {
-    return parts.recipientsOf(number);
-  }
-
-  /** Returns the height below which all blocks are known to exist. */
-  public long provenHeight() {
-    return delivered.proven();
-  }
-
-  /** Returns the number of delivered blocks, including those that this node published. */
-  public long deliveredBlocks() {
-    return deliveredBlocks;
-  }
-
-  /** Returns the number of delivered blocks that arrived by push. */
-  public long pushedBlocks() {
-    return pushedBlocks;
-  }
-
   /**
-   * Returns the size in bytes of the blocks waiting to be sent in parts. A block is counted once
-   * for each member that is expected to need it.
+   * A summary of the blocks that have arrived.
+   *
+   * @param provenHeight the height below which all blocks are known to exist
+   * @param delivered the number of delivered blocks, including those that this node published
+   * @param pushed the number of delivered blocks that arrived by push
+   * @param getsManyCopies whether peers are pushing many duplicates of blocks that this node has
    */
-  public long partBacklogBytes() {
-    return parts.backlogBytes();
+  public record Status(long provenHeight, long delivered, long pushed, boolean getsManyCopies) {}
+
+  /** Returns the current status. */
+  public Status status() {
+    return new Status(delivered.proven(), deliveredBlocks, pushedBlocks, duplicatePushes.areMany());
+  }
+
+  /** Returns the component that fetches missing blocks and answers pull messages. */
+  public BlockFetcher fetcher() {
+    return fetcher;
+  }
+
+  /** Returns the component that sends and receives large blocks in parts. */
+  public BlockParts parts() {
+    return parts;
+  }
+
+  /** Returns the blocks that are offered to other peers. */
+  BlockStore store() {
+    return store;
   }
 
   /** Returns the resource usage of the block store and the part buffers. */
@@ -613,16 +577,6 @@ public final class ChannelBlocks {
     @Override
     public Optional<Rejection> admit(SignedMessage block, PkiId from, Now now) {
       return ChannelBlocks.this.admit(copyOf(block, from, BlockRoute.PULLED, false), block, now);
-    }
-
-    @Override
-    public boolean isSending(PkiId peer, long number) {
-      return ChannelBlocks.this.isSending(peer, number);
-    }
-
-    @Override
-    public boolean isArrivingInParts(long number) {
-      return parts.isInTransit(number);
     }
 
     @Override

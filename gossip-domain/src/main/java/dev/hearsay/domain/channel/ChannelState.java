@@ -294,10 +294,22 @@ public final class ChannelState implements ChannelAudience.Lookup {
       PkiId from = message.from().peer().pkiId();
       unjoined.receive(message, info, now, (verified, later) -> relay(verified, from, later));
     } else {
-      PkiId from = message.from().peer().pkiId();
-      String kind = message.content().getClass().getSimpleName();
-      rejections.add(Rejection.UNKNOWN_CHANNEL, from, kind);
+      rejectUnknownChannel(message);
     }
+  }
+
+  /** Handles a message of the protocol for block parts. */
+  public void receivePart(ReceivedMessage message, Now now) {
+    if (!stopped) {
+      channelOf(message, now)
+          .ifPresentOrElse(
+              channel -> channel.receivePart(message, now), () -> rejectUnknownChannel(message));
+    }
+  }
+
+  private void rejectUnknownChannel(ReceivedMessage message) {
+    String kind = message.content().getClass().getSimpleName();
+    rejections.add(Rejection.UNKNOWN_CHANNEL, message.from().peer().pkiId(), kind);
   }
 
   private Optional<GossipChannel> channelOf(ReceivedMessage message, Now now) {
@@ -412,7 +424,9 @@ public final class ChannelState implements ChannelAudience.Lookup {
    * for each member that is expected to need it.
    */
   public long partBacklogBytes() {
-    return directory.all().stream().mapToLong(channel -> channel.blocks().partBacklogBytes()).sum();
+    return directory.all().stream()
+        .mapToLong(channel -> channel.blocks().parts().backlogBytes())
+        .sum();
   }
 
   /** Returns the resource usage of the stores in all channels. */

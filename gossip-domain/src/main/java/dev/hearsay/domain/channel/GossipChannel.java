@@ -101,7 +101,7 @@ final class GossipChannel implements ChannelAudience {
     publisher = new StateInfoPublisher(session, own, store);
     responder = new StateInfoResponder(node, id(), store);
     requests = new StateInfoRequests(session, orgs, own.mac(), responder);
-    admission = new StateInfoAdmission(session, orgs, store, own, publisher, blocks);
+    admission = new StateInfoAdmission(session, orgs, store, own, publisher, blocks.fetcher());
     revalidation = new StateInfoRevalidation(session, store);
     leadership = new LeadershipMessages(session);
   }
@@ -203,52 +203,60 @@ final class GossipChannel implements ChannelAudience {
 
   /** Handles a message that belongs to this channel and has a legal tag. */
   void receive(ReceivedMessage message, Now now) {
-    ConnectionInfo from = message.from();
-    if (!orgs.contains(from.peer().org())) {
-      rejections.add(Rejection.NOT_IN_CHANNEL, from, "sent by " + from.peer().org());
+    if (!admitSender(message)) {
       return;
     }
+    ConnectionInfo from = message.from();
     switch (message.content()) {
       case StateInfo info -> receive(message.signed(), info, from.peer().pkiId(), now);
       case Content.StateInfoPullRequest ignored ->
           responder.answer(from, message.signed().message().nonce(), now);
       case Content.StateInfoSnapshot snapshot -> receive(message, snapshot, now);
-      case Content.DataMessage ignored -> receiveUnlessLeft(message, now);
-      case Content.Pull ignored -> receiveUnlessLeft(message, now);
-      case Content.RemoteStateRequest ignored -> receiveUnlessLeft(message, now);
-      case Content.RemoteStateResponse ignored -> receiveUnlessLeft(message, now);
-      case Content.LeadershipMessage ignored -> receiveUnlessLeft(message, now);
-      // Only pass-through subscribers handle private data.
-      case Content.PrivateDataMessage ignored -> {}
-      case Content.RemotePrivateDataRequest ignored -> {}
-      case Content.RemotePrivateDataResponse ignored -> {}
-      default -> rejections.add(Rejection.UNEXPECTED_ELEMENT, from, "not a channel message");
-    }
-  }
-
-  /** Handles blocks, messages about blocks, and leader election messages. */
-  private void receiveUnlessLeft(ReceivedMessage message, Now now) {
-    if (hasLeft()) {
-      rejections.add(
-          Rejection.CHANNEL_LEFT, message.from(), message.content().getClass().getSimpleName());
-      return;
-    }
-    ValidatedIdentity sender = message.from().peer();
-    switch (message.content()) {
+      // After this node has left the channel, it handles only the StateInfo messages above.
+      case Content ignored when hasLeft() -> rejectAfterLeaving(message);
       case Content.DataMessage ignored -> {
-        if (node.isOwn(sender.org())) {
-          blocks.onPushFrom(sender.pkiId());
+        if (node.isOwn(from.peer().org())) {
+          blocks.fetcher().onPushFrom(from.peer().pkiId());
         }
         blocks.receivePushed(message, now);
       }
       case Content.Pull ignored -> {
         if (admitPull(message)) {
-          blocks.receivePull(message, now);
+          blocks.fetcher().receivePull(message, now);
         }
       }
+      case Content.RemoteStateRequest ignored -> blocks.receiveStateTransfer(message, now);
+      case Content.RemoteStateResponse ignored -> blocks.receiveStateTransfer(message, now);
       case Content.LeadershipMessage content -> leadership.receive(message, content, now);
-      default -> blocks.receiveStateTransfer(message, now);
+      default -> rejections.add(Rejection.UNEXPECTED_ELEMENT, from, "not a channel message");
     }
+  }
+
+  /** Handles a message of the protocol for block parts, which has the same senders as pull. */
+  void receivePart(ReceivedMessage message, Now now) {
+    if (!admitSender(message)) {
+      return;
+    }
+    if (hasLeft()) {
+      rejectAfterLeaving(message);
+    } else if (admitPull(message)) {
+      blocks.parts().receive(message, now);
+    }
+  }
+
+  /** Returns whether the sender's organization is in the channel, and reports it if not. */
+  private boolean admitSender(ReceivedMessage message) {
+    OrgId org = message.from().peer().org();
+    boolean isMember = orgs.contains(org);
+    if (!isMember) {
+      rejections.add(Rejection.NOT_IN_CHANNEL, message.from(), "sent by " + org);
+    }
+    return isMember;
+  }
+
+  private void rejectAfterLeaving(ReceivedMessage message) {
+    rejections.add(
+        Rejection.CHANNEL_LEFT, message.from(), message.content().getClass().getSimpleName());
   }
 
   /**
@@ -398,12 +406,12 @@ final class GossipChannel implements ChannelAudience {
 
   @Override
   public boolean getsManyCopies() {
-    return blocks.getsManyCopies();
+    return blocks.status().getsManyCopies();
   }
 
   @Override
   public Set<PkiId> recipientsOfParts(long number) {
-    return blocks.recipientsOfParts(number);
+    return blocks.parts().recipientsOf(number);
   }
 
   private List<ChannelPeer> peers() {
@@ -412,7 +420,7 @@ final class GossipChannel implements ChannelAudience {
 
   /** Returns a version number that changes whenever the view changes. */
   long version() {
-    return changes + store.version() + own.version() + blocks.deliveredBlocks();
+    return changes + store.version() + own.version() + blocks.status().delivered();
   }
 
   /** Returns the current state. The same instance is returned until something changes. */
@@ -424,8 +432,8 @@ final class GossipChannel implements ChannelAudience {
               config,
               hasLeft(),
               own.ledgerHeight(),
-              blocks.provenHeight(),
-              blocks.pushedBlocks(),
+              blocks.status().provenHeight(),
+              blocks.status().pushed(),
               own.latest().orElse(null),
               peers());
       view = current;

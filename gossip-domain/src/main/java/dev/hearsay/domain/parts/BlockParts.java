@@ -151,16 +151,8 @@ public final class BlockParts {
 
   // ---- inputs
 
-  /**
-   * Handles a pull message from an eligible member, provided that the message belongs to the
-   * protocol for block parts.
-   *
-   * @return false if the message is a regular pull message
-   */
-  public boolean receive(ReceivedMessage received, Now now) {
-    if (!isPartMessage(received.signed().message())) {
-      return false;
-    }
+  /** Handles a {@linkplain #isPartMessage part message} from an eligible member. */
+  public void receive(ReceivedMessage received, Now now) {
     PkiId from = received.from().peer().pkiId();
     int weight = received.signed().weight();
     switch (services.codec().decode(received.signed()).orElse(null)) {
@@ -172,7 +164,6 @@ public final class BlockParts {
       }
       case null -> services.rejections().add(Rejection.BAD_PART, from, "malformed or too large");
     }
-    return true;
   }
 
   private void announced(Manifest manifest, Now now) {

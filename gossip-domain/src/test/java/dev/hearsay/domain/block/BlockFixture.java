@@ -297,7 +297,7 @@ final class BlockFixture {
       lastNonce = message.nonce();
       ReceivedMessage received = new ReceivedMessage(signed, TestIdentities.connectionTo(from));
       if (message.content() instanceof Content.Pull) {
-        blocks.receivePull(received, now);
+        blocks.fetcher().receivePull(received, now);
       } else {
         blocks.receiveStateTransfer(received, now);
       }

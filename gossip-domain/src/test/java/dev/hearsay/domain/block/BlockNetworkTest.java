@@ -38,7 +38,7 @@ class BlockNetworkTest {
         node.checkDuration = Duration.ofMillis(1 + random.nextInt(5));
         node.push(arrival);
         fixture.advanceMillis(random.nextInt(3));
-        assertThat(node.blocks.bytes()).isLessThanOrEqualTo(2_000);
+        assertThat(node.blocks.store().bytes()).isLessThanOrEqualTo(2_000);
       }
       fixture.advanceMillis(10);
       pushWhatIsMissing(fixture, node, 60);
@@ -91,7 +91,7 @@ class BlockNetworkTest {
       nodes.stream().skip(1).filter(n -> random.nextBoolean()).forEach(n -> n.push(block));
       fixture.advanceMillis(5);
     }
-    nodes.forEach(node -> node.blocks.heightClaimed(200, fixture.time.now()));
+    nodes.forEach(node -> node.blocks.fetcher().heightClaimed(200));
     fixture.advance(Duration.ofSeconds(1));
 
     for (Node node : nodes.subList(1, 8)) {
@@ -110,7 +110,7 @@ class BlockNetworkTest {
     nodes.forEach(node -> nodes.stream().filter(n -> n != node).forEach(node::knows));
     nodes.forEach(Node::started);
     nodes.getFirst().has(0);
-    nodes.forEach(node -> node.blocks.heightClaimed(1, fixture.time.now()));
+    nodes.forEach(node -> node.blocks.fetcher().heightClaimed(1));
     fixture.advance(Duration.ofSeconds(2));
 
     assertThat(nodes.subList(1, 8)).allSatisfy(n -> assertThat(n.delivered).containsExactly(0L));

@@ -30,7 +30,7 @@ class BlockPublishingTest {
 
     assertThat(node.delivered).isEmpty();
     assertThat(node.forwarded).isEmpty();
-    assertThat(node.blocks.storedNumbers()).containsExactly(0L);
+    assertThat(node.blocks.store().numbers()).containsExactly(0L);
     assertThat(node.height()).isEqualTo(1);
     assertThat(node.events.of(GossipEvent.BlockDelivered.class).getFirst())
         .extracting(GossipEvent.BlockDelivered::route, GossipEvent.BlockDelivered::from)
@@ -54,7 +54,7 @@ class BlockPublishingTest {
     node.publish(fixture.linked(1, "a", "a"));
 
     assertThat(node.publish(fixture.linked(1, "a", "a"))).isEmpty();
-    assertThat(node.blocks.storedNumbers()).containsExactly(1L);
+    assertThat(node.blocks.store().numbers()).containsExactly(1L);
     assertThat(node.events.of(GossipEvent.BlockDelivered.class)).hasSize(1);
   }
 
@@ -63,7 +63,7 @@ class BlockPublishingTest {
     node.blocks.ledgerHeight(6, fixture.time.now());
 
     assertThat(node.publish(fixture.linked(5, "a", "a"))).isEmpty();
-    assertThat(node.blocks.storedNumbers()).containsExactly(5L);
+    assertThat(node.blocks.store().numbers()).containsExactly(5L);
     assertThat(node.height()).isEqualTo(6);
   }
 
@@ -73,7 +73,7 @@ class BlockPublishingTest {
 
     assertThat(node.publish(fixture.linked(1, "b", "a"))).isPresent();
     assertThat(node.publish(fixture.linked(2, "b", "b"))).isPresent();
-    assertThat(node.blocks.storedNumbers()).containsExactly(1L);
+    assertThat(node.blocks.store().numbers()).containsExactly(1L);
     assertThat(node.height()).isZero();
     assertThat(node.rejections())
         .containsExactly(Rejection.WRONG_PREVIOUS_HASH, Rejection.WRONG_PREVIOUS_HASH);

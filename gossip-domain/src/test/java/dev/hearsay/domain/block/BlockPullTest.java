@@ -79,7 +79,7 @@ class BlockPullTest {
     assertThat(a.delivered).containsExactly(0L, 1L, 2L);
     assertThat(a.routes()).containsOnly(BlockRoute.PULLED);
     assertThat(a.forwarded).isEmpty();
-    assertThat(a.blocks.storedNumbers()).containsExactly(0L, 1L, 2L);
+    assertThat(a.blocks.store().numbers()).containsExactly(0L, 1L, 2L);
     assertThat(a.rejections()).isEmpty();
   }
 
@@ -154,7 +154,7 @@ class BlockPullTest {
     List<Bytes> offered = fixture.sent(Content.DataDigest.class).getFirst().digests();
     assertThat(offered).hasSize(limit).doesNotHaveDuplicates();
     List<Bytes> newest =
-        b.blocks.storedNumbers().reversed().stream().limit(limit / 2).map(BlockName::of).toList();
+        b.blocks.store().numbers().reversed().stream().limit(limit / 2).map(BlockName::of).toList();
     assertThat(offered).containsAll(newest);
     b.receive(a, new Content.GossipHello(8, Bytes.utf8("0"), PullType.BLOCK));
     List<Bytes> later = fixture.sent(Content.DataDigest.class).getLast().digests();
@@ -276,7 +276,7 @@ class BlockPullTest {
     }
 
     assertThat(a.delivered).containsExactlyInAnyOrder(0L, 1L);
-    assertThat(c.blocks.storedNumbers()).containsExactly(0L);
+    assertThat(c.blocks.store().numbers()).containsExactly(0L);
   }
 
   @Test
@@ -353,7 +353,7 @@ class BlockPullTest {
     a.knows(b).started();
     a.statedHeights.put(b, 1L);
 
-    a.blocks.heightClaimed(1, fixture.time.now());
+    a.blocks.fetcher().heightClaimed(1);
     fixture.advance(Duration.ofMillis(500));
 
     assertThat(a.delivered).containsExactly(0L);

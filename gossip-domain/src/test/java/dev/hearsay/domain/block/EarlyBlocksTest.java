@@ -72,7 +72,7 @@ final class EarlyBlocksTest {
                 n, FakeCrypto.blockUnder((n - 1) / 50 * 50, BlockFixture.CHANNEL, n)));
     node.knows(source).statedHeights.put(source, height);
     node.commit(1);
-    node.started().blocks.heightClaimed(height, fixture.time.now());
+    node.started().blocks.fetcher().heightClaimed(height);
 
     for (int i = 0; i < 1_000; i++) {
       fixture.advanceMillis(10);

@@ -52,13 +52,13 @@ final class LostBlockDetectorTest {
     a.push(1_000_000);
 
     fixture.advance(LIFETIME.minus(A_FEW_ROUNDS));
-    assertThat(a.blocks.provenHeight()).isEqualTo(1_000_001);
+    assertThat(a.blocks.status().provenHeight()).isEqualTo(1_000_001);
     a.push(0);
     fixture.advance(A_FEW_ROUNDS.multipliedBy(2));
 
     assertThat(a.givenUp).isEmpty();
     assertThat(a.delivered).containsExactly(1_000_000L, 0L);
-    assertThat(a.blocks.provenHeight()).isEqualTo(1);
+    assertThat(a.blocks.status().provenHeight()).isEqualTo(1);
   }
 
   @Test
@@ -99,7 +99,7 @@ final class LostBlockDetectorTest {
   void noBlockIsSkippedBeforeTheStateInfoOfAPushingPeerIsKnown() {
     c.has(5);
     a.knows(b).started();
-    a.blocks.onPushFrom(c.identity.pkiId());
+    a.blocks.fetcher().onPushFrom(c.identity.pkiId());
     a.push(8);
     fixture.advance(SOON.plus(A_FEW_ROUNDS));
     assertThat(a.givenUp).isEmpty();
@@ -114,7 +114,7 @@ final class LostBlockDetectorTest {
   @Test
   void blocksAreSkippedInTheEndIfThePushingPeerStaysUnknown() {
     a.knows(b).started();
-    a.blocks.onPushFrom(c.identity.pkiId());
+    a.blocks.fetcher().onPushFrom(c.identity.pkiId());
     a.push(8);
 
     fixture.advance(LIFETIME);

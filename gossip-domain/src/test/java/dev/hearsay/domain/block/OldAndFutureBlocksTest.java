@@ -118,7 +118,7 @@ class OldAndFutureBlocksTest {
   @Test
   void highestPossibleHeightIsAccepted() {
     node.blocks.ledgerHeight(BlockNumbers.HIGHEST, fixture.time.now());
-    node.blocks.heightClaimed(BlockNumbers.HIGHEST, fixture.time.now());
+    node.blocks.fetcher().heightClaimed(BlockNumbers.HIGHEST);
     node.push(BlockNumbers.HIGHEST, BlockNumbers.HIGHEST - 1, BlockNumbers.HIGHEST);
     fixture.advance(CHECK);
 
@@ -137,11 +137,11 @@ class OldAndFutureBlocksTest {
 
     assertThat(likeFabric.rejections()).isEmpty();
     assertThat(likeFabric.delivered).containsExactly(20L, 9L, 10L);
-    assertThat(likeFabric.blocks.storedNumbers()).containsExactly(10L, 20L);
+    assertThat(likeFabric.blocks.store().numbers()).containsExactly(10L, 20L);
     likeFabric.push(9);
     assertThat(likeFabric.rejections()).containsExactly(Rejection.KNOWN_BLOCK);
     likeFabric.push(25);
     fixture.advance(CHECK);
-    assertThat(likeFabric.blocks.storedNumbers()).containsExactly(20L, 25L);
+    assertThat(likeFabric.blocks.store().numbers()).containsExactly(20L, 25L);
   }
 }

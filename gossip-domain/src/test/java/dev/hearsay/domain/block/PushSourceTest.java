@@ -21,7 +21,7 @@ final class PushSourceTest {
   }
 
   private void push(long number) {
-    node.blocks.onPushFrom(leader.identity.pkiId());
+    node.blocks.fetcher().onPushFrom(leader.identity.pkiId());
     node.push(number);
     fixture.advanceMillis(100);
   }
@@ -29,7 +29,7 @@ final class PushSourceTest {
   private void commitInOtherOrg(long number) {
     foreign.has(number);
     node.statedHeights.put(foreign, number + 1);
-    node.blocks.heightClaimedByOtherOrg(number + 1, fixture.time.now());
+    node.blocks.fetcher().heightClaimedByOtherOrg(number + 1, fixture.time.now());
     fixture.advanceMillis(100);
   }
 

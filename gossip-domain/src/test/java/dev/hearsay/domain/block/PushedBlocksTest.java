@@ -30,7 +30,7 @@ class PushedBlocksTest {
     assertThat(node.delivered).containsExactly(0L);
     assertThat(node.routes()).containsExactly(BlockRoute.PUSHED);
     assertThat(node.forwarded).containsExactly(0L);
-    assertThat(node.blocks.storedNumbers()).containsExactly(0L);
+    assertThat(node.blocks.store().numbers()).containsExactly(0L);
     assertThat(node.height()).isEqualTo(1);
     assertThat(node.rejections()).isEmpty();
   }
@@ -102,7 +102,7 @@ class PushedBlocksTest {
     node.push(fixture.forged(0));
     fixture.advance(CHECK);
     assertThat(node.rejections()).containsExactly(Rejection.BAD_BLOCK);
-    assertThat(node.blocks.storedNumbers()).isEmpty();
+    assertThat(node.blocks.store().numbers()).isEmpty();
 
     node.push(0);
     fixture.advance(CHECK);
@@ -183,7 +183,7 @@ class PushedBlocksTest {
     fixture.advance(Duration.ofSeconds(30));
 
     assertThat(node.delivered).isEmpty();
-    assertThat(node.blocks.storedNumbers()).isEmpty();
+    assertThat(node.blocks.store().numbers()).isEmpty();
     assertThat(node.checks).isEqualTo(1);
     assertThat(fixture.time.pending()).isZero();
   }
@@ -195,7 +195,7 @@ class PushedBlocksTest {
       node.push(block);
       node.push(block);
       fixture.advance(CHECK);
-      assertThat(node.blocks.getsManyCopies()).isFalse();
+      assertThat(node.blocks.status().getsManyCopies()).isFalse();
     }
     for (long number = 20; number < 60; number++) {
       SignedMessage block = fixture.block(number);
@@ -205,7 +205,7 @@ class PushedBlocksTest {
       node.push(block);
     }
 
-    assertThat(node.blocks.getsManyCopies()).isTrue();
+    assertThat(node.blocks.status().getsManyCopies()).isTrue();
   }
 
   @Test

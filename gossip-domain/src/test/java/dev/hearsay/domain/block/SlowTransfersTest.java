@@ -45,7 +45,7 @@ final class SlowTransfersTest {
     owner.publish(block);
     long height = ((Content.DataMessage) block.content()).payload().number() + 1;
     node.statedHeights.put(owner, height);
-    node.blocks.heightClaimed(height, fixture.time.now());
+    node.blocks.fetcher().heightClaimed(height);
   }
 
   private List<Node> owners(int count, SignedMessage block) {

@@ -40,7 +40,7 @@ final class StateTransferTest {
 
   private void reportHeightOf(Node owner) {
     late.statedHeights.put(owner, (long) BLOCKS);
-    late.blocks.heightClaimed(BLOCKS, fixture.time.now());
+    late.blocks.fetcher().heightClaimed(BLOCKS);
   }
 
   @Test
@@ -135,7 +135,7 @@ final class StateTransferTest {
   /** Learns of a height and gets blocks for this long. */
   private void catchUpWith(long height, Duration time) {
     late.started();
-    late.blocks.heightClaimed(height, fixture.time.now());
+    late.blocks.fetcher().heightClaimed(height);
     fixture.advance(time);
   }
 
@@ -168,7 +168,7 @@ final class StateTransferTest {
     late.foreign.addAll(ledgers(3, 0, 1_000));
     late.known.clear();
     late.started();
-    late.blocks.heightClaimedByOtherOrg(1_000, fixture.time.now());
+    late.blocks.fetcher().heightClaimedByOtherOrg(1_000, fixture.time.now());
     fixture.advance(Duration.ofSeconds(1));
 
     assertThatAllAreDelivered(1_000);
@@ -338,7 +338,7 @@ final class StateTransferTest {
     late.known.clear();
     late.knows(partial).started();
     late.statedHeights.put(partial, 1_000L);
-    late.blocks.heightClaimed(1_000, fixture.time.now());
+    late.blocks.fetcher().heightClaimed(1_000);
     late.push(999);
     fixture.advance(Duration.ofSeconds(30));
 
@@ -380,7 +380,7 @@ final class StateTransferTest {
     late.known.remove(source);
     fixture.lost = sent -> sent.from().equals("other");
     late.statedHeights.put(other, 5L);
-    late.blocks.heightClaimed(5, fixture.time.now());
+    late.blocks.fetcher().heightClaimed(5);
     fixture.advance(Duration.ofSeconds(9));
 
     long nonce = other.lastNonce;

@@ -13,8 +13,10 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.PullType;
+import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.routing.ChannelAudience;
 import dev.hearsay.domain.testing.TestIdentities;
@@ -92,6 +94,37 @@ final class ChannelAccessTest {
   }
 
   @Test
+  void onlyEligiblePeersOfTheOwnOrganizationMaySendPartsWhileTheChannelIsJoined() {
+    receiveEmptyPart(peer0, ChannelId.of("other"));
+    receiveEmptyPart(outsider, CHANNEL);
+    receiveEmptyPart(peerOfOrg2, CHANNEL);
+    receiveEmptyPart(peer0, CHANNEL);
+    fixture.receiveStateInfo(peer0, 1, 5);
+    receiveEmptyPart(peer0, CHANNEL);
+    fixture.state.leave(CHANNEL, fixture.time.now());
+    receiveEmptyPart(peer0, CHANNEL);
+    fixture.state.stop(fixture.time.now());
+    receiveEmptyPart(peer0, CHANNEL);
+
+    assertThat(fixture.rejections())
+        .containsExactly(
+            Rejection.UNKNOWN_CHANNEL,
+            Rejection.NOT_IN_CHANNEL,
+            Rejection.NOT_OWN_ORGANIZATION,
+            Rejection.NOT_ELIGIBLE,
+            Rejection.BAD_PART,
+            Rejection.CHANNEL_LEFT);
+  }
+
+  private void receiveEmptyPart(ValidatedIdentity from, ChannelId channel) {
+    Content empty = new Content.DataUpdate(0, List.of(), PullType.BLOCK);
+    SignedMessage part =
+        fixture.signed(new GossipMessage(3, channel, Tag.CHAN_AND_ORG, empty), from.pkiId());
+    fixture.state.receivePart(
+        new ReceivedMessage(part, TestIdentities.connectionTo(from)), fixture.time.now());
+  }
+
+  @Test
   void storedBlocksAreOfferedOnlyToEligiblePeersOfTheOwnOrganization() {
     published(CHANNEL, own(block(1)));
     fixture.receiveStateInfo(peerOfOrg2, 1, 1);
@@ -154,13 +187,6 @@ final class ChannelAccessTest {
         .blockCallbacks
         .removeFirst()
         .accept(new VerificationResult.Failed<>(Rejection.BAD_BLOCK, "forged"), fixture.time.now());
-  }
-
-  @Test
-  void privateDataRequestOfAMemberIsIgnored() {
-    fixture.receive(peerOfOrg2, inChannel(new Content.RemotePrivateDataRequest(List.of())));
-
-    assertThat(fixture.rejections()).isEmpty();
   }
 
   @Test

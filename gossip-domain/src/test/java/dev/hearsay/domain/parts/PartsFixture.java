@@ -182,7 +182,8 @@ final class PartsFixture {
     void receive(Node from, SignedMessage message) {
       ReceivedMessage received =
           new ReceivedMessage(message, TestIdentities.connectionTo(from.identity));
-      assertThat(parts.receive(received, time.now())).isTrue();
+      assertThat(BlockParts.isPartMessage(message.message())).isTrue();
+      parts.receive(received, time.now());
     }
 
     /** The sources of the rejections for a reason. */
