@@ -4,7 +4,7 @@ package dev.hearsay.mvstore;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.port.TransientStore.Lifetime;
-import dev.hearsay.domain.privatedata.TransientData.Entry;
+import dev.hearsay.domain.privatedata.TransientEntry;
 import java.nio.ByteBuffer;
 import org.h2.mvstore.WriteBuffer;
 import org.h2.mvstore.type.BasicDataType;
@@ -13,25 +13,25 @@ import org.h2.mvstore.type.BasicDataType;
  * The format in which entries are stored in the file. If the format changes, the map that holds the
  * entries must be renamed.
  */
-final class EntryType extends BasicDataType<Entry> {
+final class EntryType extends BasicDataType<TransientEntry> {
 
   private static final int OVERHEAD_BYTES = 200;
 
   @Override
-  public Entry[] createStorage(int size) {
-    return new Entry[size];
+  public TransientEntry[] createStorage(int size) {
+    return new TransientEntry[size];
   }
 
   /** Returns an estimate of the entry's size, which is used only for the cache. */
   @Override
-  public int getMemory(Entry entry) {
+  public int getMemory(TransientEntry entry) {
     return OVERHEAD_BYTES
         + entry.payload().rwset().length()
         + entry.payload().collectionConfigs().length();
   }
 
   @Override
-  public void write(WriteBuffer out, Entry entry) {
+  public void write(WriteBuffer out, TransientEntry entry) {
     PrivatePayload payload = entry.payload();
     TextType.INSTANCE.write(out, payload.txId());
     TextType.INSTANCE.write(out, payload.namespace());
@@ -48,7 +48,7 @@ final class EntryType extends BasicDataType<Entry> {
   }
 
   @Override
-  public Entry read(ByteBuffer in) {
+  public TransientEntry read(ByteBuffer in) {
     String txId = TextType.INSTANCE.read(in);
     String namespace = TextType.INSTANCE.read(in);
     String collection = TextType.INSTANCE.read(in);
@@ -56,7 +56,7 @@ final class EntryType extends BasicDataType<Entry> {
     Lifetime lifetime = new Lifetime(in.getLong(), in.getLong());
     Bytes configs = readBytes(in);
     Bytes rwset = readBytes(in);
-    return new Entry(
+    return new TransientEntry(
         new PrivatePayload(collection, namespace, txId, rwset, simulationHeight, configs),
         lifetime);
   }

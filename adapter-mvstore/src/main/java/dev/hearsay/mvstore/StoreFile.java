@@ -6,7 +6,7 @@ import dev.hearsay.domain.port.TransientStore.Purge;
 import dev.hearsay.domain.port.TransientStore.WriteSets;
 import dev.hearsay.domain.privatedata.Table;
 import dev.hearsay.domain.privatedata.TransientData;
-import dev.hearsay.domain.privatedata.TransientData.Entry;
+import dev.hearsay.domain.privatedata.TransientEntry;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,7 +58,7 @@ final class StoreFile {
   private final Path file;
   private final CrashSafeFileStore disk;
   private final MVStore store;
-  private final MVMap<String, Entry> entries;
+  private final MVMap<String, TransientEntry> entries;
   private final MVMap<String, String> index;
   private final TransientData data;
 

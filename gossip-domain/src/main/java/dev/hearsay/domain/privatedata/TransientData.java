@@ -29,9 +29,6 @@ import java.util.stream.Stream;
  */
 public final class TransientData {
 
-  /** The approximate storage overhead of an entry's keys and index records. */
-  private static final int OVERHEAD_BYTES = 512;
-
   /**
    * The maximum number of keys indexed per entry. An entry that writes more keys is indexed by its
    * collection instead.
@@ -57,7 +54,7 @@ public final class TransientData {
    * @param index the index into {@code data}
    * @param maxBytes the size limit, which includes about half a kilobyte of overhead per entry
    */
-  public TransientData(Table<Entry> data, Table<String> index, long maxBytes) {
+  public TransientData(Table<TransientEntry> data, Table<String> index, long maxBytes) {
     this(data, index, maxBytes, () -> {});
   }
 
@@ -70,45 +67,10 @@ public final class TransientData {
    *     operation can change many entries, so an adapter may not want to wait until the operation
    *     ends
    */
-  public TransientData(Table<Entry> data, Table<String> index, long maxBytes, Runnable maySave) {
+  public TransientData(
+      Table<TransientEntry> data, Table<String> index, long maxBytes, Runnable maySave) {
     this.tables = new TransientTables(data, index, maySave);
     this.maxBytes = maxBytes;
-  }
-
-  /** The private data of one collection in one transaction, and its retention period. */
-  public record Entry(PrivatePayload payload, Lifetime lifetime) {
-
-    long bytes() {
-      return (long) OVERHEAD_BYTES
-          + payload.rwset().length()
-          + payload.collectionConfigs().length()
-          + payload.txId().length()
-          + payload.namespace().length()
-          + payload.collection().length();
-    }
-
-    private Entry with(Bytes rwset) {
-      return new Entry(
-          new PrivatePayload(
-              payload.collection(),
-              payload.namespace(),
-              payload.txId(),
-              rwset,
-              payload.simulationHeight(),
-              payload.collectionConfigs()),
-          lifetime);
-    }
-
-    private boolean belongsTo(String namespace, String collection) {
-      return payload.namespace().equals(namespace) && payload.collection().equals(collection);
-    }
-
-    /** Returns whether another endorser sent the same content, possibly at a different height. */
-    private boolean hasSameContentAs(PrivatePayload other) {
-      return belongsTo(other.namespace(), other.collection())
-          && payload.rwset().equals(other.rwset())
-          && payload.collectionConfigs().equals(other.collectionConfigs());
-    }
   }
 
   /** Returns the total size of the stored data, as counted against the limit. */
@@ -120,7 +82,7 @@ public final class TransientData {
 
   /** Stores private data as specified by {@link dev.hearsay.domain.port.TransientStore#put}. */
   public Outcome put(ChannelId channel, PrivatePayload payload, Lifetime lifetime) {
-    return put(channel, new Entry(payload, lifetime), Optional.empty());
+    return put(channel, new TransientEntry(payload, lifetime), Optional.empty());
   }
 
   /**
@@ -129,7 +91,7 @@ public final class TransientData {
    */
   public Outcome put(
       ChannelId channel, PrivatePayload payload, Lifetime lifetime, WriteSets writeSets) {
-    Entry entry = new Entry(payload, lifetime);
+    TransientEntry entry = new TransientEntry(payload, lifetime);
     Optional<List<String>> names = namesIn(entry, writeSets);
     return purgedSince(channel, payload.simulationHeight(), TransientTables.indexed(entry, names))
         .<Outcome>map(block ->
@@ -139,7 +101,7 @@ public final class TransientData {
         .orElseGet(() -> put(channel, entry, names));
   }
 
-  private Outcome put(ChannelId channel, Entry entry, Optional<List<String>> names) {
+  private Outcome put(ChannelId channel, TransientEntry entry, Optional<List<String>> names) {
     PrivatePayload payload = entry.payload();
     String transaction = transactionKey(channel, payload.txId());
     Optional<String> known =
@@ -177,7 +139,7 @@ public final class TransientData {
     return tables.keysOf(transactionKey(channel, txId)).stream()
         .map(tables::entry)
         .filter(entry -> entry.belongsTo(namespace, collection))
-        .map(Entry::payload)
+        .map(TransientEntry::payload)
         .sorted(comparing(PrivatePayload::simulationHeight, BlockNumbers.ORDER.reversed()))
         .toList();
   }
@@ -243,7 +205,7 @@ public final class TransientData {
    */
   private boolean purge(
       ChannelId channel, String key, long block, Purge purge, WriteSets writeSets) {
-    Entry entry = tables.entry(key);
+    TransientEntry entry = tables.entry(key);
     Bytes rwset = entry.payload().rwset();
     Bytes left =
         tables
@@ -253,7 +215,7 @@ public final class TransientData {
             .orElse(rwset);
     boolean removed = left.length() < rwset.length();
     if (removed || tables.namesOf(key).isEmpty()) {
-      Entry changed = entry.with(left);
+      TransientEntry changed = entry.with(left);
       tables.replace(channel, key, changed, namesIn(changed, writeSets));
     }
     return removed;
@@ -276,7 +238,7 @@ public final class TransientData {
    * Returns the names under which the keys that an entry writes are indexed, or empty if there are
    * too many keys.
    */
-  private static Optional<List<String>> namesIn(Entry entry, WriteSets writeSets) {
+  private static Optional<List<String>> namesIn(TransientEntry entry, WriteSets writeSets) {
     PrivatePayload payload = entry.payload();
     List<String> names =
         writeSets

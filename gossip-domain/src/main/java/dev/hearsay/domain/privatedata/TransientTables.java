@@ -8,7 +8,6 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Sha256;
 import dev.hearsay.domain.message.Content.PrivatePayload;
-import dev.hearsay.domain.privatedata.TransientData.Entry;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.HexFormat;
@@ -20,7 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The storage layout of {@link TransientData}. This class encodes the keys of the data table, and
+ * The storage layout of {@code TransientData}. This class encodes the keys of the data table, and
  * keeps the index and its totals consistent with the data. Adapters save these keys and values
  * verbatim, so any change here changes the file format.
  *
@@ -80,14 +79,14 @@ final class TransientTables {
 
   private static final int DIGITS = 16;
 
-  private final Table<Entry> data;
+  private final Table<TransientEntry> data;
   private final Table<String> index;
   private final Runnable maySave;
 
   /** Whether {@link #repair} is in progress. */
   private boolean incomplete;
 
-  TransientTables(Table<Entry> data, Table<String> index, Runnable maySave) {
+  TransientTables(Table<TransientEntry> data, Table<String> index, Runnable maySave) {
     this.data = data;
     this.index = index;
     this.maySave = maySave;
@@ -114,14 +113,15 @@ final class TransientTables {
   // ---- adding
 
   /** Replaces an entry with one that has the same size but a different lifetime. */
-  void renew(ChannelId channel, String key, Entry entry) {
+  void renew(ChannelId channel, String key, TransientEntry entry) {
     Optional<Place> place = placeOf(transactionOf(key));
     index.remove(endKey(channel, endOf(entry(key), place), numberOf(key)));
     index.put(endKey(channel, endOf(entry, place), numberOf(key)), key);
     data.put(key, entry);
   }
 
-  void add(ChannelId channel, String transaction, Entry entry, Optional<List<String>> names) {
+  void add(
+      ChannelId channel, String transaction, TransientEntry entry, Optional<List<String>> names) {
     long number = nextNumber();
     String key = transaction + digits(number);
     Optional<Place> place = placeOf(transaction);
@@ -137,7 +137,7 @@ final class TransientTables {
   void place(ChannelId channel, String transaction, long block, long position) {
     Place place = new Place(block, position, nextNumber());
     for (String key : keysOf(transaction)) {
-      Entry entry = entry(key);
+      TransientEntry entry = entry(key);
       long number = numberOf(key);
       index.remove(endKey(channel, endOf(entry, Optional.empty()), number));
       index.put(endKey(channel, endOf(entry, Optional.of(place)), number), key);
@@ -148,7 +148,7 @@ final class TransientTables {
     index.put(positionKey(channel, place.block(), place.position()), transaction);
   }
 
-  private static long endOf(Entry entry, Optional<Place> place) {
+  private static long endOf(TransientEntry entry, Optional<Place> place) {
     return place
         .map(known -> entry.lifetime().endAfter(known.block()))
         .orElse(entry.lifetime().height());
@@ -179,7 +179,7 @@ final class TransientTables {
   }
 
   private void remove(ChannelId channel, String key) {
-    Entry entry = entry(key);
+    TransientEntry entry = entry(key);
     String transaction = transactionOf(key);
     Optional<Place> place = placeOf(transaction);
     addBytes(key, entry, -1);
@@ -200,8 +200,8 @@ final class TransientTables {
 
   // ---- purging
 
-  void replace(ChannelId channel, String key, Entry entry, Optional<List<String>> names) {
-    Entry former = entry(key);
+  void replace(ChannelId channel, String key, TransientEntry entry, Optional<List<String>> names) {
+    TransientEntry former = entry(key);
     if (!entry.equals(former) || names.isPresent()) {
       addBytes(key, former, -1);
       removeNames(channel, key, former);
@@ -250,18 +250,19 @@ final class TransientTables {
   }
 
   /** Returns the names under which an entry is indexed. */
-  static List<String> indexed(Entry entry, Optional<List<String>> names) {
+  static List<String> indexed(TransientEntry entry, Optional<List<String>> names) {
     PrivatePayload payload = entry.payload();
     return names.orElseGet(
         () -> List.of(name(payload.namespace(), payload.collection(), Bytes.EMPTY)));
   }
 
-  private void addNames(ChannelId channel, String key, Entry entry, Optional<List<String>> names) {
+  private void addNames(
+      ChannelId channel, String key, TransientEntry entry, Optional<List<String>> names) {
     names.ifPresent(known -> index.put(NAMES + key, String.join("", known)));
     writtenKeys(channel, key, entry).forEach(written -> index.put(written, key));
   }
 
-  private void removeNames(ChannelId channel, String key, Entry entry) {
+  private void removeNames(ChannelId channel, String key, TransientEntry entry) {
     writtenKeys(channel, key, entry).forEach(index::remove);
     index.remove(NAMES + key);
   }
@@ -276,7 +277,7 @@ final class TransientTables {
                 .toList());
   }
 
-  private List<String> writtenKeys(ChannelId channel, String key, Entry entry) {
+  private List<String> writtenKeys(ChannelId channel, String key, TransientEntry entry) {
     return indexed(entry, namesOf(key)).stream()
         .map(name -> writtenKey(channel, name) + digits(numberOf(key)))
         .toList();
@@ -382,7 +383,7 @@ final class TransientTables {
     long removable = 0;
     for (var keys = keys(data, "").iterator(); keys.hasNext(); entries++) {
       String key = keys.next();
-      Entry entry = entry(key);
+      TransientEntry entry = entry(key);
       complete(endKey(key, entry), key);
       writtenKeys(channelOf(key), key, entry).forEach(written -> index.put(written, key));
       bytes += bytes(key, entry);
@@ -420,7 +421,7 @@ final class TransientTables {
   }
 
   /** Returns the index key of an entry's {@code end} record. */
-  private String endKey(String key, Entry entry) {
+  private String endKey(String key, TransientEntry entry) {
     String transaction = transactionOf(key);
     return endKey(channelOf(transaction), endOf(entry, placeOf(transaction)), numberOf(key));
   }
@@ -450,7 +451,7 @@ final class TransientTables {
     return ChannelId.of(transaction.substring(0, transaction.indexOf(SEPARATOR)));
   }
 
-  Entry entry(String key) {
+  TransientEntry entry(String key) {
     return data.get(key).orElseThrow();
   }
 
@@ -486,7 +487,7 @@ final class TransientTables {
   }
 
   /** Adds an entry's size to the totals, or subtracts it if {@code sign} is -1. */
-  private void addBytes(String key, Entry entry, int sign) {
+  private void addBytes(String key, TransientEntry entry, int sign) {
     long bytes = sign * bytes(key, entry);
     addTotal(BYTES, bytes);
     if (placeOf(transactionOf(key)).isPresent()) {
@@ -494,11 +495,11 @@ final class TransientTables {
     }
   }
 
-  private long bytes(String key, Entry entry) {
+  private long bytes(String key, TransientEntry entry) {
     return bytes(entry, namesOf(key));
   }
 
-  static long bytes(Entry entry, Optional<List<String>> names) {
+  static long bytes(TransientEntry entry, Optional<List<String>> names) {
     return entry.bytes() + (long) NAME_BYTES * names.map(List::size).orElse(0);
   }
 

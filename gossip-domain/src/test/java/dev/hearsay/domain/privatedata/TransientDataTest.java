@@ -12,7 +12,6 @@ import dev.hearsay.domain.port.TransientStore.Lifetime;
 import dev.hearsay.domain.port.TransientStore.Outcome;
 import dev.hearsay.domain.port.TransientStore.Purge;
 import dev.hearsay.domain.port.TransientStore.WriteSets;
-import dev.hearsay.domain.privatedata.TransientData.Entry;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -75,7 +74,7 @@ class TransientDataTest {
     }
   }
 
-  private SavedTable<Entry> data = new SavedTable<>();
+  private SavedTable<TransientEntry> data = new SavedTable<>();
   private SavedTable<String> index = new SavedTable<>();
 
   private static PrivatePayload payload(String txId, String collection) {
@@ -144,7 +143,7 @@ class TransientDataTest {
   @Test
   void dataCanBeSavedAfterEachRemoval() {
     int[] removals = {0};
-    SavedTable<Entry> used = data;
+    SavedTable<TransientEntry> used = data;
     SavedTable<String> itsIndex = index;
     use(
         new TransientData(
