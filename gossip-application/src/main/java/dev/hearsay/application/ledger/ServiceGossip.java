@@ -107,14 +107,14 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
         service.acceptChain(channel),
         follower.scope(),
         batch -> {
-          batch.forEach(news -> enter(news, follower));
+          batch.forEach(event -> apply(event, follower));
           follower.force();
         },
         follower::close);
   }
 
-  private static void enter(ChainNews news, Follower follower) {
-    switch (news) {
+  private static void apply(ChainNews event, Follower follower) {
+    switch (event) {
       case BlockDelivery block ->
           follower.add(new Item(block.number(), block.block(), block::done));
       case BlockNews.GivenUp(var ignored, long from, long to) -> follower.giveUp(from, to);

@@ -12,11 +12,11 @@ import java.util.function.Consumer;
  */
 final class OutputBuffer implements Consumer<Output> {
 
-  private final Consumer<Output> embedder;
+  private final Consumer<Output> application;
   private final Queue<Output> buffered = new ArrayDeque<>();
 
-  OutputBuffer(Consumer<Output> embedder) {
-    this.embedder = embedder;
+  OutputBuffer(Consumer<Output> application) {
+    this.application = application;
   }
 
   @Override
@@ -38,7 +38,7 @@ final class OutputBuffer implements Consumer<Output> {
   /** Emits all buffered outputs in order. Called at the end of each step. */
   void flush() {
     for (Output next = buffered.poll(); next != null; next = buffered.poll()) {
-      embedder.accept(next);
+      application.accept(next);
     }
   }
 }

@@ -104,7 +104,7 @@ final class Subscribers {
   void add(long id, Interest interest, List<BlockRange> past) {
     channelSubscribers.put(id, new Subscriber(id, interest));
     for (BlockRange range : past) {
-      outputs.accept(new Output.OfBlocks(id, interest.channel(), new BlockEvent.GivenUp(range)));
+      outputs.accept(new Output.OfBlocks(id, interest.channel(), new BlockEvent.Skipped(range)));
     }
   }
 

@@ -179,7 +179,7 @@ final class SubscriptionQueues {
 
   private static ChainNews news(ChannelId channel, BlockEvent.OfRange event) {
     return switch (event) {
-      case BlockEvent.GivenUp(BlockRange(long from, long to)) ->
+      case BlockEvent.Skipped(BlockRange(long from, long to)) ->
           new BlockNews.GivenUp(channel, from, to);
       case BlockEvent.Withdrawn(BlockRange(long from, long to)) ->
           new ChainNews.Withdrawn(channel, from, to);

@@ -244,8 +244,8 @@ class SubscribersTest {
 
     assertThat(recorded.of(Output.OfBlocks.class))
         .containsExactly(
-            new Output.OfBlocks(1, CHANNEL, new BlockEvent.GivenUp(new BlockRange(0, 7))),
-            new Output.OfBlocks(1, CHANNEL, new BlockEvent.GivenUp(new BlockRange(9, 10))));
+            new Output.OfBlocks(1, CHANNEL, new BlockEvent.Skipped(new BlockRange(0, 7))),
+            new Output.OfBlocks(1, CHANNEL, new BlockEvent.Skipped(new BlockRange(9, 10))));
   }
 
   @Test
@@ -253,11 +253,11 @@ class SubscribersTest {
     subscribers.add(1, BLOCKS, List.of());
     subscribers.add(2, new Interest(List.of(), OTHER), List.of());
 
-    subscribers.onBlocks(CHANNEL, new BlockEvent.GivenUp(new BlockRange(3, 5)), NOW);
+    subscribers.onBlocks(CHANNEL, new BlockEvent.Skipped(new BlockRange(3, 5)), NOW);
 
     assertThat(recorded.of(Output.OfBlocks.class))
         .containsExactly(
-            new Output.OfBlocks(1, CHANNEL, new BlockEvent.GivenUp(new BlockRange(3, 5))));
+            new Output.OfBlocks(1, CHANNEL, new BlockEvent.Skipped(new BlockRange(3, 5))));
   }
 
   @Test

@@ -134,8 +134,8 @@ class StepObserverTest {
             new Output.Replied(2, new Reply.Done()),
             new Output.Replied(1, new Reply.TooManyWaiting(1)),
             new Output.OfBlocks(1, TRADE, new BlockEvent.Withdrawn(new BlockRange(1, 2))),
-            new Output.OfBlocks(1, TRADE, new BlockEvent.GivenUp(new BlockRange(2, 3))),
-            new Output.OfBlocks(1, TRADE, new BlockEvent.GivenUp(new BlockRange(2, 4))),
+            new Output.OfBlocks(1, TRADE, new BlockEvent.Skipped(new BlockRange(2, 3))),
+            new Output.OfBlocks(1, TRADE, new BlockEvent.Skipped(new BlockRange(2, 4))),
             new Output.Lagging(1),
             new Output.Lagging(2))
         .forEach(output -> all.add((ports, environment) -> environment.replies().accept(output)));

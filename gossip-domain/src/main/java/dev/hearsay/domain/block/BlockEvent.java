@@ -20,7 +20,7 @@ public sealed interface BlockEvent {
   sealed interface OfRange extends BlockEvent {}
 
   /** The missing blocks in a range were skipped and will never be delivered. */
-  record GivenUp(BlockRange range) implements OfRange {}
+  record Skipped(BlockRange range) implements OfRange {}
 
   /**
    * Previously delivered blocks turned out to belong to a fork, and other blocks with the same

@@ -63,7 +63,7 @@ public final class BlockFetcher {
     Optional<Rejection> admit(SignedMessage block, PkiId from, Now now);
 
     /** Skips all missing blocks below the given number, because they will never arrive. */
-    void giveUpBelow(long bound, Now now);
+    void skipBelow(long bound, Now now);
   }
 
   /** The missing blocks that are probably in transit, and are therefore not worth requesting. */
@@ -211,7 +211,7 @@ public final class BlockFetcher {
   // ---- duplicate and rejected copies
 
   /** Called when a copy of a block passes verification, but another copy has already passed. */
-  void superfluous(long number, Now now) {
+  void duplicateVerified(long number, Now now) {
     pull.dropped(BlockName.of(number), now);
   }
 
@@ -317,7 +317,7 @@ public final class BlockFetcher {
       case BlockTimer.TransferPauseOver over -> stateTransfer.pauseOver(now);
       case BlockTimer.Sweep sweep -> {
         stateTransfer.checkGap(now);
-        giveUpWhatIsLost(now);
+        skipLostBlocks(now);
       }
     }
   }
@@ -335,12 +335,12 @@ public final class BlockFetcher {
     }
   }
 
-  private void giveUpWhatIsLost(Now now) {
+  private void skipLostBlocks(Now now) {
     long bound = lost.lostBelow(now);
     if (bound != delivered.height()
         && delivered.maySkip()
         && !isArriving(delivered.height(), now)) {
-      receiver.giveUpBelow(bound, now);
+      receiver.skipBelow(bound, now);
       missing.check();
       stateTransfer.request(now);
     }
@@ -368,7 +368,7 @@ public final class BlockFetcher {
     @Override
     public void listed(PkiId peer, long lowest, Now now) {
       lost.onListing(peer, lowest, now);
-      giveUpWhatIsLost(now);
+      skipLostBlocks(now);
     }
 
     @Override

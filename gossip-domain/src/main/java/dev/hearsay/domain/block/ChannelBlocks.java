@@ -390,7 +390,7 @@ public final class ChannelBlocks {
     }
     if (delivered.isPast(number)) {
       reports.rejected(gate.rejectionOfKnown(number), copy.from(), number);
-      fetcher.superfluous(number, now);
+      fetcher.duplicateVerified(number, now);
       return;
     }
     Optional<String> problem = chain.problemWith(number, block.link());
@@ -485,7 +485,7 @@ public final class ChannelBlocks {
     if (count != 0) {
       long below = delivered.floor();
       reports.skipped(below, count);
-      listener.accept(new BlockEvent.GivenUp(new BlockRange(from, below)), now);
+      listener.accept(new BlockEvent.Skipped(new BlockRange(from, below)), now);
     }
   }
 
@@ -580,9 +580,9 @@ public final class ChannelBlocks {
     }
 
     @Override
-    public void giveUpBelow(long bound, Now now) {
+    public void skipBelow(long bound, Now now) {
       long from = delivered.height();
-      reportSkipped(from, delivered.giveUpBelow(bound), now);
+      reportSkipped(from, delivered.skipBelow(bound), now);
     }
   }
 }

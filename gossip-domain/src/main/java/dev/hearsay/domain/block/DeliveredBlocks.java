@@ -120,7 +120,7 @@ final class DeliveredBlocks {
     runs.put(first, above == null ? number : above);
     proven = higher(proven, after(number));
     compact();
-    return maySkip && runs.size() > maxRuns ? giveUpBelow(runs.firstKey()) : 0;
+    return maySkip && runs.size() > maxRuns ? skipBelow(runs.firstKey()) : 0;
   }
 
   private static long after(long number) {
@@ -141,7 +141,7 @@ final class DeliveredBlocks {
    *
    * @return the number of skipped blocks
    */
-  long giveUpBelow(long bound) {
+  long skipBelow(long bound) {
     long skipped = bound - height;
     for (Map.Entry<Long, Long> run : runs.headMap(bound).entrySet()) {
       skipped -= lower(run.getValue(), bound - 1) - run.getKey() + 1;

@@ -154,8 +154,8 @@ final class ExpectedBlocks {
   /** Records that a peer pushed a block, which may still turn out to be invalid. */
   void pushed(long number, PkiId from, Now now) {
     Expected block = byNumber.get(number);
-    boolean isUnheardOf = block == null && gate.wants(number) && !pending.contains(number);
-    if (isUnheardOf) {
+    boolean isUnknown = block == null && gate.wants(number) && !pending.contains(number);
+    if (isUnknown) {
       pushTimeout.learn(Duration.ZERO);
     } else if (block != null && block.pusher == null) {
       block.pusher = from;

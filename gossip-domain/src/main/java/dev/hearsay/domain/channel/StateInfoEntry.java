@@ -42,13 +42,13 @@ record StateInfoEntry(SignedMessage message, StateInfo info, OrgId org) {
   }
 
   @SuppressWarnings("ReferenceEquality")
-  private static Properties compact(Properties stated) {
-    return stated.chaincodes().stream().allMatch(chaincode -> compact(chaincode) == chaincode)
-        ? stated
+  private static Properties compact(Properties claimed) {
+    return claimed.chaincodes().stream().allMatch(chaincode -> compact(chaincode) == chaincode)
+        ? claimed
         : new Properties(
-            stated.ledgerHeight(),
-            stated.leftChannel(),
-            stated.chaincodes().stream().map(StateInfoEntry::compact).toList());
+            claimed.ledgerHeight(),
+            claimed.leftChannel(),
+            claimed.chaincodes().stream().map(StateInfoEntry::compact).toList());
   }
 
   @SuppressWarnings("ReferenceEquality")

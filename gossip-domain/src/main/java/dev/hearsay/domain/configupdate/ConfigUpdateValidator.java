@@ -126,9 +126,9 @@ public final class ConfigUpdateValidator {
     return new ConfigReplay(from.elements(), before.rules().policies(), signers).apply(update);
   }
 
-  private static void requireResult(ConfigElements expected, ConfigElements stated) {
+  private static void requireResult(ConfigElements expected, ConfigElements claimed) {
     expected
-        .firstDifference(stated)
+        .firstDifference(claimed)
         .ifPresent(element -> {
           throw new InvalidConfigException(
               element + " does not match the result of applying last_update");

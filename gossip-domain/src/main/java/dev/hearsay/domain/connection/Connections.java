@@ -330,7 +330,7 @@ public final class Connections {
           rejectLate(connection.peer().pkiId().toString());
       case Link.State.Discarded ignored -> rejectLate(link.address());
       // The node does not request messages in these states, so the transport does not deliver any.
-      case Link.State.Dialling ignored -> {}
+      case Link.State.Dialing ignored -> {}
       case Link.State.VerifyingHandshake ignored -> {}
       case Link.State.HandshakeDecided ignored -> {}
     }
@@ -437,7 +437,7 @@ public final class Connections {
       case ConnectionTimer.DialTimeout(var id) ->
           links
               .find(id)
-              .filter(link -> link.state() instanceof Link.State.Dialling)
+              .filter(link -> link.state() instanceof Link.State.Dialing)
               .ifPresent(link -> closing.abort(link, "the dial timed out", now));
       case ConnectionTimer.HandshakeTimeout(var id) ->
           links.find(id).ifPresent(link -> handshakes.timeout(link, now));

@@ -51,7 +51,7 @@ final class Dialer {
    * @return the reason why the peer will not be dialed, or empty if a link exists or a dial will be
    *     attempted
    */
-  Optional<String> ensureDialled(Peer peer, Now now) {
+  Optional<String> ensureDialed(Peer peer, Now now) {
     if (peer.isConnected() || !(peer.dialState() instanceof DialState.Idle)) {
       return Optional.empty();
     }
@@ -77,12 +77,12 @@ final class Dialer {
     if (!submit(dial)) {
       return Optional.of("too many pending dials");
     }
-    peer.setDialState(new DialState.Dialling(dial));
+    peer.setDialState(new DialState.Dialing(dial));
     return Optional.empty();
   }
 
-  private void ensureDialledOrClear(Peer peer, Now now) {
-    ensureDialled(peer, now).ifPresent(obstacle -> peer.sendQueues().clear(obstacle));
+  private void ensureDialedOrClear(Peer peer, Now now) {
+    ensureDialed(peer, now).ifPresent(failure -> peer.sendQueues().clear(failure));
   }
 
   private boolean hasExhaustedAttempts(Peer peer) {
@@ -110,7 +110,7 @@ final class Dialer {
   /** Handles a dial that reached an authenticated peer. */
   void succeeded(Purpose.Dial dial) {
     if (dial instanceof Purpose.Connect connect) {
-      findDialling(connect).ifPresent(peer -> peer.setDialState(new DialState.Idle()));
+      findDialing(connect).ifPresent(peer -> peer.setDialState(new DialState.Idle()));
     }
     ended(dial);
   }
@@ -124,7 +124,7 @@ final class Dialer {
     context.emit(new DialFailed(dial.endpoint(), detail));
     ended(dial);
     if (dial instanceof Purpose.Connect connect) {
-      findDialling(connect).ifPresent(peer -> countFailure(peer, answered, detail, now));
+      findDialing(connect).ifPresent(peer -> countFailure(peer, answered, detail, now));
     }
   }
 
@@ -137,11 +137,11 @@ final class Dialer {
    * Returns the peer that this dial is intended to reach, or empty if this is no longer the current
    * dial for that peer.
    */
-  private Optional<Peer> findDialling(Purpose.Connect dial) {
+  private Optional<Peer> findDialing(Purpose.Connect dial) {
     return context
         .links()
         .findPeer(dial.peer())
-        .filter(peer -> peer.dialState().equals(new DialState.Dialling(dial)));
+        .filter(peer -> peer.dialState().equals(new DialState.Dialing(dial)));
   }
 
   // ---- Failures and backoff ----
@@ -182,7 +182,7 @@ final class Dialer {
         .filter(peer -> peer.dialState().equals(new DialState.BackingOff(due.backOff())))
         .ifPresent(peer -> {
           peer.setDialState(new DialState.Idle());
-          ensureDialledOrClear(peer, now);
+          ensureDialedOrClear(peer, now);
         });
   }
 
@@ -198,7 +198,7 @@ final class Dialer {
     switch (peer.dialState()) {
       case DialState.Idle ignored -> {}
       case DialState.BackingOff ignored -> peer.setDialState(new DialState.Idle());
-      case DialState.Dialling(Purpose.Connect dial) -> {
+      case DialState.Dialing(Purpose.Connect dial) -> {
         if (queue.withdraw(dial)) {
           peer.setDialState(new DialState.Idle());
         }
@@ -222,7 +222,7 @@ final class Dialer {
         peer.flaps() > 1 ? backOff.afterFailures(peer.flaps() - 1) : backOff.afterLoss();
     peer.setNotBefore(now.elapsedNanos() + delay.toNanos());
     if (!peer.sendQueues().isEmpty() || (lost && peer.flaps() <= attemptsBeforeDead)) {
-      ensureDialledOrClear(peer, now);
+      ensureDialedOrClear(peer, now);
     }
   }
 
@@ -230,7 +230,7 @@ final class Dialer {
   void onOutboundLinkClosed(Peer peer, Now now) {
     if (peer.redialWhenClosed() || !peer.sendQueues().isEmpty()) {
       peer.setRedialWhenClosed(false);
-      ensureDialledOrClear(peer, now);
+      ensureDialedOrClear(peer, now);
     }
   }
 
@@ -243,7 +243,7 @@ final class Dialer {
     peer.setDialState(new DialState.Idle());
     peer.setRedialWhenClosed(false);
     peer.sendQueues().clear(reason);
-    if (state instanceof DialState.Dialling(Purpose.Connect dial)) {
+    if (state instanceof DialState.Dialing(Purpose.Connect dial)) {
       Optional<Link> link = Optional.ofNullable(running.get(dial));
       ended(dial);
       link.ifPresent(started -> {

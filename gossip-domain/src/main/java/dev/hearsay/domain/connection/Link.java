@@ -46,7 +46,7 @@ final class Link {
   sealed interface State {
 
     /** The transport is establishing the link. */
-    record Dialling() implements State {}
+    record Dialing() implements State {}
 
     /** The link is established, but the peer has not sent anything yet. */
     record AwaitingHandshake(LinkInfo info) implements State {}
@@ -91,7 +91,7 @@ final class Link {
   private final Purpose purpose;
   private final ReceiveWindow receiveWindow;
   private final Progress progress = new Progress();
-  private State state = new State.Dialling();
+  private State state = new State.Dialing();
   private boolean handshakeSent;
   private boolean down;
   private boolean writable = true;

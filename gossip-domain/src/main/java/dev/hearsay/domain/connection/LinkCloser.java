@@ -59,7 +59,7 @@ final class LinkCloser {
 
   /** Silently aborts a link if it is not open yet. */
   void abortPending(Link link, String reason) {
-    if (link.handshakeInfo().isPresent() || link.state() instanceof Link.State.Dialling) {
+    if (link.handshakeInfo().isPresent() || link.state() instanceof Link.State.Dialing) {
       context.comm().abort(link.id(), reason);
       context.links().remove(link);
     }
@@ -153,7 +153,7 @@ final class LinkCloser {
       // enough to identify the peer.
       case Link.State.VerifyingHandshake ignored when identify -> link.down();
       case Link.State.HandshakeDecided ignored when identify -> link.down();
-      case Link.State.Dialling ignored -> failed(link, false, cause, detail, now);
+      case Link.State.Dialing ignored -> failed(link, false, cause, detail, now);
       case Link.State.AwaitingHandshake ignored -> failed(link, true, cause, detail, now);
       case Link.State.VerifyingHandshake ignored -> failed(link, true, cause, detail, now);
       case Link.State.HandshakeDecided ignored -> failed(link, true, cause, detail, now);

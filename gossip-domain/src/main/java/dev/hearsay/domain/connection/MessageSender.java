@@ -89,10 +89,10 @@ final class MessageSender {
     }
     Peer peer = context.links().getOrCreatePeer(target.peer(), now);
     peer.setEndpoint(target.endpoint());
-    Optional<String> obstacle = dialer.ensureDialled(peer, now);
-    if (obstacle.isPresent()) {
+    Optional<String> failure = dialer.ensureDialed(peer, now);
+    if (failure.isPresent()) {
       context.links().removeIfIdle(peer);
-      drop(peer.id(), message.lane(), obstacle.get());
+      drop(peer.id(), message.lane(), failure.get());
       return Optional.of(Rejection.UNREACHABLE);
     }
     return enqueue(peer, message, false) ? Optional.empty() : Optional.of(Rejection.LANE_FULL);

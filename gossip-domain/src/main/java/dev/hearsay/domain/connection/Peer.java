@@ -24,7 +24,7 @@ final class Peer {
     record Idle() implements DialState {}
 
     /** A dial is running or queued. */
-    record Dialling(Link.Purpose.Connect dial) implements DialState {}
+    record Dialing(Link.Purpose.Connect dial) implements DialState {}
 
     /**
      * The next dial is waiting for a timer.
@@ -121,7 +121,7 @@ final class Peer {
 
   /** Returns whether a message can be sent without starting a new dial. */
   boolean isWithinReach() {
-    return isConnected() || dialState instanceof DialState.Dialling;
+    return isConnected() || dialState instanceof DialState.Dialing;
   }
 
   /** Adds an open link. */

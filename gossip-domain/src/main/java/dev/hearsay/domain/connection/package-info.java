@@ -19,7 +19,7 @@
  *                            v
  *                        Handshakes -> LinkOpener or LinkCloser
  *
- * link:  Dialling -> AwaitingHandshake -> VerifyingHandshake -> HandshakeDecided -> Open -> Closing
+ * link:  Dialing -> AwaitingHandshake -> VerifyingHandshake -> HandshakeDecided -> Open -> Closing
  * </pre>
  *
  * <p>An inbound link starts in {@code AwaitingHandshake}. {@code HandshakeDecided} is skipped if

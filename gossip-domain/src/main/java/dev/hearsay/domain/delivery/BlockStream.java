@@ -93,7 +93,7 @@ public final class BlockStream {
   /**
    * The number of orderers that have been abandoned for lagging since the last block was received.
    */
-  private int fruitlessSwitches;
+  private int unsuccessfulSwitches;
 
   /** The number of consecutive connections to a former orderer that have yielded no block. */
   private int silentFallbacks;
@@ -290,7 +290,7 @@ public final class BlockStream {
       problem = "";
       selector.reached(current.orderer);
     }
-    boolean wereAllTried = fruitlessSwitches >= orderers.orderers().size();
+    boolean wereAllTried = unsuccessfulSwitches >= orderers.orderers().size();
     if (isReached && !wereAllTried) {
       servedNanos = now.elapsedNanos();
     }
@@ -306,9 +306,9 @@ public final class BlockStream {
     long others = heightOfOthers(current);
     if (!isBelow(current.next, others)) {
       current.upToDateNanos = now.elapsedNanos();
-      fruitlessSwitches = 0;
+      unsuccessfulSwitches = 0;
     } else if (now.hasPassed(lagTimeout(), current.upToDateNanos)) {
-      fruitlessSwitches++;
+      unsuccessfulSwitches++;
       disconnect();
       String detail = "other orderers have block " + Long.toUnsignedString(others - 1);
       failed(current, DeliveryEnd.LAGGING, detail, now);
@@ -334,7 +334,7 @@ public final class BlockStream {
    * wrong.
    */
   private Duration lagTimeout() {
-    int doublings = Math.clamp(fruitlessSwitches - orderers.orderers().size(), 0, MAX_DOUBLINGS);
+    int doublings = Math.clamp(unsuccessfulSwitches - orderers.orderers().size(), 0, MAX_DOUBLINGS);
     return settings.lagTimeout().multipliedBy(1L << doublings);
   }
 
@@ -409,7 +409,7 @@ public final class BlockStream {
     long number = from.next;
     from.received(block, arrival, now);
     servedNanos = now.elapsedNanos();
-    fruitlessSwitches = 0;
+    unsuccessfulSwitches = 0;
     if (isBelow(number, owner.height())) {
       return; // Another peer delivered this block first.
     }

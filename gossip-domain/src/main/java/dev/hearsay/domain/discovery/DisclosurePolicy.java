@@ -39,13 +39,13 @@ public record DisclosurePolicy(OrgId own) {
    * Returns whether this node and a peer may exchange membership requests, and thereby learn about
    * each other.
    */
-  boolean mayConnect(OrgId told, boolean bothVisible) {
-    return isOwn(told) || bothVisible;
+  boolean mayConnect(OrgId recipient, boolean bothVisible) {
+    return isOwn(recipient) || bothVisible;
   }
 
   /** Returns whether a membership response may list a member. */
-  boolean mayListMember(OrgId told, OrgId member, boolean visible) {
-    return member.equals(told) || (isOwn(member) && visible);
+  boolean mayListMember(OrgId recipient, OrgId member, boolean visible) {
+    return member.equals(recipient) || (isOwn(member) && visible);
   }
 
   /**
@@ -61,8 +61,8 @@ public record DisclosurePolicy(OrgId own) {
    * Returns whether a member's heartbeat may be pushed to a peer. The peer's organization may be
    * unknown.
    */
-  public boolean mayPushHeartbeat(@Nullable OrgId told, OrgId member, boolean visible) {
-    return isOwn(told) || (isOwn(member) ? visible : member.equals(told));
+  public boolean mayPushHeartbeat(@Nullable OrgId recipient, OrgId member, boolean visible) {
+    return isOwn(recipient) || (isOwn(member) ? visible : member.equals(recipient));
   }
 
   /**
@@ -74,12 +74,12 @@ public record DisclosurePolicy(OrgId own) {
   }
 
   /** Returns whether a member's identity may be offered to a peer. */
-  public boolean mayOfferIdentity(OrgId told, OrgId member, boolean visible) {
-    return isOwn(told) || (visible && (isOwn(member) || member.equals(told)));
+  public boolean mayOfferIdentity(OrgId recipient, OrgId member, boolean visible) {
+    return isOwn(recipient) || (visible && (isOwn(member) || member.equals(recipient)));
   }
 
   /** Returns whether a snapshot for a peer in the same channel may include a member's StateInfo. */
-  public boolean mayListStateInfo(OrgId told, OrgId member, BooleanSupplier visible) {
-    return isOwn(told) || !isOwn(member) || visible.getAsBoolean();
+  public boolean mayListStateInfo(OrgId recipient, OrgId member, BooleanSupplier visible) {
+    return isOwn(recipient) || !isOwn(member) || visible.getAsBoolean();
   }
 }

@@ -177,7 +177,7 @@ final class MemberLifecycle {
   }
 
   private boolean isReplaced(MemberEntry dead) {
-    return table.alive().stream().anyMatch(living -> living.sharesEndpointWith(dead));
+    return table.alive().stream().anyMatch(alive -> alive.sharesEndpointWith(dead));
   }
 
   /**

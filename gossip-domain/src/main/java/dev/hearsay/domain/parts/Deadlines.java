@@ -49,15 +49,15 @@ final class Deadlines {
   private long slowSinceNanos;
   private long silentSinceNanos;
   private int silentPercent = SILENT_PERCENT;
-  private long giveUpNanos;
+  private long expirationNanos;
 
   Deadlines(Layout layout, Now now) {
     this.longestGap = layout.longestGap();
     this.silentSinceNanos = now.elapsedNanos();
-    this.giveUpNanos = latestGiveUpNanos(now);
+    this.expirationNanos = latestExpirationNanos(now);
   }
 
-  private long latestGiveUpNanos(Now now) {
+  private long latestExpirationNanos(Now now) {
     return now.elapsedNanos() + GAPS_BEFORE_GIVING_UP * longestGap.toNanos();
   }
 
@@ -97,7 +97,8 @@ final class Deadlines {
    * expiring.
    */
   private void postponeGivingUp(int bytes, Now now) {
-    giveUpNanos = Math.min(giveUpNanos + SlowLink.timeFor(bytes).toNanos(), latestGiveUpNanos(now));
+    expirationNanos =
+        Math.min(expirationNanos + SlowLink.timeFor(bytes).toNanos(), latestExpirationNanos(now));
   }
 
   /** Records that the missing parts were requested, and backs off before the next request. */
@@ -129,6 +130,6 @@ final class Deadlines {
   }
 
   boolean hasExpired(Now now) {
-    return now.elapsedNanos() >= giveUpNanos;
+    return now.elapsedNanos() >= expirationNanos;
   }
 }

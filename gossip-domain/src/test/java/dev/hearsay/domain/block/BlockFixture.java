@@ -365,7 +365,7 @@ final class BlockFixture {
           delivered.add(block.number());
           outOfOrder += isInOrder ? 0 : 1;
         }
-        case BlockEvent.GivenUp(BlockRange range) -> givenUp.add(text(range));
+        case BlockEvent.Skipped(BlockRange range) -> givenUp.add(text(range));
         case BlockEvent.Withdrawn(BlockRange range) -> withdrawn.add(text(range));
       }
     }

@@ -76,7 +76,7 @@ class DeliveredBlocksTest {
         long height = heightOf(floor, all);
         long above = all.higher(height);
         assertThat(numbers.firstAboveGap()).isEqualTo(above);
-        assertThat(numbers.giveUpBelow(above)).isEqualTo(above - height);
+        assertThat(numbers.skipBelow(above)).isEqualTo(above - height);
         floor = above;
       }
       boolean known = Long.compareUnsigned(number, floor) < 0 || all.contains(number);

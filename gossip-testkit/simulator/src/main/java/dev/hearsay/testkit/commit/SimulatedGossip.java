@@ -188,7 +188,7 @@ public class SimulatedGossip implements ChannelGossip {
               Command read = new Command.SubscriberRead(id, loadOf(message), Load.NONE);
               follower.add(new Item(block.number(), block.block(), () -> send(read)));
             }
-            case Output.OfBlocks(var id, var name, BlockEvent.GivenUp(BlockRange range)) ->
+            case Output.OfBlocks(var id, var name, BlockEvent.Skipped(BlockRange range)) ->
                 follower.giveUp(range.from(), range.to());
             case Output.OfBlocks(var id, var name, BlockEvent.Withdrawn(BlockRange range)) ->
                 follower.withdraw(range.from(), range.to());

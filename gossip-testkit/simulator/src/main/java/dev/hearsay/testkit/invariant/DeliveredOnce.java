@@ -53,7 +53,7 @@ final class DeliveredOnce implements Invariant {
           delivered(node, subscription, message);
       case Output.OfBlocks(long subscription, var channel, BlockEvent.Withdrawn(var range)) ->
           withdrawn(numbers(node, subscription, channel), range);
-      case Output.OfBlocks(long subscription, var channel, BlockEvent.GivenUp ignored) -> {}
+      case Output.OfBlocks(long subscription, var channel, BlockEvent.Skipped ignored) -> {}
       case Output.Replied ignored -> {}
       case Output.Lagging ignored -> {}
       case Output.PassedThrough ignored -> {}
