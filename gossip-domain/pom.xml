@@ -37,10 +37,11 @@
           <!-- Without a threshold, a run that finds no tests succeeds. -->
           <mutationThreshold>${mutation.threshold}</mutationThreshold>
           <outputFormats>HTML,XML</outputFormats>
-          <!-- PIT starts many short-lived JVMs. A small heap quickly stops mutants that allocate without limit. -->
+          <!-- PIT starts many short-lived JVMs. The heap limit stops mutants that allocate without limit. It must
+               leave room for the tests with large blocks, or PIT counts every mutant that they cover as killed. -->
           <parseSurefireArgLine>false</parseSurefireArgLine>
           <jvmArgs>
-            <arg>-Xmx256m</arg>
+            <arg>-Xmx768m</arg>
             <arg>-XX:+UseSerialGC</arg>
             <arg>${test.compiler}</arg>
           </jvmArgs>

@@ -103,7 +103,7 @@ final class PartBudgetsTest {
   @Test
   void partsThatWaitForASignatureCheckInManyChannelsShareTheBudget() {
     for (Channel channel : channels) {
-      Part part = channel.partsOf(channel.liar, MAX_BYTES / 4).getFirst();
+      Part part = channel.partsOf(channel.liar, Layout.MIN_PART_BYTES).getFirst();
       Collections.nCopies(1_000, part).forEach(copy -> channel.node.receive(channel.liar, copy));
     }
 
