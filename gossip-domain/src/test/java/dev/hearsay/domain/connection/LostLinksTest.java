@@ -3,15 +3,25 @@ package dev.hearsay.domain.connection;
 
 import static dev.hearsay.domain.connection.ConnectionsFixture.ANN;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.hearsay.domain.event.GossipEvent.LinkClosed;
 import dev.hearsay.domain.event.GossipEvent.Rejected;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.LinkId;
+import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Lane;
+import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.LinkEnd;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class LostLinksTest {
 
@@ -153,5 +163,26 @@ class LostLinksTest {
     node.linkDown(node.openInbound(ANN), LinkEnd.OVERSIZED);
 
     assertThat(node.rejections()).containsExactly(Rejection.OVERSIZED_MESSAGE);
+  }
+
+  static Stream<Arguments> requests() {
+    List<Bytes> two = List.of(Bytes.utf8("1"), Bytes.utf8("2"));
+    return Stream.of(
+        arguments(new Content.RemoteStateRequest(1, 2), 0),
+        arguments(new Content.RemoteStateRequest(1, 1), 1),
+        arguments(new Content.DataRequest(1, two, PullType.BLOCK), 0),
+        arguments(new Content.DataRequest(1, two.subList(0, 1), PullType.BLOCK), 1),
+        arguments(new Content.DataRequest(1, two, PullType.IDENTITY), 1));
+  }
+
+  @ParameterizedTest
+  @MethodSource("requests")
+  void oversizedResponseIsNotCountedIfSeveralBlocksWereRequested(Content request, int counted) {
+    LinkId link = node.openInbound(ANN);
+    node.connections.send(ConnectionsFixture.addressOf(ANN), GossipMessage.of(request), node.now());
+
+    node.linkDown(link, LinkEnd.OVERSIZED);
+
+    assertThat(node.rejections()).hasSize(counted);
   }
 }

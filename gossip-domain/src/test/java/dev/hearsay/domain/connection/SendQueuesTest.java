@@ -2,11 +2,13 @@
 package dev.hearsay.domain.connection;
 
 import static dev.hearsay.domain.connection.ConnectionsFixture.ANN;
+import static dev.hearsay.domain.connection.ConnectionsFixture.ZOE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.connection.SendQueues.QueuedMessage;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.MessageSent;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
@@ -14,8 +16,12 @@ import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.testing.RecordedEvents;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SendQueuesTest {
 
@@ -198,6 +204,32 @@ class SendQueuesTest {
     assertThat(peers.get(1).offer(new QueuedMessage(Lane.MEMBERSHIP, half), false))
         .as("another lane")
         .isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0, true", "1, 99, true", "1, 100, false", "2, 1, false"})
+  void blockLaneHasRoomWhileItIsLessThanHalfFull(int messages, int bytes, boolean hasRoom) {
+    busyLink();
+
+    IntStream.range(0, messages).forEach(_ -> sendBytes(Lane.BLOCKS, bytes));
+
+    assertThat(node.connections.hasRoomForBlocks(ANN.pkiId())).isEqualTo(hasRoom);
+    assertThat(node.connections.hasRoomForBlocks(ZOE.pkiId())).as("another peer").isTrue();
+  }
+
+  @Test
+  void queuedMessagesAreReportedByPeerAndByLane() {
+    busyLink();
+    node.openInbound(ZOE);
+    sendBytes(Lane.BLOCKS, 20);
+    sendBytes(Lane.BLOCKS, 30);
+    sendBytes(Lane.MEMBERSHIP, 10);
+
+    assertThat(node.connections.queuedMessages()).isEqualTo(Map.of(ANN.pkiId(), 3));
+    assertThat(node.connections.backlogCount(Lane.BLOCKS)).isEqualTo(2);
+    assertThat(node.connections.unsentBytes()).isEqualTo(50 + "first".length());
+    assertThat(node.connections.usages())
+        .contains(new ResourceUsage("messages in a send queue", 2, 3));
   }
 
   @Test
