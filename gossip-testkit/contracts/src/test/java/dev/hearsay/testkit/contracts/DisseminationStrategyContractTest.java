@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.contracts;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.emitter.EmitterSettings;
 import dev.hearsay.domain.id.Bytes;
@@ -20,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * {@link DisseminationStrategyContract} accepts the built-in strategies and detects faulty ones.
@@ -55,87 +57,74 @@ class DisseminationStrategyContractTest {
     return PushSettings.defaults().withStrategy(name).strategyProvider();
   }
 
+  /** A bug and the contract test that finds it. */
+  enum Bug {
+    SENDS_A_BLOCK_BACK(
+        DisseminationStrategyContract::blocksGoToEligibleMembersOnceAndNotBackToTheirSender),
+    SENDS_A_BLOCK_TWICE(
+        DisseminationStrategyContract::blocksGoToEligibleMembersOnceAndNotBackToTheirSender),
+    SPARES_ONLY_THE_FIRST_SENDER(DisseminationStrategyContract::batchMayHoldBlocksOfManySenders),
+    SENDS_TO_A_STRANGER(DisseminationStrategyContract::nobodyIsThereToGetABlock),
+    SHARES_A_COUNTER_BETWEEN_NODES(
+        DisseminationStrategyContract::sameRandomNumbersLeadToTheSameCopies),
+    PUSHES_ALTHOUGH_IT_IS_OFF(
+        DisseminationStrategyContract::nothingIsPushedIfTheSettingsSwitchItOff);
+
+    private final Consumer<DisseminationStrategyContract> test;
+
+    Bug(Consumer<DisseminationStrategyContract> test) {
+      this.test = test;
+    }
+  }
+
   @ParameterizedTest
-  @MethodSource("faultyStrategies")
-  void faultIsDetected(FaultyAdapter<DisseminationStrategyContract> strategy) {
-    strategy.assertDetected();
+  @EnumSource
+  void contractFindsTheBug(Bug bug) {
+    Contract contract = new Contract(new Buggy(bug, new AtomicInteger()));
+
+    assertThatThrownBy(() -> bug.test.accept(contract)).isInstanceOf(AssertionError.class);
   }
 
-  static Stream<FaultyAdapter<DisseminationStrategyContract>> faultyStrategies() {
-    AtomicInteger calls = new AtomicInteger();
-    return Stream.of(
-        faulty(
-            "sends a block back",
-            DisseminationStrategyContract::blocksGoToEligibleMembersOnceAndNotBackToTheirSender,
-            (blocks, eligible) -> copies(blocks.getFirst(), eligible)),
-        faulty(
-            "sends a block twice",
-            DisseminationStrategyContract::blocksGoToEligibleMembersOnceAndNotBackToTheirSender,
-            (blocks, eligible) ->
-                Stream.of(1, 2)
-                    .flatMap(time -> blocks.getFirst().copiesFor(eligible).stream())
-                    .toList()),
-        faulty(
-            "sends all blocks of a batch back but the first",
-            DisseminationStrategyContract::batchMayHoldBlocksOfManySenders,
-            (blocks, eligible) ->
-                blocks.stream()
-                    .flatMap(block ->
-                        copies(block, eligible).stream()
-                            .filter(
-                                copy -> !copy.target().pkiId().equals(blocks.getFirst().from())))
-                    .toList()),
-        faulty(
-            "sends blocks to somebody who is not there",
-            DisseminationStrategyContract::nobodyIsThereToGetABlock,
-            (blocks, eligible) -> copies(blocks.getFirst(), List.of(STRANGER))),
-        faulty(
-            "counts the calls of all nodes",
-            DisseminationStrategyContract::sameRandomNumbersLeadToTheSameCopies,
-            (blocks, eligible) ->
-                copies(
-                    blocks.getFirst(),
-                    List.of(eligible.get(calls.getAndIncrement() % 7 % eligible.size())))),
-        faulty(
-            "pushes although it is off",
-            DisseminationStrategyContract::nothingIsPushedIfTheSettingsSwitchItOff,
-            (blocks, eligible) -> List.of()));
-  }
-
-  private static List<PeerMessage> copies(OutgoingMessage block, List<NetworkMember> targets) {
-    return targets.stream().map(target -> new PeerMessage(target, block.signed())).toList();
-  }
-
-  private static FaultyAdapter<DisseminationStrategyContract> faulty(
-      String fault, Consumer<DisseminationStrategyContract> test, Selection selection) {
-    return new FaultyAdapter<>(fault, new Contract(new Selecting(selection)), test);
-  }
-
-  /** Selects the copies without random numbers. */
-  private interface Selection {
-    List<PeerMessage> of(List<OutgoingMessage> blocks, List<NetworkMember> eligible);
-  }
-
-  private record Selecting(Selection selection) implements StrategyProvider {
+  /** A strategy that all nodes share. It ignores its settings and its random numbers. */
+  private record Buggy(Bug bug, AtomicInteger calls)
+      implements StrategyProvider, DisseminationStrategy {
     @Override
     public String name() {
-      return "faulty";
+      return "buggy";
     }
 
     @Override
     public DisseminationStrategy create(PushingNode node) {
-      return new DisseminationStrategy() {
-        @Override
-        public EmitterSettings batching() {
-          return EmitterSettings.defaults();
-        }
+      return this;
+    }
 
-        @Override
-        public List<PeerMessage> selectTargets(
-            List<OutgoingMessage> blocks, List<NetworkMember> eligible, Randomness randomness) {
-          return selection.of(blocks, eligible);
-        }
+    @Override
+    public EmitterSettings batching() {
+      return EmitterSettings.defaults();
+    }
+
+    @Override
+    public List<PeerMessage> selectTargets(
+        List<OutgoingMessage> blocks, List<NetworkMember> eligible, Randomness randomness) {
+      OutgoingMessage first = blocks.getFirst();
+      return switch (bug) {
+        case SENDS_A_BLOCK_BACK -> copies(first, eligible);
+        case SENDS_A_BLOCK_TWICE ->
+            Stream.of(first, first).flatMap(block -> block.copiesFor(eligible).stream()).toList();
+        case SPARES_ONLY_THE_FIRST_SENDER ->
+            blocks.stream()
+                .flatMap(block -> copies(block, eligible).stream())
+                .filter(copy -> !copy.target().pkiId().equals(first.from()))
+                .toList();
+        case SENDS_TO_A_STRANGER -> copies(first, List.of(STRANGER));
+        case SHARES_A_COUNTER_BETWEEN_NODES ->
+            copies(first, List.of(eligible.get(calls.getAndIncrement() % 7)));
+        case PUSHES_ALTHOUGH_IT_IS_OFF -> List.of();
       };
+    }
+
+    private static List<PeerMessage> copies(OutgoingMessage block, List<NetworkMember> targets) {
+      return targets.stream().map(target -> new PeerMessage(target, block.signed())).toList();
     }
   }
 

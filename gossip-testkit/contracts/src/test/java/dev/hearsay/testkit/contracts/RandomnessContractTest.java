@@ -1,238 +1,132 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.contracts;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.hearsay.domain.port.Randomness;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@link RandomnessContract} accepts a correct source and detects faulty ones. */
 class RandomnessContractTest {
 
+  /** A bug and the contract test that finds it. */
+  enum Bug {
+    COUNTS_FROM_ONE(RandomnessContract::numbersStayBelowTheirBound),
+    ACCEPTS_ANY_BOUND(RandomnessContract::aBoundThatIsNotPositiveIsRefused),
+    PREFERS_SMALL_NUMBERS(RandomnessContract::allNumbersBelowABoundAreEquallyLikely),
+    DRAWS_32_OF_64_BITS(RandomnessContract::bothHalvesOfALongAreDrawn),
+    DIFFERS_DESPITE_ITS_SEED(RandomnessContract::streamsRepeatOnlyIfTheyAreReproducible),
+    REPEATS_WITHOUT_A_SEED(RandomnessContract::streamsRepeatOnlyIfTheyAreReproducible),
+    IGNORES_LABELS(RandomnessContract::differentLabelsGiveDifferentStreams),
+    RETURNS_ITSELF_AS_A_FORK(RandomnessContract::aForkLeavesItsParentAlone),
+    SEEDS_A_FORK_FROM_ITS_PARENT(RandomnessContract::drawsFromOneForkDoNotChangeAnother),
+    DRAWS_A_NUMBER_FOR_EACH_FORK(RandomnessContract::aForkLeavesItsParentAlone),
+    CHOOSES_A_CANDIDATE_TWICE(RandomnessContract::theChosenAreDifferentAndSatisfyTheFilter),
+    IGNORES_THE_FILTER(RandomnessContract::theChosenAreDifferentAndSatisfyTheFilter),
+    CHOOSES_AT_LEAST_ONE(RandomnessContract::atMostAllCandidatesAreChosenAndNoneForACountBelowOne),
+    CHOOSES_THE_FIRST_CANDIDATES(RandomnessContract::everyCandidateIsEquallyLikelyInEveryPlace);
+
+    private final Consumer<RandomnessContract> test;
+
+    Bug(Consumer<RandomnessContract> test) {
+      this.test = test;
+    }
+  }
+
   @Nested
   class WithACorrectSource extends Contract {
     WithACorrectSource() {
-      super(true, CorrectRandomness::new);
+      super(null);
     }
   }
 
   @ParameterizedTest
-  @MethodSource({"faultyNumbers", "faultyStreams", "faultyChoices"})
-  void faultIsDetected(FaultyAdapter<RandomnessContract> source) {
-    source.assertDetected();
-  }
+  @EnumSource
+  void contractFindsTheBug(Bug bug) {
+    Contract contract = new Contract(bug);
 
-  static Stream<FaultyAdapter<RandomnessContract>> faultyNumbers() {
-    return Stream.of(
-        faulty(
-            "counts from one",
-            RandomnessContract::numbersStayBelowTheirBound,
-            () ->
-                new CorrectRandomness() {
-                  @Override
-                  public int nextInt(int bound) {
-                    return 1 + super.nextInt(bound);
-                  }
-                }),
-        faulty(
-            "accepts any bound",
-            RandomnessContract::aBoundThatIsNotPositiveIsRefused,
-            () ->
-                new CorrectRandomness() {
-                  @Override
-                  public int nextInt(int bound) {
-                    return super.nextInt(Math.max(1, bound));
-                  }
-                }),
-        faulty(
-            "prefers small numbers",
-            RandomnessContract::allNumbersBelowABoundAreEquallyLikely,
-            () ->
-                new CorrectRandomness() {
-                  @Override
-                  public int nextInt(int bound) {
-                    int first = super.nextInt(bound);
-                    return Math.min(first, super.nextInt(bound));
-                  }
-                }),
-        faulty(
-            "draws 32 of 64 bits",
-            RandomnessContract::bothHalvesOfALongAreDrawn,
-            () ->
-                new CorrectRandomness() {
-                  @Override
-                  public long nextLong() {
-                    return (int) super.nextLong();
-                  }
-                }));
-  }
-
-  static Stream<FaultyAdapter<RandomnessContract>> faultyStreams() {
-    AtomicInteger seed = new AtomicInteger();
-    Supplier<Randomness> seededByAnother =
-        () ->
-            new CorrectRandomness() {
-              @Override
-              public Randomness fork(String label) {
-                return new CorrectRandomness(label + nextLong());
-              }
-            };
-    return Stream.of(
-        faulty(
-            "is different each time in spite of its seed",
-            RandomnessContract::streamsRepeatOnlyIfTheyAreReproducible,
-            () -> new CorrectRandomness("seed " + seed.incrementAndGet())),
-        new FaultyAdapter<>(
-            "is the same each time without a seed",
-            new Contract(false, CorrectRandomness::new),
-            RandomnessContract::streamsRepeatOnlyIfTheyAreReproducible),
-        faulty(
-            "ignores labels",
-            RandomnessContract::differentLabelsGiveDifferentStreams,
-            () ->
-                new CorrectRandomness() {
-                  @Override
-                  public Randomness fork(String label) {
-                    return super.fork("child");
-                  }
-                }),
-        faulty(
-            "returns itself as fork",
-            RandomnessContract::aForkLeavesItsParentAlone,
-            () ->
-                new CorrectRandomness() {
-                  @Override
-                  public Randomness fork(String label) {
-                    return this;
-                  }
-                }),
-        faulty(
-            "seeds a fork with a number of its parent",
-            RandomnessContract::drawsFromOneForkDoNotChangeAnother,
-            seededByAnother),
-        faulty(
-            "draws a number for each fork",
-            RandomnessContract::aForkLeavesItsParentAlone,
-            seededByAnother));
-  }
-
-  static Stream<FaultyAdapter<RandomnessContract>> faultyChoices() {
-    return Stream.of(
-        faulty(
-            "chooses a candidate twice",
-            RandomnessContract::theChosenAreDifferentAndSatisfyTheFilter,
-            () ->
-                new CorrectRandomness() {
-                  @Override
-                  public <T> List<T> choose(
-                      Collection<T> candidates, int count, Predicate<? super T> filter) {
-                    List<T> chosen = new ArrayList<>(super.choose(candidates, count, filter));
-                    chosen.set(0, chosen.getLast());
-                    return chosen;
-                  }
-                }),
-        faulty(
-            "ignores the filter",
-            RandomnessContract::theChosenAreDifferentAndSatisfyTheFilter,
-            () ->
-                new CorrectRandomness() {
-                  @Override
-                  public <T> List<T> choose(
-                      Collection<T> candidates, int count, Predicate<? super T> filter) {
-                    return super.choose(candidates, count, candidate -> true);
-                  }
-                }),
-        faulty(
-            "chooses at least one candidate",
-            RandomnessContract::atMostAllCandidatesAreChosenAndNoneForACountBelowOne,
-            () ->
-                new CorrectRandomness() {
-                  @Override
-                  public <T> List<T> choose(
-                      Collection<T> candidates, int count, Predicate<? super T> filter) {
-                    return super.choose(candidates, Math.max(1, count), filter);
-                  }
-                }),
-        faulty(
-            "chooses the first candidates",
-            RandomnessContract::everyCandidateIsEquallyLikelyInEveryPlace,
-            () ->
-                new CorrectRandomness() {
-                  @Override
-                  public <T> List<T> choose(
-                      Collection<T> candidates, int count, Predicate<? super T> filter) {
-                    return candidates.stream()
-                        .<T>map(each -> each)
-                        .filter(filter)
-                        .limit(count)
-                        .toList();
-                  }
-                }));
-  }
-
-  private static FaultyAdapter<RandomnessContract> faulty(
-      String fault, Consumer<RandomnessContract> test, Supplier<? extends Randomness> source) {
-    return new FaultyAdapter<>(fault, new Contract(true, source), test);
+    assertThatThrownBy(() -> bug.test.accept(contract)).isInstanceOf(AssertionError.class);
   }
 
   static class Contract extends RandomnessContract {
+    private final @Nullable Bug bug;
+    private int streams;
 
-    private final Supplier<? extends Randomness> source;
-    private final boolean reproducible;
-
-    Contract(boolean reproducible, Supplier<? extends Randomness> source) {
-      this.reproducible = reproducible;
-      this.source = source;
+    Contract(@Nullable Bug bug) {
+      this.bug = bug;
     }
 
     @Override
     protected Randomness randomness() {
-      return source.get();
+      return new Source(bug == Bug.DIFFERS_DESPITE_ITS_SEED ? "seed " + streams++ : "seed");
     }
 
     @Override
     protected boolean isReproducible() {
-      return reproducible;
-    }
-  }
-
-  /** Numbers that depend on a text only. The faulty sources override its methods. */
-  static class CorrectRandomness implements Randomness {
-
-    private final String seed;
-    private final SplittableRandom random;
-
-    CorrectRandomness(String seed) {
-      this.seed = seed;
-      this.random = new SplittableRandom(seed.hashCode() * 0x9E3779B97F4A7C15L);
+      return bug != Bug.REPEATS_WITHOUT_A_SEED;
     }
 
-    CorrectRandomness() {
-      this("seed");
-    }
+    /** Numbers that depend only on a text. */
+    private final class Source implements Randomness {
+      private final String seed;
+      private final SplittableRandom random;
 
-    @Override
-    public long nextLong() {
-      return random.nextLong();
-    }
+      Source(String seed) {
+        this.seed = seed;
+        this.random = new SplittableRandom(seed.hashCode() * 0x9E3779B97F4A7C15L);
+      }
 
-    @Override
-    public int nextInt(int bound) {
-      return random.nextInt(bound);
-    }
+      @Override
+      public long nextLong() {
+        return bug == Bug.DRAWS_32_OF_64_BITS ? random.nextInt() : random.nextLong();
+      }
 
-    @Override
-    public Randomness fork(String label) {
-      return new CorrectRandomness(seed + "/" + label);
+      @Override
+      public int nextInt(int bound) {
+        return switch (bug) {
+          case COUNTS_FROM_ONE -> 1 + random.nextInt(bound);
+          case ACCEPTS_ANY_BOUND -> random.nextInt(Math.max(1, bound));
+          case PREFERS_SMALL_NUMBERS -> Math.min(random.nextInt(bound), random.nextInt(bound));
+          case null, default -> random.nextInt(bound);
+        };
+      }
+
+      @Override
+      public Randomness fork(String label) {
+        return switch (bug) {
+          case IGNORES_LABELS -> new Source(seed + "/child");
+          case RETURNS_ITSELF_AS_A_FORK -> this;
+          case SEEDS_A_FORK_FROM_ITS_PARENT, DRAWS_A_NUMBER_FOR_EACH_FORK ->
+              new Source(label + nextLong());
+          case null, default -> new Source(seed + "/" + label);
+        };
+      }
+
+      @Override
+      public <T> List<T> choose(Collection<T> candidates, int count, Predicate<? super T> filter) {
+        return switch (bug) {
+          case CHOOSES_A_CANDIDATE_TWICE -> {
+            List<T> chosen = new ArrayList<>(Randomness.super.choose(candidates, count, filter));
+            chosen.set(0, chosen.getLast());
+            yield chosen;
+          }
+          case IGNORES_THE_FILTER -> Randomness.super.choose(candidates, count, _ -> true);
+          case CHOOSES_AT_LEAST_ONE ->
+              Randomness.super.choose(candidates, Math.max(1, count), filter);
+          case CHOOSES_THE_FIRST_CANDIDATES ->
+              candidates.stream().filter(filter).limit(count).toList();
+          case null, default -> Randomness.super.choose(candidates, count, filter);
+        };
+      }
     }
   }
 }

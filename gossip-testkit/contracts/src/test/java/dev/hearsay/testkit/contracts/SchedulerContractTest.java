@@ -1,248 +1,143 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.contracts;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.hearsay.domain.port.Scheduler;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.List;
 import java.util.PriorityQueue;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@link SchedulerContract} accepts a correct scheduler and detects faulty ones. */
 class SchedulerContractTest {
 
+  /** A bug and the contract test that finds it. */
+  enum Bug {
+    LOSES_EVERY_TENTH_TIMER(SchedulerContract::eachTimerComesBackOnceAsItWasSet),
+    FIRES_TWICE(SchedulerContract::eachTimerComesBackOnceAsItWasSet),
+    MERGES_EQUAL_TIMERS(SchedulerContract::equalTimersAreTwoTimers),
+    FIRES_WITHIN_SCHEDULE(SchedulerContract::noTimerComesWithinTheCallThatSetsIt),
+    IGNORES_TIMERS_WHILE_FIRING(SchedulerContract::aTimerMaySetTheNext),
+    IGNORES_MAPPED_TIMERS(SchedulerContract::timersOfAMappedSchedulerComeBackWrapped),
+    FIRES_EARLY(SchedulerContract::noTimerComesEarly),
+    IGNORES_ELAPSED_DELAYS(SchedulerContract::aDelayOfZeroOrLessIsOverAtOnceWhateverElseIsSet),
+    OVERFLOWS_ON_LONG_DELAYS(SchedulerContract::aDelayOfZeroOrLessIsOverAtOnceWhateverElseIsSet),
+    WAITS_FOR_EARLIER_TIMERS(SchedulerContract::aDelayOfZeroOrLessIsOverAtOnceWhateverElseIsSet);
+
+    private final Consumer<SchedulerContract> test;
+
+    Bug(Consumer<SchedulerContract> test) {
+      this.test = test;
+    }
+  }
+
   @Nested
   class WithACorrectScheduler extends Contract {
     WithACorrectScheduler() {
-      super(CorrectScheduler::new);
+      super(null);
     }
   }
 
   @ParameterizedTest
-  @MethodSource({"faultyDeliveries", "faultyDelays"})
-  void faultIsDetected(FaultyAdapter<SchedulerContract> scheduler) {
-    scheduler.contract().begin();
+  @EnumSource
+  void contractFindsTheBug(Bug bug) {
+    Contract contract = new Contract(bug);
+    contract.begin();
 
-    scheduler.assertDetected();
+    assertThatThrownBy(() -> bug.test.accept(contract)).isInstanceOf(AssertionError.class);
   }
 
-  static Stream<FaultyAdapter<SchedulerContract>> faultyDeliveries() {
-    return Stream.of(
-        faulty(
-            "loses every tenth timer",
-            SchedulerContract::eachTimerComesBackOnceAsItWasSet,
-            sink ->
-                new CorrectScheduler(sink) {
-                  private int timers;
+  /** The contract for a scheduler that advances to its next timer each time the test waits. */
+  static class Contract extends SchedulerContract implements Scheduler<String> {
+    private static final Duration LONGEST = Duration.ofDays(1_000);
 
-                  @Override
-                  public void schedule(Duration delay, String timer) {
-                    if (++timers % 10 != 0) {
-                      super.schedule(delay, timer);
-                    }
-                  }
-                }),
-        faulty(
-            "fires twice",
-            SchedulerContract::eachTimerComesBackOnceAsItWasSet,
-            sink ->
-                new CorrectScheduler(sink) {
-                  @Override
-                  void fire(String timer) {
-                    super.fire(timer);
-                    super.fire(timer);
-                  }
-                }),
-        faulty(
-            "keeps one of two equal timers",
-            SchedulerContract::equalTimersAreTwoTimers,
-            sink ->
-                new CorrectScheduler(sink) {
-                  private final Set<String> timers = new HashSet<>();
+    private record Timer(Duration at, long number, String value) {}
 
-                  @Override
-                  public void schedule(Duration delay, String timer) {
-                    if (timers.add(timer)) {
-                      super.schedule(delay, timer);
-                    }
-                  }
-                }),
-        faulty(
-            "fires within schedule",
-            SchedulerContract::noTimerComesWithinTheCallThatSetsIt,
-            sink ->
-                new CorrectScheduler(sink) {
-                  @Override
-                  public void schedule(Duration delay, String timer) {
-                    if (delay.isPositive()) {
-                      super.schedule(delay, timer);
-                    } else {
-                      fire(timer);
-                    }
-                  }
-                }),
-        faulty(
-            "ignores timers that are set while it fires",
-            SchedulerContract::aTimerMaySetTheNext,
-            sink ->
-                new CorrectScheduler(sink) {
-                  private boolean firing;
+    private final @Nullable Bug bug;
+    private final PriorityQueue<Timer> timers =
+        new PriorityQueue<>(Comparator.comparing(Timer::at).thenComparingLong(Timer::number));
+    private Consumer<? super String> sink = timer -> {};
+    private Duration now = Duration.ZERO;
+    private long scheduled;
+    private boolean firing;
 
-                  @Override
-                  public void schedule(Duration delay, String timer) {
-                    if (!firing) {
-                      super.schedule(delay, timer);
-                    }
-                  }
-
-                  @Override
-                  void fire(String timer) {
-                    firing = true;
-                    super.fire(timer);
-                    firing = false;
-                  }
-                }),
-        faulty(
-            "ignores timers of a mapped scheduler",
-            SchedulerContract::timersOfAMappedSchedulerComeBackWrapped,
-            sink ->
-                new CorrectScheduler(sink) {
-                  @Override
-                  public <R> Scheduler<R> mapping(Function<? super R, ? extends String> wrap) {
-                    return (delay, timer) -> {};
-                  }
-                }));
-  }
-
-  static Stream<FaultyAdapter<SchedulerContract>> faultyDelays() {
-    return Stream.of(
-        faulty(
-            "fires early",
-            SchedulerContract::noTimerComesEarly,
-            sink ->
-                new CorrectScheduler(sink) {
-                  @Override
-                  public void schedule(Duration delay, String timer) {
-                    super.schedule(delay.minusNanos(1), timer);
-                  }
-                }),
-        faulty(
-            "ignores delays that are not positive",
-            SchedulerContract::aDelayOfZeroOrLessIsOverAtOnceWhateverElseIsSet,
-            sink ->
-                new CorrectScheduler(sink) {
-                  @Override
-                  public void schedule(Duration delay, String timer) {
-                    if (delay.isPositive()) {
-                      super.schedule(delay, timer);
-                    }
-                  }
-                }),
-        faulty(
-            "throws for delays above 292 years",
-            SchedulerContract::aDelayOfZeroOrLessIsOverAtOnceWhateverElseIsSet,
-            sink ->
-                new CorrectScheduler(sink) {
-                  @Override
-                  public void schedule(Duration delay, String timer) {
-                    super.schedule(Duration.ofNanos(delay.toNanos()), timer);
-                  }
-                }),
-        faulty(
-            "lets a timer wait for earlier ones",
-            SchedulerContract::aDelayOfZeroOrLessIsOverAtOnceWhateverElseIsSet,
-            sink ->
-                new CorrectScheduler(sink) {
-                  private Duration longest = Duration.ZERO;
-
-                  @Override
-                  public void schedule(Duration delay, String timer) {
-                    longest = longest.compareTo(delay) > 0 ? longest : delay;
-                    super.schedule(longest, timer);
-                  }
-                }));
-  }
-
-  private static FaultyAdapter<SchedulerContract> faulty(
-      String fault,
-      Consumer<SchedulerContract> test,
-      Function<Consumer<? super String>, CorrectScheduler> scheduler) {
-    return new FaultyAdapter<>(fault, new Contract(scheduler), test);
-  }
-
-  /** The contract of a scheduler in virtual time. */
-  static class Contract extends SchedulerContract {
-
-    private final Function<Consumer<? super String>, CorrectScheduler> factory;
-    private CorrectScheduler scheduler = new CorrectScheduler(timer -> {});
-
-    Contract(Function<Consumer<? super String>, CorrectScheduler> factory) {
-      this.factory = factory;
+    Contract(@Nullable Bug bug) {
+      this.bug = bug;
     }
 
     @Override
-    protected Scheduler<String> scheduler(Consumer<? super String> sink) {
-      scheduler = factory.apply(sink);
-      return scheduler;
+    protected Scheduler<String> scheduler(Consumer<? super String> given) {
+      sink = given;
+      return this;
     }
 
     @Override
-    protected Duration elapsed() {
-      return scheduler.now;
+    public void schedule(Duration delay, String timer) {
+      scheduled++;
+      if (bug == Bug.FIRES_WITHIN_SCHEDULE && !delay.isPositive()) {
+        sink.accept(timer);
+      } else if (!loses(delay, timer)) {
+        timers.add(new Timer(dueAt(delay), scheduled, timer));
+      }
+    }
+
+    private boolean loses(Duration delay, String timer) {
+      return switch (bug) {
+        case LOSES_EVERY_TENTH_TIMER -> scheduled % 10 == 0;
+        case MERGES_EQUAL_TIMERS -> timers.stream().map(Timer::value).anyMatch(timer::equals);
+        case IGNORES_TIMERS_WHILE_FIRING -> firing;
+        case IGNORES_ELAPSED_DELAYS -> !delay.isPositive();
+        case null, default -> false;
+      };
+    }
+
+    private Duration dueAt(Duration delay) {
+      Duration correct =
+          delay.isNegative() ? now : now.plus(Collections.min(List.of(delay, LONGEST)));
+      return switch (bug) {
+        case FIRES_EARLY -> correct.minusNanos(1);
+        case OVERFLOWS_ON_LONG_DELAYS -> now.plusNanos(delay.toNanos());
+        case WAITS_FOR_EARLIER_TIMERS ->
+            timers.stream().map(Timer::at).max(Duration::compareTo).orElse(correct);
+        case null, default -> correct;
+      };
+    }
+
+    @Override
+    public <R> Scheduler<R> mapping(Function<? super R, ? extends String> wrap) {
+      return bug == Bug.IGNORES_MAPPED_TIMERS
+          ? (delay, timer) -> {}
+          : Scheduler.super.mapping(wrap);
     }
 
     @Override
     protected boolean letTimePass() {
-      return scheduler.fireNext();
+      Timer next = timers.poll();
+      if (next != null) {
+        now = next.at();
+        firing = true;
+        Collections.nCopies(bug == Bug.FIRES_TWICE ? 2 : 1, next.value()).forEach(sink);
+        firing = false;
+      }
+      return next != null;
+    }
+
+    @Override
+    protected Duration elapsed() {
+      return now;
     }
 
     @Override
     protected Duration patience() {
       return Duration.ZERO;
-    }
-  }
-
-  /** Advances its time to the next timer. The faulty schedulers override its methods. */
-  static class CorrectScheduler implements Scheduler<String> {
-
-    private static final Duration LONGEST = Duration.ofDays(1_000);
-
-    private record Timer(Duration at, long number, String value) {}
-
-    private final PriorityQueue<Timer> timers =
-        new PriorityQueue<>(Comparator.comparing(Timer::at).thenComparingLong(Timer::number));
-    private final Consumer<? super String> sink;
-    private Duration now = Duration.ZERO;
-    private long nextNumber;
-
-    CorrectScheduler(Consumer<? super String> sink) {
-      this.sink = sink;
-    }
-
-    @Override
-    public void schedule(Duration delay, String timer) {
-      Duration bounded = delay.compareTo(LONGEST) > 0 ? LONGEST : delay;
-      timers.add(new Timer(bounded.isNegative() ? now : now.plus(bounded), nextNumber++, timer));
-    }
-
-    void fire(String timer) {
-      sink.accept(timer);
-    }
-
-    /** Returns false if there is no timer. */
-    final boolean fireNext() {
-      Timer next = timers.poll();
-      if (next != null) {
-        now = next.at();
-        fire(next.value());
-      }
-      return next != null;
     }
   }
 }

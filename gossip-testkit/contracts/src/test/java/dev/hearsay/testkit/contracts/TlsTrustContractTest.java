@@ -1,210 +1,129 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.contracts;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.TlsTrust;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@link TlsTrustContract} accepts a correct transport and detects faulty ones. */
 class TlsTrustContractTest {
 
+  /** A bug and the contract test that finds it. */
+  enum Bug {
+    TRUSTS_EVERY_CA(TlsTrustContract::whoWasTrustedAtFirstIsTrustedUntilTheFirstReplacement),
+    NEVER_REMOVES_A_CA(TlsTrustContract::aReplacementDecidesTheNextLinkAndTheOneAfterItToo),
+    REPLACES_ONLY_ONCE(TlsTrustContract::aReplacementDecidesTheNextLinkAndTheOneAfterItToo),
+    IGNORES_AN_EMPTY_LIST(TlsTrustContract::withoutCertificatesNobodyIsTrusted),
+    IGNORES_OTHER_THREADS(TlsTrustContract::anyThreadMayReplace),
+    READS_ONLY_THE_FIRST(
+        TlsTrustContract::allCertificatesOfAReplacementAreTrustedInWhateverFormTheyCome),
+    READS_ONLY_PEM(TlsTrustContract::allCertificatesOfAReplacementAreTrustedInWhateverFormTheyCome),
+    SKIPS_UNREADABLE_CERTIFICATES(TlsTrustContract::oneCertificateThatCannotBeReadReplacesNothing),
+    REPLACES_WHILE_READING(TlsTrustContract::oneCertificateThatCannotBeReadReplacesNothing);
+
+    private final Consumer<TlsTrustContract> test;
+
+    Bug(Consumer<TlsTrustContract> test) {
+      this.test = test;
+    }
+  }
+
   @Nested
   class WithACorrectTransport extends Contract {
     WithACorrectTransport() {
-      super(CorrectTrust::new);
+      super(null);
     }
   }
 
   @ParameterizedTest
-  @MethodSource({"faultyReplacements", "faultyCertificates"})
-  void faultIsDetected(FaultyAdapter<TlsTrustContract> transport) {
-    transport.assertDetected();
-  }
+  @EnumSource
+  void contractFindsTheBug(Bug bug) {
+    Contract contract = new Contract(bug);
 
-  static Stream<FaultyAdapter<TlsTrustContract>> faultyReplacements() {
-    return Stream.of(
-        faulty(
-            "trusts every authority",
-            TlsTrustContract::whoWasTrustedAtFirstIsTrustedUntilTheFirstReplacement,
-            () ->
-                new CorrectTrust() {
-                  @Override
-                  public boolean links(TlsTrustContract.Authority authority) {
-                    return true;
-                  }
-                }),
-        faulty(
-            "adds certificates and never removes any",
-            TlsTrustContract::aReplacementDecidesTheNextLinkAndTheOneAfterItToo,
-            () ->
-                new CorrectTrust() {
-                  @Override
-                  public void replaceTrusted(List<Bytes> certificates) {
-                    Set<TlsTrustContract.Authority> all = new LinkedHashSet<>(trusted);
-                    certificates.forEach(certificate -> all.add(read(certificate)));
-                    trusted = all;
-                  }
-                }),
-        faulty(
-            "replaces once only",
-            TlsTrustContract::aReplacementDecidesTheNextLinkAndTheOneAfterItToo,
-            () ->
-                new CorrectTrust() {
-                  private boolean replaced;
-
-                  @Override
-                  public void replaceTrusted(List<Bytes> certificates) {
-                    if (!replaced) {
-                      replaced = true;
-                      super.replaceTrusted(certificates);
-                    }
-                  }
-                }),
-        faulty(
-            "ignores an empty list",
-            TlsTrustContract::withoutCertificatesNobodyIsTrusted,
-            () ->
-                new CorrectTrust() {
-                  @Override
-                  public void replaceTrusted(List<Bytes> certificates) {
-                    if (!certificates.isEmpty()) {
-                      super.replaceTrusted(certificates);
-                    }
-                  }
-                }),
-        faulty(
-            "ignores calls of other threads",
-            TlsTrustContract::anyThreadMayReplace,
-            () ->
-                new CorrectTrust() {
-                  private final Thread creator = Thread.currentThread();
-
-                  @Override
-                  public void replaceTrusted(List<Bytes> certificates) {
-                    if (Thread.currentThread().equals(creator)) {
-                      super.replaceTrusted(certificates);
-                    }
-                  }
-                }));
-  }
-
-  static Stream<FaultyAdapter<TlsTrustContract>> faultyCertificates() {
-    return Stream.of(
-        faulty(
-            "reads the first certificate only",
-            TlsTrustContract::allCertificatesOfAReplacementAreTrustedInWhateverFormTheyCome,
-            () ->
-                new CorrectTrust() {
-                  @Override
-                  public void replaceTrusted(List<Bytes> certificates) {
-                    super.replaceTrusted(certificates.subList(0, 1));
-                  }
-                }),
-        faulty(
-            "reads PEM only",
-            TlsTrustContract::allCertificatesOfAReplacementAreTrustedInWhateverFormTheyCome,
-            () ->
-                new CorrectTrust() {
-                  @Override
-                  public void replaceTrusted(List<Bytes> certificates) {
-                    super.replaceTrusted(
-                        certificates.stream()
-                            .filter(bytes -> bytes.toUtf8().startsWith("PEM"))
-                            .toList());
-                  }
-                }),
-        faulty(
-            "skips certificates that it cannot read",
-            TlsTrustContract::oneCertificateThatCannotBeReadReplacesNothing,
-            () ->
-                new CorrectTrust() {
-                  @Override
-                  public void replaceTrusted(List<Bytes> certificates) {
-                    super.replaceTrusted(
-                        certificates.stream()
-                            .filter(bytes -> bytes.toUtf8().contains(" of "))
-                            .toList());
-                  }
-                }),
-        faulty(
-            "replaces before it has read all certificates",
-            TlsTrustContract::oneCertificateThatCannotBeReadReplacesNothing,
-            () ->
-                new CorrectTrust() {
-                  @Override
-                  public void replaceTrusted(List<Bytes> certificates) {
-                    Set<TlsTrustContract.Authority> next = new LinkedHashSet<>();
-                    trusted = next;
-                    certificates.forEach(certificate -> next.add(read(certificate)));
-                  }
-                }));
-  }
-
-  private static FaultyAdapter<TlsTrustContract> faulty(
-      String fault, Consumer<TlsTrustContract> test, Supplier<CorrectTrust> transport) {
-    return new FaultyAdapter<>(fault, new Contract(transport), test);
+    assertThatThrownBy(() -> bug.test.accept(contract)).isInstanceOf(AssertionError.class);
   }
 
   static class Contract extends TlsTrustContract {
+    private final @Nullable Bug bug;
 
-    private final Supplier<? extends Site> transports;
-
-    Contract(Supplier<? extends Site> transports) {
-      this.transports = transports;
+    Contract(@Nullable Bug bug) {
+      this.bug = bug;
     }
 
     @Override
     protected Site site() {
-      return transports.get();
-    }
-  }
-
-  /** Compares certificates by their text, without TLS. The faulty ones override its methods. */
-  static class CorrectTrust implements TlsTrustContract.Site, TlsTrust {
-
-    volatile Set<TlsTrustContract.Authority> trusted = Set.of(TlsTrustContract.Authority.FIRST);
-
-    @Override
-    public void replaceTrusted(List<Bytes> certificates) {
-      Set<TlsTrustContract.Authority> next = new LinkedHashSet<>();
-      certificates.forEach(certificate -> next.add(read(certificate)));
-      trusted = next;
+      return new TextSite();
     }
 
-    final TlsTrustContract.Authority read(Bytes certificate) {
-      return Arrays.stream(TlsTrustContract.Authority.values())
-          .filter(each -> certificate.equals(pem(each)) || certificate.equals(der(each)))
-          .findFirst()
-          .orElseThrow(() -> new IllegalArgumentException("no certificate: " + certificate));
-    }
+    /** Compares certificates by their text, without TLS. */
+    private final class TextSite implements Site, TlsTrust {
+      private final Thread creator = Thread.currentThread();
+      private volatile Set<Authority> trusted = Set.of(Authority.FIRST);
+      private int replacements;
 
-    @Override
-    public TlsTrust trust() {
-      return this;
-    }
+      @Override
+      public void replaceTrusted(List<Bytes> certificates) {
+        replacements++;
+        if ((bug == Bug.REPLACES_ONLY_ONCE && replacements > 1)
+            || (bug == Bug.IGNORES_AN_EMPTY_LIST && certificates.isEmpty())
+            || (bug == Bug.IGNORES_OTHER_THREADS && !Thread.currentThread().equals(creator))) {
+          return;
+        }
+        Set<Authority> next = new HashSet<>(bug == Bug.NEVER_REMOVES_A_CA ? trusted : Set.of());
+        if (bug == Bug.REPLACES_WHILE_READING) {
+          trusted = next;
+        }
+        considered(certificates.stream()).map(this::read).forEach(next::add);
+        trusted = next;
+      }
 
-    @Override
-    public Bytes pem(TlsTrustContract.Authority authority) {
-      return Bytes.utf8("PEM of " + authority);
-    }
+      private Stream<Bytes> considered(Stream<Bytes> all) {
+        return switch (bug) {
+          case READS_ONLY_THE_FIRST -> all.limit(1);
+          case READS_ONLY_PEM -> all.filter(bytes -> bytes.toUtf8().startsWith("PEM"));
+          case SKIPS_UNREADABLE_CERTIFICATES ->
+              all.filter(bytes -> bytes.toUtf8().contains(" of "));
+          case null, default -> all;
+        };
+      }
 
-    @Override
-    public Bytes der(TlsTrustContract.Authority authority) {
-      return Bytes.utf8("DER of " + authority);
-    }
+      private Authority read(Bytes certificate) {
+        return Arrays.stream(Authority.values())
+            .filter(each -> certificate.equals(pem(each)) || certificate.equals(der(each)))
+            .findFirst()
+            .orElseThrow(() -> new IllegalArgumentException("no certificate: " + certificate));
+      }
 
-    @Override
-    public boolean links(TlsTrustContract.Authority authority) {
-      return trusted.contains(authority);
+      @Override
+      public TlsTrust trust() {
+        return this;
+      }
+
+      @Override
+      public Bytes pem(Authority authority) {
+        return Bytes.utf8("PEM of " + authority);
+      }
+
+      @Override
+      public Bytes der(Authority authority) {
+        return Bytes.utf8("DER of " + authority);
+      }
+
+      @Override
+      public boolean links(Authority authority) {
+        return bug == Bug.TRUSTS_EVERY_CA || trusted.contains(authority);
+      }
     }
   }
 }

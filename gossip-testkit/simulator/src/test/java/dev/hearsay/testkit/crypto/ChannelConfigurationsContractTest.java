@@ -1,102 +1,137 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.crypto;
 
-import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.testkit.contracts.ChannelConfigurationsContract;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The contract finds each faulty adapter. */
 final class ChannelConfigurationsContractTest {
 
-  record Fault(
-      UnaryOperator<ChannelConfigurations> port, Consumer<ChannelConfigurationsContract> test) {
+  /** A bug and the contract test that finds it. */
+  enum Bug {
+    NEVER_FORGETS(
+        ChannelConfigurationsContract::anOrganizationIsTrustedFromItsFirstChannelToItsLast),
+    IGNORES_ALL(ChannelConfigurationsContract::membersReadTheChannelsOfTheirOrganizationOnly),
+    KEEPS_ORGANIZATIONS(
+        ChannelConfigurationsContract::aNewConfigurationTakesThePlaceOfTheFormerOne),
+    KEEPS_ONE_CHANNEL(ChannelConfigurationsContract::aConfigurationChangesItsOwnChannelOnly),
+    KEEPS_THE_FIRST_CONFIGURATION(
+        ChannelConfigurationsContract::aForgottenChannelIsReadByNobodyUntilItIsAcceptedAgain),
+    FORGETS_THE_LAST_CHANNEL(
+        ChannelConfigurationsContract::forgettingAnUnknownChannelChangesNothing),
+    LETS_ORDERERS_READ(ChannelConfigurationsContract::ordererOrganizationsAreTrustedButDoNotRead),
+    IGNORES_THE_RULES(ChannelConfigurationsContract::theRulesOfTheChannelDecideWhoReads),
+    FORGETS_BEFORE_CHECKING(
+        ChannelConfigurationsContract::anUnusableConfigurationIsRefusedAndTheFormerOneStays),
+    IGNORES_UNUSABLE_MSPS(
+        ChannelConfigurationsContract::anUnusableConfigurationIsRefusedAndTheFormerOneStays),
+    IGNORES_OTHER_THREADS(ChannelConfigurationsContract::channelsMayBeAcceptedByManyThreads);
 
-    @Override
-    public String toString() {
-      return port.apply(new BrokenChannelConfigurations(KeylessChannelsTest.newWorld().channels()))
-          .getClass()
-          .getSimpleName();
+    private final Consumer<ChannelConfigurationsContract> test;
+
+    Bug(Consumer<ChannelConfigurationsContract> test) {
+      this.test = test;
     }
   }
 
   @ParameterizedTest
-  @MethodSource("faults")
-  void faultyAdapterFailsTheContract(Fault fault) {
-    assertThatThrownBy(() -> fault.test().accept(under(fault.port())))
-        .isInstanceOf(AssertionError.class);
+  @EnumSource
+  void contractFindsTheBug(Bug bug) {
+    Contract contract = new Contract(bug);
+
+    assertThatThrownBy(() -> bug.test.accept(contract)).isInstanceOf(AssertionError.class);
   }
 
   @Test
-  void adapterThatChecksMspsPasses() {
-    assertThatCode(
-            under(BrokenChannelConfigurations.Correct::new)
-                ::anUnusableConfigurationIsRefusedAndTheFormerOneStays)
-        .doesNotThrowAnyException();
+  void adapterWithoutABugPasses() {
+    assertThat(Bug.values()).allSatisfy(bug -> bug.test.accept(new Contract(null)));
   }
 
-  static Stream<Fault> faults() {
-    return Stream.of(
-        new Fault(
-            BrokenChannelConfigurations.NeverForgets::new,
-            ChannelConfigurationsContract::anOrganizationIsTrustedFromItsFirstChannelToItsLast),
-        new Fault(
-            BrokenChannelConfigurations.IgnoresAll::new,
-            ChannelConfigurationsContract::membersReadTheChannelsOfTheirOrganizationOnly),
-        new Fault(
-            BrokenChannelConfigurations.KeepsOrganizations::new,
-            ChannelConfigurationsContract::aNewConfigurationTakesThePlaceOfTheFormerOne),
-        new Fault(
-            BrokenChannelConfigurations.KeepsOneChannel::new,
-            ChannelConfigurationsContract::aConfigurationChangesItsOwnChannelOnly),
-        new Fault(
-            BrokenChannelConfigurations.KeepsFirstConfiguration::new,
-            ChannelConfigurationsContract::aForgottenChannelIsReadByNobodyUntilItIsAcceptedAgain),
-        new Fault(
-            BrokenChannelConfigurations.ForgetsLastChannel::new,
-            ChannelConfigurationsContract::forgettingAnUnknownChannelChangesNothing),
-        new Fault(
-            BrokenChannelConfigurations.LetsOrderersRead::new,
-            ChannelConfigurationsContract::ordererOrganizationsAreTrustedButDoNotRead),
-        new Fault(
-            BrokenChannelConfigurations.IgnoresRules::new,
-            ChannelConfigurationsContract::theRulesOfTheChannelDecideWhoReads),
-        new Fault(
-            BrokenChannelConfigurations.ForgetsBeforeCheck::new,
-            ChannelConfigurationsContract::anUnusableConfigurationIsRefusedAndTheFormerOneStays),
-        new Fault(
-            BrokenChannelConfigurations.IgnoresUnusable::new,
-            ChannelConfigurationsContract::anUnusableConfigurationIsRefusedAndTheFormerOneStays),
-        new Fault(
-            BrokenChannelConfigurations.IgnoresOtherThreads::new,
-            ChannelConfigurationsContract::channelsMayBeAcceptedByManyThreads));
-  }
+  /** The contract for the keyless adapter, with a bug in front of it. It runs only one test. */
+  private static final class Contract extends ChannelConfigurationsContract
+      implements ChannelConfigurations {
+    private final @Nullable Bug bug;
+    private final World correct = KeylessChannelsTest.newWorld();
+    private final Thread creator = Thread.currentThread();
+    private final List<ChannelConfig> accepted = new CopyOnWriteArrayList<>();
 
-  private static ChannelConfigurationsContract under(UnaryOperator<ChannelConfigurations> fault) {
-    return new ChannelConfigurationsContract() {
-      @Override
-      protected World world() {
-        World w = KeylessChannelsTest.newWorld();
-        Organization unusable =
-            new Organization(
-                w.foreign().org(), BrokenChannelConfigurations.UNUSABLE, List.of(), List.of());
-        return new World(
-            fault.apply(w.channels()),
-            w.crypto(),
-            w.own(),
-            w.foreign(),
-            w.member(),
-            List.of(unusable));
+    Contract(@Nullable Bug bug) {
+      this.bug = bug;
+    }
+
+    @Override
+    protected World world() {
+      return new World(
+          this,
+          correct.crypto(),
+          correct.own(),
+          correct.foreign(),
+          correct.member(),
+          correct.unusable());
+    }
+
+    @Override
+    public void accept(ChannelConfig config) {
+      if (bug == Bug.KEEPS_ONE_CHANNEL || bug == Bug.FORGETS_BEFORE_CHECKING) {
+        accepted.forEach(former -> forget(former.channel()));
       }
-    };
+      if (!ignores(config)) {
+        correct.channels().accept(altered(config));
+        accepted.add(config);
+      }
+    }
+
+    private boolean ignores(ChannelConfig config) {
+      return switch (bug) {
+        case IGNORES_ALL -> true;
+        case KEEPS_THE_FIRST_CONFIGURATION -> !accepted.isEmpty();
+        case IGNORES_UNUSABLE_MSPS ->
+            !Collections.disjoint(config.applicationOrgs(), correct.unusable());
+        case IGNORES_OTHER_THREADS -> !Thread.currentThread().equals(creator);
+        case null, default -> false;
+      };
+    }
+
+    private ChannelConfig altered(ChannelConfig config) {
+      return switch (bug) {
+        case KEEPS_ORGANIZATIONS ->
+            withMoreReaders(
+                config, accepted.stream().flatMap(former -> former.applicationOrgs().stream()));
+        case LETS_ORDERERS_READ -> withMoreReaders(config, config.ordererOrgs().stream());
+        case IGNORES_THE_RULES -> withMoreReaders(config, Stream.empty());
+        case null, default -> config;
+      };
+    }
+
+    /** Returns a configuration with the default rules, which let all of its organizations read. */
+    private static ChannelConfig withMoreReaders(ChannelConfig config, Stream<Organization> more) {
+      List<Organization> readers =
+          Stream.concat(config.applicationOrgs().stream(), more).distinct().toList();
+      return new ChannelConfig(config.channel(), config.sequence(), readers, List.of());
+    }
+
+    @Override
+    public void forget(ChannelId channel) {
+      switch (bug) {
+        case NEVER_FORGETS -> {}
+        case FORGETS_THE_LAST_CHANNEL -> correct.channels().forget(accepted.getLast().channel());
+        case null, default -> correct.channels().forget(channel);
+      }
+    }
   }
 }

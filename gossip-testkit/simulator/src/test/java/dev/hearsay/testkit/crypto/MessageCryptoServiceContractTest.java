@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
@@ -12,171 +13,86 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.policy.Peers;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.port.SecurityCheck;
 import dev.hearsay.testkit.contracts.MessageCryptoServiceContract;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.opentest4j.TestAbortedException;
 
 /** The contract finds each faulty adapter. */
 final class MessageCryptoServiceContractTest {
 
-  @Test
-  void acceptingEverySignatureFails() {
-    var contract =
-        broken(correct ->
-            new Delegating(correct) {
-              @Override
-              public boolean verify(ValidatedIdentity author, Bytes signature, Bytes message) {
-                return true;
-              }
-            });
-    assertFails(contract::aSignatureIsForItsMessageAndItsAuthorOnly);
-    assertFails(contract::aDamagedSignatureIsRefusedWhateverTheDamage);
+  enum Bug {
+    ACCEPTS_EVERY_SIGNATURE,
+    IGNORES_BYTES_AFTER_A_SIGNATURE,
+    VERIFIES_ONLY_ITS_OWN_SIGNATURES,
+    REJECTS_EMPTY_MESSAGES,
+    SIGNS_THE_WHOLE_ARRAY,
+    ACCEPTS_EVERY_IDENTITY,
+    REJECTS_ITS_OWN_IDENTITY,
+    SAME_ID_FOR_ALL,
+    IDS_ONLY_FOR_TRUSTED_IDENTITIES,
+    ACCEPTS_EVERY_READER,
+    ACCEPTS_EVERY_BLOCK
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ACCEPTS_EVERY_SIGNATURE, aSignatureIsForItsMessageAndItsAuthorOnly",
+    "ACCEPTS_EVERY_SIGNATURE, aDamagedSignatureIsRefusedWhateverTheDamage",
+    "IGNORES_BYTES_AFTER_A_SIGNATURE, aDamagedSignatureIsRefusedWhateverTheDamage",
+    "VERIFIES_ONLY_ITS_OWN_SIGNATURES, whatAMemberSignsVerifiesEverywhere",
+    "REJECTS_EMPTY_MESSAGES, anEmptyMessageCanBeSigned",
+    "SIGNS_THE_WHOLE_ARRAY, aWindowOnALargerArrayIsSignedLikeItsCopy",
+    "ACCEPTS_EVERY_IDENTITY, anIdentityOfAnOrganizationThatIsNotTrustedIsForeign",
+    "ACCEPTS_EVERY_IDENTITY, aRevokedIdentityIsRefusedAsRevoked",
+    "ACCEPTS_EVERY_IDENTITY, anIdentityThatItsOrganizationDidNotIssueIsRefused",
+    "ACCEPTS_EVERY_IDENTITY, bytesThatAreNoIdentityHaveNoPkiIdAndAreRefused",
+    "ACCEPTS_EVERY_IDENTITY, membersOfTrustedOrganizationsAreValidAndKnowTheirOrganization",
+    "ACCEPTS_EVERY_IDENTITY, expiryIsToldAndNotJudged",
+    "REJECTS_ITS_OWN_IDENTITY, theOwnIdentityIsValid",
+    "SAME_ID_FOR_ALL, aPkiIdIsThirtyTwoBytesAndTheSameForAllNodes",
+    "SAME_ID_FOR_ALL, bytesThatAreNoIdentityHaveNoPkiIdAndAreRefused",
+    "IDS_ONLY_FOR_TRUSTED_IDENTITIES, aPkiIdNeedsNoTrust",
+    "ACCEPTS_EVERY_READER, applicationOrganizationsReadTheirChannel",
+    "ACCEPTS_EVERY_BLOCK, aBlockBelongsToItsChannelAndNumber",
+    "ACCEPTS_EVERY_BLOCK, aDamagedBlockIsRefused"
+  })
+  void contractFindsTheBug(Bug bug, String test) throws NoSuchMethodException {
+    Method method = Contract.class.getMethod(test);
+
+    assertThatThrownBy(() -> method.invoke(new Contract(bug)))
+        .cause()
+        .isInstanceOf(AssertionError.class);
   }
 
   @Test
-  void acceptingTrailingBytesAfterASignatureFails() {
-    var contract =
-        broken(correct ->
-            new Delegating(correct) {
-              @Override
-              public boolean verify(ValidatedIdentity author, Bytes signature, Bytes message) {
-                int length = Math.min(32, signature.length());
-                return correct.verify(author, signature.slice(0, length), message);
-              }
-            });
-    assertFails(contract::aDamagedSignatureIsRefusedWhateverTheDamage);
-  }
+  void countingSignersWithoutVerifyingThemFails() {
+    Contract contract =
+        new Contract(null) {
+          @Override
+          public Optional<Signers> signers(ChannelId channel, List<SignedData> signatures) {
+            OrgId org = self().org();
+            return Optional.of(
+                new Peers(
+                    signatures.stream().map(each -> new Peers.Peer(org, each.signer())).toList()));
+          }
+        };
 
-  @Test
-  void acceptingEveryIdentityFails() {
-    var contract =
-        broken(correct ->
-            new Delegating(correct) {
-              @Override
-              public IdentityVerdict validate(PeerIdentity identity) {
-                return new IdentityVerdict.Valid(correct.self());
-              }
-            });
-    assertFails(contract::anIdentityOfAnOrganizationThatIsNotTrustedIsForeign);
-    assertFails(contract::aRevokedIdentityIsRefusedAsRevoked);
-    assertFails(contract::anIdentityThatItsOrganizationDidNotIssueIsRefused);
-    assertFails(contract::bytesThatAreNoIdentityHaveNoPkiIdAndAreRefused);
-    assertFails(contract::membersOfTrustedOrganizationsAreValidAndKnowTheirOrganization);
-    assertFails(contract::expiryIsToldAndNotJudged);
-  }
-
-  @Test
-  void oneIdForAllIdentitiesFails() {
-    var contract =
-        broken(correct ->
-            new Delegating(correct) {
-              @Override
-              public Optional<PkiId> pkiIdOf(PeerIdentity identity) {
-                return Optional.of(correct.self().pkiId());
-              }
-            });
-    assertFails(contract::aPkiIdIsThirtyTwoBytesAndTheSameForAllNodes);
-    assertFails(contract::bytesThatAreNoIdentityHaveNoPkiIdAndAreRefused);
-  }
-
-  @Test
-  void acceptingAnyBlockAndAnyReaderFails() {
-    var contract =
-        broken(correct ->
-            new Delegating(correct) {
-              @Override
-              public boolean verifyByChannel(
-                  ChannelId channel, PeerIdentity author, Bytes signature, Bytes message) {
-                return true;
-              }
-
-              @Override
-              public BlockVerdict verifyBlock(ChannelId channel, long number, Bytes block) {
-                return new BlockVerdict.Valid();
-              }
-            });
-    assertFails(contract::applicationOrganizationsReadTheirChannel);
-    assertFails(contract::aBlockBelongsToItsChannelAndNumber);
-    assertFails(contract::aDamagedBlockIsRefused);
-  }
-
-  @Test
-  void rejectingTheOwnIdentityFails() {
-    var contract =
-        broken(correct ->
-            new Delegating(correct) {
-              @Override
-              public IdentityVerdict validate(PeerIdentity identity) {
-                return identity.equals(correct.self().identity())
-                    ? new IdentityVerdict.Refused(Rejection.INVALID_IDENTITY, "the own identity")
-                    : correct.validate(identity);
-              }
-            });
-    assertFails(contract::theOwnIdentityIsValid);
-  }
-
-  @Test
-  void idsOnlyForTrustedIdentitiesFail() {
-    var contract =
-        broken(correct ->
-            new Delegating(correct) {
-              @Override
-              public Optional<PkiId> pkiIdOf(PeerIdentity identity) {
-                return correct.validate(identity) instanceof IdentityVerdict.Valid
-                    ? correct.pkiIdOf(identity)
-                    : Optional.empty();
-              }
-            });
-    assertFails(contract::aPkiIdNeedsNoTrust);
-  }
-
-  @Test
-  void verifyingOnlyOwnSignaturesFails() {
-    var contract =
-        broken(correct ->
-            new Delegating(correct) {
-              @Override
-              public boolean verify(ValidatedIdentity author, Bytes signature, Bytes message) {
-                return author.equals(correct.self()) && correct.verify(author, signature, message);
-              }
-            });
-    assertFails(contract::whatAMemberSignsVerifiesEverywhere);
-  }
-
-  @Test
-  void rejectingSignaturesOfEmptyMessagesFails() {
-    var contract =
-        broken(correct ->
-            new Delegating(correct) {
-              @Override
-              public boolean verify(ValidatedIdentity author, Bytes signature, Bytes message) {
-                return !message.isEmpty() && correct.verify(author, signature, message);
-              }
-            });
-    assertFails(contract::anEmptyMessageCanBeSigned);
-  }
-
-  @Test
-  void signingTheWholeArrayAroundAMessageFails() {
-    var contract =
-        broken(correct ->
-            new Delegating(correct) {
-              @Override
-              public Bytes sign(Bytes message) {
-                return correct.sign(message.read((array, offset, length) -> Bytes.copyOf(array)));
-              }
-            });
-    assertFails(contract::aWindowOnALargerArrayIsSignedLikeItsCopy);
+    assertThatThrownBy(contract::signersAreMembersWithValidSignaturesEachOnce)
+        .isInstanceOf(AssertionError.class);
   }
 
   @Test
   void theTestsOfAMissingCheckAreSkippedWithTheReason() {
-    var contract = broken(correct -> new Delegating(correct) {});
+    Contract contract = new Contract(null);
 
     assertSkipped(
         contract::signersAreMembersWithValidSignaturesEachOnce,
@@ -197,33 +113,14 @@ final class MessageCryptoServiceContractTest {
   }
 
   @Test
-  void countingSignersWithoutVerifyingThemFails() {
-    var contract =
-        broken(correct ->
-            new Delegating(correct) {
-              @Override
-              public Optional<Signers> signers(ChannelId channel, List<SignedData> signatures) {
-                return Optional.of(
-                    new Peers(
-                        signatures.stream()
-                            .map(signed -> new Peers.Peer(correct.self().org(), signed.signer()))
-                            .toList()));
-              }
-            });
-
-    assertFails(contract::signersAreMembersWithValidSignaturesEachOnce);
-  }
-
-  @Test
   void aTestWithoutItsInputIsSkippedWithTheMethodToOverride() {
-    var contract =
-        broken(correct ->
-            new Delegating(correct) {
-              @Override
-              public BlockVerdict verifyHeader(ChannelId channel, long number, Bytes header) {
-                return correct.verifyBlock(channel, number, header);
-              }
-            });
+    Contract contract =
+        new Contract(null) {
+          @Override
+          public BlockVerdict verifyHeader(ChannelId channel, long number, Bytes header) {
+            return verifyBlock(channel, number, header);
+          }
+        };
 
     assertSkipped(contract::aHeaderIsVerifiedWithoutTheDataOfItsBlock, "blockWithoutData()");
   }
@@ -232,37 +129,29 @@ final class MessageCryptoServiceContractTest {
     assertThatThrownBy(test).isInstanceOf(TestAbortedException.class).hasMessageContaining(reason);
   }
 
-  private static void assertFails(ThrowingCallable test) {
-    assertThatThrownBy(test).isInstanceOf(AssertionError.class);
-  }
+  /** The contract for an adapter that implements only the mandatory methods, and has one bug. */
+  private static class Contract extends MessageCryptoServiceContract
+      implements MessageCryptoService {
+    private final @Nullable Bug bug;
+    private final World w = KeylessCryptoTest.worldOf(new KeylessFixture(CHANNEL));
+    private final MessageCryptoService correct = w.own();
 
-  private static MessageCryptoServiceContract broken(
-      Function<MessageCryptoService, MessageCryptoService> fault) {
-    return new MessageCryptoServiceContract() {
-      @Override
-      protected World world() {
-        World w = KeylessCryptoTest.worldOf(new KeylessFixture(CHANNEL));
-        return new World(
-            fault.apply(w.own()),
-            w.colleague(),
-            w.other(),
-            w.strange(),
-            w.revoked(),
-            w.expired(),
-            w.expiredAt(),
-            w.forged(),
-            w.block());
-      }
-    };
-  }
+    Contract(@Nullable Bug bug) {
+      this.bug = bug;
+    }
 
-  /** Forwards to a correct adapter; a subclass adds one fault. */
-  private abstract static class Delegating implements MessageCryptoService {
-
-    private final MessageCryptoService correct;
-
-    Delegating(MessageCryptoService correct) {
-      this.correct = correct;
+    @Override
+    protected World world() {
+      return new World(
+          this,
+          w.colleague(),
+          w.other(),
+          w.strange(),
+          w.revoked(),
+          w.expired(),
+          w.expiredAt(),
+          w.forged(),
+          w.block());
     }
 
     @Override
@@ -272,33 +161,55 @@ final class MessageCryptoServiceContractTest {
 
     @Override
     public Optional<PkiId> pkiIdOf(PeerIdentity identity) {
-      return correct.pkiIdOf(identity);
+      return switch (bug) {
+        case SAME_ID_FOR_ALL -> Optional.of(self().pkiId());
+        case IDS_ONLY_FOR_TRUSTED_IDENTITIES ->
+            correct
+                .pkiIdOf(identity)
+                .filter(_ -> validate(identity) instanceof IdentityVerdict.Valid);
+        case null, default -> correct.pkiIdOf(identity);
+      };
     }
 
     @Override
     public IdentityVerdict validate(PeerIdentity identity) {
-      return correct.validate(identity);
+      if (bug == Bug.REJECTS_ITS_OWN_IDENTITY && identity.equals(self().identity())) {
+        return new IdentityVerdict.Refused(Rejection.INVALID_IDENTITY, "its own identity");
+      }
+      return correct.validate(bug == Bug.ACCEPTS_EVERY_IDENTITY ? self().identity() : identity);
     }
 
     @Override
     public Bytes sign(Bytes message) {
-      return correct.sign(message);
+      Bytes wholeArray = message.read((array, offset, length) -> Bytes.copyOf(array));
+      return correct.sign(bug == Bug.SIGNS_THE_WHOLE_ARRAY ? wholeArray : message);
     }
 
     @Override
     public boolean verify(ValidatedIdentity author, Bytes signature, Bytes message) {
-      return correct.verify(author, signature, message);
+      boolean isValid = correct.verify(author, signature, message);
+      return switch (bug) {
+        case ACCEPTS_EVERY_SIGNATURE -> true;
+        case IGNORES_BYTES_AFTER_A_SIGNATURE ->
+            correct.verify(author, signature.slice(0, Math.min(32, signature.length())), message);
+        case VERIFIES_ONLY_ITS_OWN_SIGNATURES -> isValid && author.equals(self());
+        case REJECTS_EMPTY_MESSAGES -> isValid && !message.isEmpty();
+        case null, default -> isValid;
+      };
     }
 
     @Override
     public boolean verifyByChannel(
         ChannelId channel, PeerIdentity author, Bytes signature, Bytes message) {
-      return correct.verifyByChannel(channel, author, signature, message);
+      return bug == Bug.ACCEPTS_EVERY_READER
+          || correct.verifyByChannel(channel, author, signature, message);
     }
 
     @Override
     public BlockVerdict verifyBlock(ChannelId channel, long number, Bytes block) {
-      return correct.verifyBlock(channel, number, block);
+      return bug == Bug.ACCEPTS_EVERY_BLOCK
+          ? new BlockVerdict.Valid()
+          : correct.verifyBlock(channel, number, block);
     }
   }
 }

@@ -2,7 +2,6 @@
 package dev.hearsay.testkit.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.provider.TransportProvider;
@@ -21,13 +20,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
-import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** {@link TransportContract} finds each bug that is planted in the byte stream of TCP. */
@@ -63,55 +58,35 @@ class ByteStreamContractTest {
   @ParameterizedTest
   @EnumSource
   void contractFindsTheBug(Bug bug) {
-    assertThat(run(bug.name(), Stream.of(bug.test)).getFailures())
-        .singleElement()
-        .extracting(TestExecutionSummary.Failure::getException)
-        .isInstanceOf(AssertionError.class);
+    PlantedBug.assertFinds(Planted.class, bug, bug.test);
   }
 
   @Test
   void transportWithoutABugPassesTheSameTests() {
-    List<String> tests = Stream.of(Bug.values()).map(bug -> bug.test).distinct().toList();
-
-    assertThat(run("NONE", tests.stream()).getTestsSucceededCount()).isEqualTo(tests.size());
+    PlantedBug.assertPassesWithoutABug(Planted.class, Stream.of(Bug.values()).map(bug -> bug.test));
   }
 
   @Test
   void brokenStreamSkipsTheTestsThatStartNodes() {
     Bug bug = Bug.READ_RETURNS_ZERO_AT_THE_END;
 
-    TestExecutionSummary summary = run(bug.name(), Stream.of("dialToNobodyFailsOnce", bug.test));
+    TestExecutionSummary summary =
+        PlantedBug.run(Planted.class, bug, Stream.of("dialToNobodyFailsOnce", bug.test));
 
     assertThat(summary.getTestsFailedCount()).isOne();
     assertThat(summary.getTestsSkippedCount()).isOne();
   }
 
-  private static TestExecutionSummary run(String bug, Stream<String> tests) {
-    SummaryGeneratingListener listener = new SummaryGeneratingListener();
-    LauncherFactory.create()
-        .execute(
-            LauncherDiscoveryRequestBuilder.request()
-                .selectors(tests.map(test -> selectMethod(Planted.class, test)).toList())
-                .configurationParameter("bug", bug)
-                .build(),
-            listener);
-    return listener.getSummary();
-  }
-
-  /** The contract for a TCP transport with the bug in the configuration parameter "bug". */
+  /** The contract for a TCP transport with one planted bug. */
   static final class Planted extends TransportContract implements StreamTransport {
     private final TcpTransport tcp = new TcpTransport();
     private final List<Server> servers = new CopyOnWriteArrayList<>();
     private final List<SocketChannel> sockets = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> testEnded = new CompletableFuture<>();
-    private volatile String planted = "";
-
-    @RegisterExtension
-    final BeforeEachCallback plant =
-        context -> planted = context.getConfigurationParameter("bug").orElseThrow();
+    @RegisterExtension final PlantedBug planted = new PlantedBug();
 
     private boolean has(Bug bug) {
-      return planted.equals(bug.name());
+      return planted.get(Bug.class) == bug;
     }
 
     @AfterEach
@@ -129,7 +104,7 @@ class ByteStreamContractTest {
 
     @Override
     protected Duration byteStreamTimeout() {
-      return planted.equals("NONE") ? super.byteStreamTimeout() : Duration.ofMillis(250);
+      return planted.get(Bug.class) == null ? super.byteStreamTimeout() : Duration.ofMillis(250);
     }
 
     @Override

@@ -2,6 +2,7 @@
 package dev.hearsay.testkit.memory;
 
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.port.Comm;
 import dev.hearsay.testkit.contracts.CommContract;
 import dev.hearsay.testkit.contracts.CommStation;
 
@@ -19,12 +20,16 @@ class MemoryCommTest extends CommContract {
   @Override
   protected CommStation newStation(String name) {
     Endpoint endpoint = Endpoint.of(name, 7051);
-    return CommStation.of(network.join(name, endpoint), () -> endpoint);
+    return station(network.join(name, endpoint), endpoint);
   }
 
   @Override
   protected CommStation rivalOf(CommStation running) {
-    return CommStation.of(network.join("rival", running.endpoint()), running::endpoint);
+    return station(network.join("rival", running.endpoint()), running.endpoint());
+  }
+
+  CommStation station(Comm comm, Endpoint endpoint) {
+    return CommStation.of(comm, () -> endpoint);
   }
 
   @Override

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.memory;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
-
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
@@ -17,53 +14,49 @@ import dev.hearsay.socket.TcpTransport;
 import dev.hearsay.testkit.contracts.TransportContract;
 import java.io.IOException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
-import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
-import org.junit.platform.launcher.listeners.TestExecutionSummary;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * {@link TransportContract} finds the bug that has been planted in each of these TCP transports.
- */
+/** {@link TransportContract} finds each bug that is planted in a TCP transport. */
 class TransportContractTest {
 
-  static Stream<Arguments> bugs() {
-    return Stream.of(
-        Arguments.of(SmallFrameLimitForDialer.class, "largeEnvelopeReachesTheDialerToo"),
-        Arguments.of(NoHostNameCheck.class, "serverCertificateMustBeValidForTheDialedHost"),
-        Arguments.of(SwappedHashes.class, "hashesAreThoseOfTheClientAndServerCertificates"),
-        Arguments.of(LongReasonIsLost.class, "beginningOfAVeryLongAbortReasonArrives"));
+  /** A bug and the contract test that finds it. */
+  enum Bug {
+    /** The server's frame limit was raised, but the client still has its library's default. */
+    SMALL_FRAME_LIMIT_FOR_THE_DIALER("largeEnvelopeReachesTheDialerToo"),
+    /** Verifies the server's certificate against the name in it instead of the dialed host. */
+    NO_HOST_NAME_CHECK("serverCertificateMustBeValidForTheDialedHost"),
+    /** Both sides swap the hashes, so they still agree with each other. */
+    SWAPPED_HASHES("hashesAreThoseOfTheClientAndServerCertificates"),
+    /** Sends no reason if it exceeds the 123 bytes that fit in a WebSocket close frame. */
+    LONG_REASON_IS_LOST("beginningOfAVeryLongAbortReasonArrives");
+
+    private final String test;
+
+    Bug(String test) {
+      this.test = test;
+    }
   }
 
   @ParameterizedTest
-  @MethodSource("bugs")
-  void contractFindsTheBug(Class<?> broken, String test) {
-    assertThat(run(Correct.class, test).getTestsSucceededCount()).isOne();
-    assertThat(run(broken, test).getFailures())
-        .singleElement()
-        .extracting(TestExecutionSummary.Failure::getException)
-        .isInstanceOf(AssertionError.class);
+  @EnumSource
+  void contractFindsTheBug(Bug bug) {
+    PlantedBug.assertFinds(Planted.class, bug, bug.test);
   }
 
-  private static TestExecutionSummary run(Class<?> contract, String test) {
-    SummaryGeneratingListener listener = new SummaryGeneratingListener();
-    LauncherFactory.create()
-        .execute(
-            LauncherDiscoveryRequestBuilder.request()
-                .selectors(selectMethod(contract, test))
-                .build(),
-            listener);
-    return listener.getSummary();
+  @Test
+  void transportWithoutABugPassesTheSameTests() {
+    PlantedBug.assertPassesWithoutABug(Planted.class, Stream.of(Bug.values()).map(bug -> bug.test));
   }
 
-  /** The contract for a TCP transport to which subclasses add a bug. */
-  static class Correct extends TransportContract implements StreamTransport {
+  /** The contract for a TCP transport with one planted bug. */
+  static final class Planted extends TransportContract implements StreamTransport {
+    @RegisterExtension final PlantedBug planted = new PlantedBug();
 
-    Comm withBug(Comm correct) {
-      return new ModifiedComm(correct);
+    private boolean has(Bug bug) {
+      return planted.get(Bug.class) == bug;
     }
 
     @Override
@@ -89,65 +82,42 @@ class TransportContractTest {
     @Override
     public TransportAdapter create(ConfiguredNode node) {
       TransportAdapter correct = StreamTransport.super.create(node);
-      return new TransportAdapter(withBug(correct.comm()), correct.trust(), correct.port());
+      return new TransportAdapter(new BuggyComm(correct.comm()), correct.trust(), correct.port());
     }
-  }
 
-  /** The server's frame limit was raised, but the client still has its library's default. */
-  static final class SmallFrameLimitForDialer extends Correct {
-    @Override
-    Comm withBug(Comm correct) {
-      return new ModifiedComm(correct) {
-        @Override
-        public void received(LinkId link, Envelope envelope) {
-          if (!link.isInbound() && envelope.weight() > 65_536) {
-            abort(link, "frame too large");
-          } else {
-            super.received(link, envelope);
-          }
-        }
-      };
-    }
-  }
+    private final class BuggyComm extends ModifiedComm {
+      BuggyComm(Comm correct) {
+        super(correct);
+      }
 
-  /** Verifies the server's certificate against the name in it instead of the dialed host. */
-  static final class NoHostNameCheck extends Correct {
-    @Override
-    Comm withBug(Comm correct) {
-      return new ModifiedComm(correct) {
-        @Override
-        public void dial(LinkId link, Endpoint endpoint) {
-          super.dial(link, Endpoint.of("other.invalid", endpoint.port()));
-        }
-      };
-    }
-  }
+      @Override
+      public void dial(LinkId link, Endpoint endpoint) {
+        Endpoint other = Endpoint.of("other.invalid", endpoint.port());
+        super.dial(link, has(Bug.NO_HOST_NAME_CHECK) ? other : endpoint);
+      }
 
-  /** Both sides swap the hashes, so they still agree with each other. */
-  static final class SwappedHashes extends Correct {
-    @Override
-    Comm withBug(Comm correct) {
-      return new ModifiedComm(correct) {
-        @Override
-        public void linkUp(LinkId link, LinkInfo info) {
-          super.linkUp(
-              link,
-              new LinkInfo(true, info.remoteTlsHash(), info.ownTlsHash(), info.remoteAddress()));
-        }
-      };
-    }
-  }
+      @Override
+      public void abort(LinkId link, String reason) {
+        super.abort(link, has(Bug.LONG_REASON_IS_LOST) && reason.length() > 123 ? "" : reason);
+      }
 
-  /** Sends no reason if it exceeds the 123 bytes that fit in a WebSocket close frame. */
-  static final class LongReasonIsLost extends Correct {
-    @Override
-    Comm withBug(Comm correct) {
-      return new ModifiedComm(correct) {
-        @Override
-        public void abort(LinkId link, String reason) {
-          super.abort(link, reason.length() <= 123 ? reason : "");
+      @Override
+      public void linkUp(LinkId link, LinkInfo info) {
+        LinkInfo swapped =
+            new LinkInfo(true, info.remoteTlsHash(), info.ownTlsHash(), info.remoteAddress());
+        super.linkUp(link, has(Bug.SWAPPED_HASHES) ? swapped : info);
+      }
+
+      @Override
+      public void received(LinkId link, Envelope envelope) {
+        if (has(Bug.SMALL_FRAME_LIMIT_FOR_THE_DIALER)
+            && !link.isInbound()
+            && envelope.weight() > 65_536) {
+          abort(link, "frame too large");
+        } else {
+          super.received(link, envelope);
         }
-      };
+      }
     }
   }
 }
