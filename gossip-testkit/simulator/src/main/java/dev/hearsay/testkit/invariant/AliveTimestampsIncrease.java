@@ -13,18 +13,12 @@ import java.util.Map;
  * Checks that the heartbeats that a node signs have strictly increasing timestamps between
  * restarts. Heartbeats may still be sent out of order, because some have to wait for a link.
  */
-final class AliveTimestampsIncrease implements Invariant {
+final class AliveTimestampsIncrease extends ReportingInvariant {
 
-  private final ViolationReporter reporter;
   private final Map<String, PeerTime> newest = new HashMap<>();
 
   AliveTimestampsIncrease(ViolationReporter reporter) {
-    this.reporter = reporter;
-  }
-
-  @Override
-  public String name() {
-    return "heartbeat timestamps increase";
+    super("heartbeat timestamps increase", reporter);
   }
 
   @Override
@@ -43,7 +37,7 @@ final class AliveTimestampsIncrease implements Invariant {
   private void check(String node, PeerTime time) {
     PeerTime former = newest.put(node, time);
     if (former != null && !time.isAfter(former)) {
-      reporter.report(this, node + " signed " + time + " after " + former, node);
+      report(node + " signed " + time + " after " + former, node);
     }
   }
 }

@@ -25,7 +25,7 @@ import java.util.Set;
  * adversary may request any number of copies.
  */
 @InternalApi
-public final class BlockTrafficIsBounded implements Invariant {
+public final class BlockTrafficIsBounded extends ReportingInvariant {
 
   /** The number of bytes that a correct implementation may send. */
   public interface Budget {
@@ -43,7 +43,6 @@ public final class BlockTrafficIsBounded implements Invariant {
   private final Simulation simulation;
   private final ExpectedState expected;
   private final Budget budget;
-  private final ViolationReporter reporter;
   private final Map<OrgId, Account> accounts = new HashMap<>();
 
   private record Block(ChannelId channel, long number) {}
@@ -61,15 +60,10 @@ public final class BlockTrafficIsBounded implements Invariant {
   /** Creates the invariant, which reports each organization at most once. */
   public BlockTrafficIsBounded(
       Simulation simulation, ExpectedState expected, Budget budget, ViolationReporter reporter) {
+    super("block traffic is bounded", reporter);
     this.simulation = simulation;
     this.expected = expected;
     this.budget = budget;
-    this.reporter = reporter;
-  }
-
-  @Override
-  public String name() {
-    return "block traffic is bounded";
   }
 
   private Account account(SimulatedNode node) {
@@ -105,8 +99,7 @@ public final class BlockTrafficIsBounded implements Invariant {
     account.sent += WireSize.of(sent.envelope());
     if (account.sent > account.allowed && !account.isReported) {
       account.isReported = true;
-      reporter.report(
-          this,
+      report(
           "%s has sent %s bytes for %s blocks; at most %s are allowed"
               .formatted(sent.sender().org(), account.sent, account.blocks.size(), account.allowed),
           sent.sender().name(),

@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
  * before the missing blocks expire and stop being recoverable.
  */
 @InternalApi
-public final class BlocksKeepArriving implements Invariant {
+public final class BlocksKeepArriving extends ReportingInvariant {
 
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
@@ -29,7 +29,6 @@ public final class BlocksKeepArriving implements Invariant {
   private final RecoverableBlocks blocks;
   private final Duration longestStall;
   private final BooleanSupplier isFaultActive;
-  private final ViolationReporter reporter;
 
   /**
    * For each member that is missing blocks, the time at which it began waiting for its next block.
@@ -53,17 +52,12 @@ public final class BlocksKeepArriving implements Invariant {
       Duration longestStall,
       BooleanSupplier isFaultActive,
       ViolationReporter reporter) {
+    super("blocks keep arriving", reporter);
     this.simulation = simulation;
     this.expected = expected;
     this.blocks = blocks;
     this.longestStall = longestStall;
     this.isFaultActive = isFaultActive;
-    this.reporter = reporter;
-  }
-
-  @Override
-  public String name() {
-    return "blocks keep arriving";
   }
 
   @Override
@@ -101,8 +95,7 @@ public final class BlocksKeepArriving implements Invariant {
     Duration stall = now.minus(stalledSince.computeIfAbsent(member, absent -> now));
     if (stall.compareTo(longestStall) > 0) {
       stalledSince.remove(member);
-      reporter.report(
-          this,
+      report(
           "%s is missing %s of %s and has received no block for %s s"
               .formatted(node.name(), missing, channel, stall.toSeconds()),
           node.name());

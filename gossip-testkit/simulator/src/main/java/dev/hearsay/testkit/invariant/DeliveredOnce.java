@@ -18,20 +18,14 @@ import java.util.Map;
  * or leaves the channel in between. If a block was withdrawn, a block with the same number may be
  * delivered again.
  */
-final class DeliveredOnce implements Invariant {
+final class DeliveredOnce extends ReportingInvariant {
 
-  private final ViolationReporter reporter;
   private final Map<String, Map<Subscriber, BitSet>> delivered = new HashMap<>();
 
   private record Subscriber(ChannelId channel, long subscription) {}
 
   DeliveredOnce(ViolationReporter reporter) {
-    this.reporter = reporter;
-  }
-
-  @Override
-  public String name() {
-    return "each block is delivered at most once";
+    super("each block is delivered at most once", reporter);
   }
 
   @Override
@@ -66,8 +60,7 @@ final class DeliveredOnce implements Invariant {
       BitSet numbers = numbers(node, subscription, message.channel());
       int number = (int) payload.number();
       if (number < 0 || numbers.get(number)) {
-        reporter.report(
-            this, node.name() + " delivered block " + payload.number() + " again", node.name());
+        report(node.name() + " delivered block " + payload.number() + " again", node.name());
       } else {
         numbers.set(number);
       }

@@ -39,7 +39,7 @@ import java.util.TreeSet;
  * valid handshake. The parts of a large block do not count as blocks either, but the parts listed
  * in one manifest may be assembled into one block.
  */
-final class DropsAreCounted implements Invariant {
+final class DropsAreCounted extends ReportingInvariant {
 
   /**
    * The reasons for which a node rejects a whole message, including all of its blocks, but reports
@@ -62,7 +62,6 @@ final class DropsAreCounted implements Invariant {
 
   private static final int MAX_MANIFESTS = 1_024;
 
-  private final ViolationReporter reporter;
   private final Map<String, Account> accounts = new LinkedHashMap<>();
 
   /** The events that a node emitted in the current step, and the blocks that it is verifying. */
@@ -105,12 +104,7 @@ final class DropsAreCounted implements Invariant {
   }
 
   DropsAreCounted(ViolationReporter reporter) {
-    this.reporter = reporter;
-  }
-
-  @Override
-  public String name() {
-    return "every drop is counted with a reason";
+    super("every drop is counted with a reason", reporter);
   }
 
   @Override
@@ -167,7 +161,7 @@ final class DropsAreCounted implements Invariant {
       account.mayAssemble -= assembled;
       account.pending += assembled;
       if (account.pending < 0) {
-        reporter.report(this, node.name() + " decided more blocks than it received", node.name());
+        report(node.name() + " decided more blocks than it received", node.name());
         account.pending = 0;
       }
     }
@@ -178,7 +172,7 @@ final class DropsAreCounted implements Invariant {
     for (Rejection reason : new TreeSet<>(account.dropped)) {
       int count = Collections.frequency(account.dropped, reason);
       if (Collections.frequency(account.rejected, reason) < count) {
-        reporter.report(this, node + " dropped " + count + " for " + reason + " silently", node);
+        report(node + " dropped " + count + " for " + reason + " silently", node);
       }
     }
   }
@@ -240,7 +234,7 @@ final class DropsAreCounted implements Invariant {
   void checkAtRest() {
     accounts.forEach((node, account) -> {
       if (account.pending > 0) {
-        reporter.report(this, node + " lost " + account.pending + " blocks silently", node);
+        report(node + " lost " + account.pending + " blocks silently", node);
       }
     });
   }

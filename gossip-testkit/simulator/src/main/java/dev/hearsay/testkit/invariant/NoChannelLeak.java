@@ -24,11 +24,10 @@ import java.util.Optional;
  * sender's organization. An empty private data response does not reveal anything that was not in
  * the request, so it may go to any peer.
  */
-final class NoChannelLeak implements Invariant {
+final class NoChannelLeak extends ReportingInvariant {
 
   private final Simulation simulation;
   private final ExpectedState expected;
-  private final ViolationReporter reporter;
 
   /**
    * The channel for each MAC. A StateInfo identifies its channel by a MAC, which is a hash of the
@@ -37,14 +36,9 @@ final class NoChannelLeak implements Invariant {
   private final Map<Bytes, ChannelId> channelsByMac = new HashMap<>();
 
   NoChannelLeak(Simulation simulation, ExpectedState expected, ViolationReporter reporter) {
+    super("no message leaves its channel", reporter);
     this.simulation = simulation;
     this.expected = expected;
-    this.reporter = reporter;
-  }
-
-  @Override
-  public String name() {
-    return "no message leaves its channel";
   }
 
   @Override
@@ -99,10 +93,5 @@ final class NoChannelLeak implements Invariant {
           .forEach(channel -> channelsByMac.put(ChannelMac.of(author, channel), channel));
     }
     return Optional.ofNullable(channelsByMac.get(mac));
-  }
-
-  private void report(SentMessage sent, String what) {
-    String from = sent.sender().name();
-    reporter.report(this, from + " sent " + sent.receiver() + " " + what, from, sent.receiver());
   }
 }

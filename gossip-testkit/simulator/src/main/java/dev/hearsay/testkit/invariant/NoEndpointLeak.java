@@ -18,19 +18,13 @@ import java.util.stream.Stream;
  * information about a member that has no external endpoint. Heartbeats nested in membership
  * requests and responses are checked too.
  */
-final class NoEndpointLeak implements Invariant {
+final class NoEndpointLeak extends ReportingInvariant {
 
   private final Simulation simulation;
-  private final ViolationReporter reporter;
 
   NoEndpointLeak(Simulation simulation, ViolationReporter reporter) {
+    super("no internal endpoint leaves its organization", reporter);
     this.simulation = simulation;
-    this.reporter = reporter;
-  }
-
-  @Override
-  public String name() {
-    return "no internal endpoint leaves its organization";
   }
 
   @Override
@@ -38,11 +32,6 @@ final class NoEndpointLeak implements Invariant {
     if (!sent.isWithinOrg()) {
       leakIn(sent.message()).ifPresent(leak -> report(sent, leak));
     }
-  }
-
-  private void report(SentMessage sent, String leak) {
-    String from = sent.sender().name();
-    reporter.report(this, from + " sent " + sent.receiver() + " " + leak, from, sent.receiver());
   }
 
   private Optional<String> leakIn(SignedMessage message) {

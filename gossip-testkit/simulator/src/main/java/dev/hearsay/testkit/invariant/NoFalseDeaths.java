@@ -12,22 +12,16 @@ import dev.hearsay.testkit.simulation.Simulation;
  * node that starts late is also allowed to consider a member dead if another node that was affected
  * by a fault lists the member as dead.
  */
-final class NoFalseDeaths implements Invariant {
+final class NoFalseDeaths extends ReportingInvariant {
 
   private final Simulation simulation;
   private final ExpectedState expected;
-  private final ViolationReporter reporter;
   private long count;
 
   NoFalseDeaths(Simulation simulation, ExpectedState expected, ViolationReporter reporter) {
+    super("no node is declared dead in a healthy network", reporter);
     this.simulation = simulation;
     this.expected = expected;
-    this.reporter = reporter;
-  }
-
-  @Override
-  public String name() {
-    return "no node is declared dead in a healthy network";
   }
 
   /** Returns the number of times that a node was wrongly declared dead. */
@@ -55,8 +49,7 @@ final class NoFalseDeaths implements Invariant {
 
   private void report(SimulatedNode observer, SimulatedNode member, MemberDead dead) {
     count++;
-    reporter.report(
-        this,
+    report(
         observer.name() + " declared " + member.name() + " dead: " + dead.cause(),
         observer.name(),
         member.name());

@@ -14,18 +14,12 @@ import java.util.function.Supplier;
  * Checks that a stopped or killed node does not produce any messages, events or outputs until it is
  * restarted, even if timers and job results still arrive.
  */
-final class NoOutputAfterStop implements Invariant {
+final class NoOutputAfterStop extends ReportingInvariant {
 
-  private final ViolationReporter reporter;
   private final Set<String> stopped = new HashSet<>();
 
   NoOutputAfterStop(ViolationReporter reporter) {
-    this.reporter = reporter;
-  }
-
-  @Override
-  public String name() {
-    return "nothing runs after a node stops";
+    super("nothing runs after a node stops", reporter);
   }
 
   @Override
@@ -65,7 +59,7 @@ final class NoOutputAfterStop implements Invariant {
 
   private void check(SimulatedNode node, Supplier<String> output) {
     if (stopped.contains(node.name())) {
-      reporter.report(this, node.name() + " " + output.get() + " after it stopped", node.name());
+      report(node.name() + " " + output.get() + " after it stopped", node.name());
     }
   }
 }

@@ -20,11 +20,10 @@ import java.util.Set;
  * <p>Up to {@value #MAX_PAIRS} (receiver, author) pairs are checked per node. Receivers that have
  * changed identity are skipped, because other nodes forward to each identity separately.
  */
-final class NoStaleRelay implements Invariant {
+final class NoStaleRelay extends ReportingInvariant {
 
   private static final int MAX_PAIRS = 512;
 
-  private final ViolationReporter reporter;
   private final Map<String, Map<Pair, PeerTime>> relayed = new HashMap<>();
   private final Map<String, PkiId> identities = new HashMap<>();
   private final Set<String> renewed = new HashSet<>();
@@ -32,12 +31,7 @@ final class NoStaleRelay implements Invariant {
   private record Pair(String receiver, PkiId author) {}
 
   NoStaleRelay(ViolationReporter reporter) {
-    this.reporter = reporter;
-  }
-
-  @Override
-  public String name() {
-    return "no alive message is relayed twice";
+    super("no alive message is relayed twice", reporter);
   }
 
   @Override
@@ -70,8 +64,7 @@ final class NoStaleRelay implements Invariant {
     Pair pair = new Pair(to, alive.author());
     PeerTime former = times.get(pair);
     if (former != null && former.compareTo(alive.time()) >= 0) {
-      reporter.report(
-          this, from + " sent " + to + " " + alive.time() + " after " + former, from, to);
+      report(from + " sent " + to + " " + alive.time() + " after " + former, from, to);
     }
     if (former != null || times.size() < MAX_PAIRS) {
       times.put(pair, alive.time());

@@ -11,19 +11,13 @@ import java.util.Optional;
  * Checks that each delivered block is byte-for-byte identical to the orderers' block with the same
  * number, unless a lying orderer signed the block.
  */
-final class OnlyVerifiedIsDelivered implements Invariant {
+final class OnlyVerifiedIsDelivered extends ReportingInvariant {
 
   private final ExpectedState expected;
-  private final ViolationReporter reporter;
 
   OnlyVerifiedIsDelivered(ExpectedState expected, ViolationReporter reporter) {
+    super("only verified blocks are delivered", reporter);
     this.expected = expected;
-    this.reporter = reporter;
-  }
-
-  @Override
-  public String name() {
-    return "only verified blocks are delivered";
   }
 
   @Override
@@ -31,8 +25,7 @@ final class OnlyVerifiedIsDelivered implements Invariant {
     if (message.content() instanceof Content.DataMessage(Content.Payload payload)) {
       Optional<Bytes> block = expected.published(message.channel(), payload.number());
       if (block.filter(payload.block()::equals).isEmpty() && !expected.isForged(payload.block())) {
-        reporter.report(
-            this, node.name() + " delivered a wrong block " + payload.number(), node.name());
+        report(node.name() + " delivered a wrong block " + payload.number(), node.name());
       }
     }
   }

@@ -25,12 +25,11 @@ import java.util.SequencedMap;
  * recorded any message of that kind from the same author, as is the case when the author is an
  * adversary.
  */
-final class OnlyVerifiedIsRelayed implements Invariant {
+final class OnlyVerifiedIsRelayed extends ReportingInvariant {
 
   static final int REMEMBERED = 512;
 
   private final Simulation simulation;
-  private final ViolationReporter reporter;
   private final Map<PkiId, SentStatements> alive = new HashMap<>();
   private final Map<PkiId, SentStatements> stateInfos = new HashMap<>();
 
@@ -52,13 +51,8 @@ final class OnlyVerifiedIsRelayed implements Invariant {
   }
 
   OnlyVerifiedIsRelayed(Simulation simulation, ViolationReporter reporter) {
+    super("only verified messages are forwarded", reporter);
     this.simulation = simulation;
-    this.reporter = reporter;
-  }
-
-  @Override
-  public String name() {
-    return "only verified messages are forwarded";
   }
 
   @Override
@@ -103,12 +97,7 @@ final class OnlyVerifiedIsRelayed implements Invariant {
     }
     SentStatements ofAuthor = statements.get(author);
     if (ofAuthor != null && !ofAuthor.mayContain(statement, time)) {
-      String from = sent.sender().name();
-      reporter.report(
-          this,
-          from + " sent " + sent.receiver() + " a message that " + author + " never sent",
-          from,
-          sent.receiver());
+      report(sent, "a message that " + author + " never sent");
     }
   }
 }

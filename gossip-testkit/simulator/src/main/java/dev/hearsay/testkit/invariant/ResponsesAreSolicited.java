@@ -22,11 +22,10 @@ import java.util.Set;
  *
  * <p>The invariant remembers each node's last {@value #MAX_OPEN} outstanding requests.
  */
-final class ResponsesAreSolicited implements Invariant {
+final class ResponsesAreSolicited extends ReportingInvariant {
 
   private static final int MAX_OPEN = 1_024;
 
-  private final ViolationReporter reporter;
   private final Map<String, Set<Long>> open = new HashMap<>();
 
   /**
@@ -36,12 +35,7 @@ final class ResponsesAreSolicited implements Invariant {
   private boolean accepted;
 
   ResponsesAreSolicited(ViolationReporter reporter) {
-    this.reporter = reporter;
-  }
-
-  @Override
-  public String name() {
-    return "responses are accepted once, and only to requests";
+    super("responses are accepted once, and only to requests", reporter);
   }
 
   @Override
@@ -85,7 +79,7 @@ final class ResponsesAreSolicited implements Invariant {
         && isResponse(message.content())
         && !openRequests(node).remove(message.message().nonce())) {
       String kind = message.content().getClass().getSimpleName();
-      reporter.report(this, node.name() + " accepted an unsolicited " + kind, node.name());
+      report(node.name() + " accepted an unsolicited " + kind, node.name());
     }
     accepted = false;
   }

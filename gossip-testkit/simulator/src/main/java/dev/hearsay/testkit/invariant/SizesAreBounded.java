@@ -12,20 +12,14 @@ import java.util.Set;
  * every {@value #INTERVAL} steps, which is often enough to catch unbounded growth. The check is
  * postponed while the node has queued inputs, because handling them may remove expired entries.
  */
-final class SizesAreBounded implements Invariant {
+final class SizesAreBounded extends ReportingInvariant {
 
   static final int INTERVAL = 512;
 
-  private final ViolationReporter reporter;
   private final Set<String> due = new HashSet<>();
 
   SizesAreBounded(ViolationReporter reporter) {
-    this.reporter = reporter;
-  }
-
-  @Override
-  public String name() {
-    return "every queue and table is within its bound";
+    super("every queue and table is within its bound", reporter);
   }
 
   @Override
@@ -45,10 +39,7 @@ final class SizesAreBounded implements Invariant {
 
   void check(String node, ResourceUsage usage) {
     if (!usage.isWithinBound()) {
-      reporter.report(
-          this,
-          node + " has " + usage.used() + " " + usage.name() + ", not " + usage.bound(),
-          node);
+      report(node + " has " + usage.used() + " " + usage.name() + ", not " + usage.bound(), node);
     }
   }
 }
