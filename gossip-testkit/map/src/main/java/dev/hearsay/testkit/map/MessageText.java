@@ -5,11 +5,9 @@ package dev.hearsay.testkit.map;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.PullType;
-import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.parts.BlockParts;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
@@ -18,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Describes a simulation's messages in human-readable form. */
 final class MessageText {
@@ -69,7 +66,8 @@ final class MessageText {
       case Content.DataUpdate update -> {
         // A part consists of the block's announcement, followed by the bytes of the part.
         fields.put("message", "DataUpdate: here is one part of a block");
-        if (contentOf(update.data().getFirst()) instanceof Content.DataDigest announcement) {
+        if (simulation.decode(update.data().getFirst()).content()
+            instanceof Content.DataDigest announcement) {
           fields.put("block", Long.toUnsignedString(announcement.nonce()));
         }
         fields.put("part", String.valueOf(update.nonce()));
@@ -78,13 +76,6 @@ final class MessageText {
       default -> fields.put("message", "DataRequest: these are the parts that I still need");
     }
     return fields;
-  }
-
-  private @Nullable Content contentOf(Envelope envelope) {
-    return simulation.codec().decode(envelope)
-            instanceof Decoded.Value<SignedMessage>(SignedMessage message)
-        ? message.content()
-        : null;
   }
 
   /** Describes the blocks in a response to a pull or to a state transfer request. */
@@ -104,7 +95,7 @@ final class MessageText {
   private List<Content.Payload> blocksIn(Content.DataUpdate update) {
     List<Content.Payload> blocks = new ArrayList<>();
     for (Envelope envelope : update.data()) {
-      if (contentOf(envelope) instanceof Content.DataMessage block) {
+      if (simulation.decode(envelope).content() instanceof Content.DataMessage block) {
         blocks.add(block.payload());
       }
     }

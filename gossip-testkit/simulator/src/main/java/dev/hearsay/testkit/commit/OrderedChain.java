@@ -78,15 +78,6 @@ public final class OrderedChain {
    *
    * @param endpoints the external endpoints of each organization; an organization's first endpoint
    *     is its anchor peer
-   */
-  public OrderedChain(
-      KeylessAuthority authority, ChannelId channel, Map<OrgId, List<Endpoint>> endpoints) {
-    this(authority, channel, endpoints, false);
-  }
-
-  /**
-   * Creates a chain that has only its genesis block.
-   *
    * @param omitsLast whether the last organization is left out until it is {@linkplain
    *     Kind#ADDED_ORGANIZATION added}
    */

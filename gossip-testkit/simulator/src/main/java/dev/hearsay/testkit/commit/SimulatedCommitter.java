@@ -265,7 +265,7 @@ public final class SimulatedCommitter {
     private boolean hasStarted;
 
     NodeProcess(SimulatedLoop loop) {
-      super(simulation.codec(), node, chain.channel(), loop);
+      super(simulation, node, chain.channel(), loop);
       this.loop = loop;
       this.lifecycle =
           new ChannelLifecycle(

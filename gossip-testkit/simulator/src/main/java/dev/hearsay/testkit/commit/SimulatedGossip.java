@@ -25,16 +25,13 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.LeadershipMessage;
 import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
-import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
-import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
-import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.trust.MessageSigner;
-import dev.hearsay.testkit.crypto.KeylessAuthority;
 import dev.hearsay.testkit.simulation.SimulatedNode;
+import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +50,7 @@ public class SimulatedGossip implements ChannelGossip {
   /** Subscription IDs start here, to avoid collisions with those of other channels. */
   private static final long FIRST_SUBSCRIPTION = 1_000;
 
-  private final MessageCodec codec;
+  private final Simulation simulation;
   private final SimulatedNode node;
   private final ChannelId channel;
   private final SimulatedLoop loop;
@@ -64,8 +61,8 @@ public class SimulatedGossip implements ChannelGossip {
 
   /** Creates a connection. Pass the node's outputs to {@link #told}. */
   public SimulatedGossip(
-      MessageCodec codec, SimulatedNode node, ChannelId channel, SimulatedLoop loop) {
-    this.codec = codec;
+      Simulation simulation, SimulatedNode node, ChannelId channel, SimulatedLoop loop) {
+    this.simulation = simulation;
     this.node = node;
     this.channel = channel;
     this.loop = loop;
@@ -149,19 +146,14 @@ public class SimulatedGossip implements ChannelGossip {
 
   @Override
   public CompletionStage<Void> publish(long number, Bytes block) {
-    GossipMessage message = message(new Content.DataMessage(new Payload(number, block, List.of())));
-    SignedMessage unsigned = new SignedMessage(Envelope.unsigned(codec.encode(message)), message);
-    return execute(new Command.Gossip(unsigned, KeylessAuthority.linkOf(block)));
+    return execute(simulation.gossip(channel, number, block));
   }
 
   @Override
   public void gossip(LeadershipMessage message) {
-    MessageSigner signer = new MessageSigner(node.crypto(), codec);
-    send(new Command.Gossip(signer.sign(message(message), Optional.empty())));
-  }
-
-  private GossipMessage message(Content content) {
-    return new GossipMessage(0, channel, Tag.CHAN_AND_ORG, content);
+    MessageSigner signer = new MessageSigner(node.crypto(), simulation.codec());
+    GossipMessage inChannel = new GossipMessage(0, channel, Tag.CHAN_AND_ORG, message);
+    send(new Command.Gossip(signer.sign(inChannel, Optional.empty())));
   }
 
   @Override

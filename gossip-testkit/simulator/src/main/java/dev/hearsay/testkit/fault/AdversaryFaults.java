@@ -4,10 +4,6 @@ package dev.hearsay.testkit.fault;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.Decoded;
-import dev.hearsay.domain.message.Envelope;
-import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.testkit.adversary.Adversary;
 import dev.hearsay.testkit.adversary.AdversaryBehavior;
@@ -98,14 +94,14 @@ final class AdversaryFaults {
    * Makes the target node discard messages that it should forward or send as responses. Unlike the
    * other faults here, this one does not add a separate adversary.
    */
-  private static FaultAction.Undo selectiveDrop(FaultContext context, Fault fault) {
+  private static Runnable selectiveDrop(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     Randomness randomness = context.randomness(fault);
-    MessageCodec codec = context.simulation().codec();
+
     Runnable end =
         target.discardOutbound(envelope -> {
           boolean discarded =
-              isForOthers(codec, target, envelope)
+              isForOthers(target, context.simulation().decode(envelope).content())
                   && randomness.nextInt(Fault.FULL_STRENGTH) < fault.strength();
           context.count(fault.kind(), discarded ? 1 : 0);
           return discarded;
@@ -117,17 +113,16 @@ final class AdversaryFaults {
    * Returns whether a message is sent for the benefit of other nodes. Messages about the node
    * itself are never dropped.
    */
-  private static boolean isForOthers(MessageCodec codec, SimulatedNode sender, Envelope envelope) {
-    return codec.decode(envelope) instanceof Decoded.Value<SignedMessage>(SignedMessage message)
-        && switch (message.content()) {
-          case Content.DataMessage ignored -> true;
-          case Content.DataDigest ignored -> true;
-          case Content.DataUpdate ignored -> true;
-          case Content.MembershipResponse ignored -> true;
-          case Content.StateInfoSnapshot ignored -> true;
-          case Content.AliveMessage alive -> !alive.author().equals(sender.pkiId());
-          case Content.StateInfo state -> !state.pkiId().equals(sender.pkiId());
-          default -> false;
-        };
+  private static boolean isForOthers(SimulatedNode sender, Content content) {
+    return switch (content) {
+      case Content.DataMessage ignored -> true;
+      case Content.DataDigest ignored -> true;
+      case Content.DataUpdate ignored -> true;
+      case Content.MembershipResponse ignored -> true;
+      case Content.StateInfoSnapshot ignored -> true;
+      case Content.AliveMessage alive -> !alive.author().equals(sender.pkiId());
+      case Content.StateInfo state -> !state.pkiId().equals(sender.pkiId());
+      default -> false;
+    };
   }
 }

@@ -1,16 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.fault;
 
-import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.Payload;
-import dev.hearsay.domain.message.Decoded;
-import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
-import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.message.Tag;
-import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.testkit.commit.OrderedChain;
 import dev.hearsay.testkit.commit.SimulatedCommitter;
@@ -20,6 +14,7 @@ import dev.hearsay.testkit.crypto.KeylessBlock;
 import dev.hearsay.testkit.memory.LinkCondition;
 import dev.hearsay.testkit.memory.Passage;
 import dev.hearsay.testkit.simulation.SimulatedNode;
+import dev.hearsay.testkit.simulation.Simulation;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -63,9 +58,9 @@ final class CommitFaults {
     return all;
   }
 
-  private FaultAction.Undo crashInCommit(FaultContext context, Fault fault) {
+  private Runnable crashInCommit(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
-    List<FaultAction.Undo> crashes = new ArrayList<>();
+    List<Runnable> crashes = new ArrayList<>();
     Runnable cancel =
         committers
             .apply(target)
@@ -77,7 +72,7 @@ final class CommitFaults {
                 });
     return () -> {
       cancel.run();
-      crashes.forEach(FaultAction.Undo::end);
+      crashes.forEach(Runnable::run);
     };
   }
 
@@ -85,12 +80,12 @@ final class CommitFaults {
    * Restarts the node with a newer join block. The fault is counted only if the ledger has not yet
    * reached that block.
    */
-  private FaultAction.Undo newerJoinBlock(FaultContext context, Fault fault) {
+  private Runnable newerJoinBlock(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
-    FaultAction.Undo restart = context.downtime().crash(target);
+    Runnable restart = context.downtime().crash(target);
     return () -> {
       context.count(fault.kind(), committers.apply(target).fetchJoinBlock() ? 1 : 0);
-      restart.end();
+      restart.run();
     };
   }
 
@@ -98,36 +93,34 @@ final class CommitFaults {
    * Restarts the node with an empty disk. Half of the time, the node crashes again while it is
    * backfilling. The fault is counted only if there is anything to backfill.
    */
-  private FaultAction.Undo lostDisk(FaultContext context, Fault fault) {
+  private Runnable lostDisk(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     SimulatedCommitter committer = committers.apply(target);
-    FaultAction.Undo restart = context.downtime().crash(target);
+    Runnable restart = context.downtime().crash(target);
     return () -> {
       boolean backfills = committer.replaceDisk();
       context.count(fault.kind(), backfills ? 1 : 0);
       if (backfills && context.randomness(fault).nextInt(2) == 0) {
         var ignored =
-            committer.breakAt(Step.AFTER_BACKFILL, () -> context.downtime().crash(target).end());
+            committer.breakAt(Step.AFTER_BACKFILL, () -> context.downtime().crash(target).run());
       }
-      restart.end();
+      restart.run();
     };
   }
 
   /** Fills the node's disk and counts each failed write. */
-  private FaultAction.Undo fullDisk(FaultContext context, Fault fault) {
+  private Runnable fullDisk(FaultContext context, Fault fault) {
     Randomness randomness = context.randomness(fault);
-    Runnable free =
-        committers
-            .apply(context.target(fault))
-            .disk()
-            .fill(
-                oneOf(Failure.values(), randomness),
-                randomness.nextInt(MAX_ROOM),
-                () -> context.count(fault.kind()));
-    return free::run;
+    return committers
+        .apply(context.target(fault))
+        .disk()
+        .fill(
+            oneOf(Failure.values(), randomness),
+            randomness.nextInt(MAX_ROOM),
+            () -> context.count(fault.kind()));
   }
 
-  private FaultAction.Undo lyingOrderer(FaultContext context, Fault fault) {
+  private Runnable lyingOrderer(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     if (target.isRunning()) {
       OrderedChain chain = committers.apply(target).chain();
@@ -136,39 +129,33 @@ final class CommitFaults {
       long gap = configures ? 1 + randomness.nextInt(MAX_GAP) : FAR_GAP;
       long number = chain.newest() + gap + 1;
       Bytes block = chain.forge(number, configures);
-      Content data = new Content.DataMessage(new Payload(number, block, List.of()));
-      GossipMessage message = new GossipMessage(0, chain.channel(), Tag.CHAN_AND_ORG, data);
-      Envelope envelope = Envelope.unsigned(context.simulation().codec().encode(message));
-      target.command(
-          new Command.Gossip(new SignedMessage(envelope, message), target.crypto().linkOf(block)));
+      target.command(context.simulation().gossip(chain.channel(), number, block));
       context.count(fault.kind());
     }
     return () -> {};
   }
 
   /** Alters responses on the node's links, so that the lie also covers the blocks in its memory. */
-  private static FaultAction.Undo lyingHistory(FaultContext context, Fault fault) {
+  private static Runnable lyingHistory(FaultContext context, Fault fault) {
     ImposedConditions conditions = new ImposedConditions(context, fault);
     String metadata =
         conditions.randomness().nextInt(2) == 0 ? "damaged" : "x".repeat(PADDING_BYTES);
-    return conditions.outbound(
-        ignored -> new ReplacedMetadata(context.simulation().codec(), metadata));
+    return conditions.outbound(ignored -> new ReplacedMetadata(context.simulation(), metadata));
   }
 
   /** Replaces the metadata of each block in a state transfer response. */
-  private record ReplacedMetadata(MessageCodec codec, String metadata) implements LinkCondition {
+  private record ReplacedMetadata(Simulation simulation, String metadata) implements LinkCondition {
     @Override
     public List<Passage> pass(Passage passage) {
-      if (codec.decode(passage.envelope())
-              instanceof Decoded.Value<SignedMessage>(SignedMessage signed)
-          && signed.content() instanceof Content.RemoteStateResponse(List<Payload> blocks)
+      GossipMessage honest = simulation.decode(passage.envelope()).message();
+      if (honest.content() instanceof Content.RemoteStateResponse(List<Payload> blocks)
           && !blocks.isEmpty()) {
-        GossipMessage honest = signed.message();
+
         Content altered =
             new Content.RemoteStateResponse(blocks.stream().map(this::alter).toList());
         GossipMessage lie =
             new GossipMessage(honest.nonce(), honest.channel(), honest.tag(), altered);
-        return List.of(passage.replacedBy(Envelope.unsigned(codec.encode(lie))));
+        return List.of(passage.replacedBy(simulation.unsigned(lie).envelope()));
       }
       return List.of(passage);
     }
@@ -179,16 +166,16 @@ final class CommitFaults {
     }
   }
 
-  private FaultAction.Undo wrongJoinBlock(FaultContext context, Fault fault) {
+  private Runnable wrongJoinBlock(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     SimulatedCommitter committer = committers.apply(target);
-    FaultAction.Undo restart = context.downtime().crash(target);
+    Runnable restart = context.downtime().crash(target);
     return () -> {
       long first = committer.disk().first();
       int stored = Math.toIntExact(committer.disk().height() - first);
       committer.tryWrongJoinBlock(first + context.randomness(fault).nextInt(stored));
       context.count(fault.kind());
-      restart.end();
+      restart.run();
     };
   }
 

@@ -30,7 +30,7 @@ final class Downtime {
   }
 
   /** Kills a node and keeps it down until the fault ends. */
-  FaultAction.Undo crash(SimulatedNode node) {
+  Runnable crash(SimulatedNode node) {
     node.kill();
     return keepDown(node);
   }
@@ -40,7 +40,7 @@ final class Downtime {
    * few more seconds so that the simulation can detect any output that the node produces after
    * stopping.
    */
-  FaultAction.Undo stop(SimulatedNode node) {
+  Runnable stop(SimulatedNode node) {
     if (node.isRunning()) {
       int start = node.starts();
       node.stop();
@@ -55,7 +55,7 @@ final class Downtime {
     return keepDown(node);
   }
 
-  private FaultAction.Undo keepDown(SimulatedNode node) {
+  private Runnable keepDown(SimulatedNode node) {
     faults.merge(node.name(), 1, Integer::sum);
     return () -> {
       if (faults.merge(node.name(), -1, Integer::sum) == 0) {

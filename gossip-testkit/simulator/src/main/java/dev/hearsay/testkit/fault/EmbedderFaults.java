@@ -8,15 +8,10 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
-import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.Tag;
-import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
-import dev.hearsay.testkit.crypto.KeylessAuthority;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 
 /** Faults in the application that embeds a node. */
@@ -35,7 +30,7 @@ final class EmbedderFaults {
     return Map.of(FaultKind.CARELESS_EMBEDDER, EmbedderFaults::careless);
   }
 
-  private static FaultAction.Undo careless(FaultContext context, Fault fault) {
+  private static Runnable careless(FaultContext context, Fault fault) {
     CarelessEmbedder embedder = new CarelessEmbedder(context, fault);
     embedder.begin();
     return embedder::end;
@@ -108,18 +103,12 @@ final class EmbedderFaults {
       Bytes transactions = Bytes.utf8("configuration " + sequence);
       Bytes block =
           context.simulation().authority().newBlock(channel, 0, Bytes.EMPTY, transactions);
-      Content content = new Content.DataMessage(new Content.Payload(0, block, List.of()));
-      gossip(channel, Tag.CHAN_AND_ORG, content, KeylessAuthority.linkOf(block));
+      command(context.simulation().gossip(channel, 0, block));
     }
 
     private void gossip(ChannelId channel, Tag tag, Content content) {
-      gossip(channel, tag, content, BlockLink.UNKNOWN);
-    }
-
-    private void gossip(ChannelId channel, Tag tag, Content content, BlockLink link) {
       GossipMessage message = new GossipMessage(0, channel, tag, content);
-      Envelope envelope = Envelope.unsigned(context.simulation().codec().encode(message));
-      command(new Command.Gossip(new SignedMessage(envelope, message), link));
+      command(new Command.Gossip(context.simulation().unsigned(message)));
     }
 
     void end() {

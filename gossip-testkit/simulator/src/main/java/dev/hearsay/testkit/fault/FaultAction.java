@@ -14,14 +14,7 @@ interface FaultAction {
    * message or a killed node. A fault that has no effect is not counted.
    *
    * @return an action that ends the fault by undoing this particular fault's effects and nothing
-   *     else
+   *     else; it is called exactly once
    */
-  Undo begin(FaultContext context, Fault fault);
-
-  /** An action that ends a fault. It is called exactly once. */
-  @FunctionalInterface
-  interface Undo {
-    /** Undoes the effects of the fault. */
-    void end();
-  }
+  Runnable begin(FaultContext context, Fault fault);
 }

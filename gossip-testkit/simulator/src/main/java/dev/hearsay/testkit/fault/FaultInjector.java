@@ -92,11 +92,11 @@ public final class FaultInjector {
         fault.begin(),
         () -> {
           active.add(fault);
-          FaultAction.Undo undo = action.begin(context, fault);
+          Runnable undo = action.begin(context, fault);
           simulation.plan(
               fault.length(),
               () -> {
-                undo.end();
+                undo.run();
                 active.remove(fault);
               });
         });

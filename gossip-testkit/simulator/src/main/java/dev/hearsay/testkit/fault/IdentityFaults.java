@@ -37,7 +37,7 @@ final class IdentityFaults {
    * The certificate expires halfway through the fault, and the node keeps using it until the fault
    * ends.
    */
-  private static FaultAction.Undo expiry(FaultContext context, Fault fault) {
+  private static Runnable expiry(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     ValidatedIdentity expiring = giveExpiringIdentity(context, target, half(fault));
     context.plan(
@@ -47,7 +47,7 @@ final class IdentityFaults {
   }
 
   /** The certificate would expire at the end of the fault, but is replaced halfway through. */
-  private static FaultAction.Undo renewal(FaultContext context, Fault fault) {
+  private static Runnable renewal(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     ValidatedIdentity expiring = giveExpiringIdentity(context, target, fault.length());
     context.plan(
@@ -59,14 +59,14 @@ final class IdentityFaults {
    * The certificate expires halfway through the fault, while the node is stopped, and is replaced
    * at the end.
    */
-  private static FaultAction.Undo lateRenewal(FaultContext context, Fault fault) {
+  private static Runnable lateRenewal(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     ValidatedIdentity expiring = giveExpiringIdentity(context, target, half(fault));
-    List<FaultAction.Undo> stops = new ArrayList<>();
+    List<Runnable> stops = new ArrayList<>();
     context.plan(half(fault).dividedBy(2), () -> stops.add(context.downtime().stop(target)));
     return () -> {
       context.count(fault.kind(), replace(context, target, expiring));
-      stops.forEach(FaultAction.Undo::end);
+      stops.forEach(Runnable::run);
     };
   }
 
@@ -74,7 +74,7 @@ final class IdentityFaults {
    * Revokes the certificate. Each of the other nodes learns of the revocation at a random time in
    * the first half of the fault.
    */
-  private static FaultAction.Undo revocation(FaultContext context, Fault fault) {
+  private static Runnable revocation(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     ValidatedIdentity revoked = target.identity();
     Randomness randomness = context.randomness(fault);
@@ -101,7 +101,7 @@ final class IdentityFaults {
    * updated channel configurations at a random time, and each of the organization's nodes gets a
    * new identity at a separate random time.
    */
-  private static FaultAction.Undo caChange(FaultContext context, Fault fault) {
+  private static Runnable caChange(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     Randomness randomness = context.randomness(fault);
     context.simulation().authority().changeCa(target.org());
@@ -125,7 +125,7 @@ final class IdentityFaults {
    * Swaps the node's TLS certificate and breaks about half of the node's links. As a result,
    * redialed links use the new certificate while the remaining links still use the old one.
    */
-  private static FaultAction.Undo tlsSwap(FaultContext context, Fault fault) {
+  private static Runnable tlsSwap(FaultContext context, Fault fault) {
     Randomness randomness = context.randomness(fault);
     String target = context.target(fault).name();
     MemoryNetwork network = context.simulation().network();
@@ -138,14 +138,14 @@ final class IdentityFaults {
     return () -> {};
   }
 
-  private static FaultAction.Undo tlsLapse(FaultContext context, Fault fault) {
+  private static Runnable tlsLapse(FaultContext context, Fault fault) {
     String target = context.target(fault).name();
     MemoryNetwork network = context.simulation().network();
     TlsLapse lapse =
         fault.strength() < Fault.FULL_STRENGTH / 2 ? TlsLapse.NO_CERTIFICATE : TlsLapse.NO_TLS;
     Runnable end = network.lapse(target, lapse, () -> context.count(fault.kind()));
     context.others(fault).forEach(other -> network.cut(target, other));
-    return end::run;
+    return end;
   }
 
   private static ValidatedIdentity giveExpiringIdentity(

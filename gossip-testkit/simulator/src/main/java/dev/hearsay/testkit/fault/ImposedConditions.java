@@ -12,7 +12,7 @@ import java.util.function.Function;
  * The conditions that one fault imposes on links until it ends. Each direction gets its own
  * condition instance with its own random stream.
  */
-final class ImposedConditions implements FaultAction.Undo {
+final class ImposedConditions implements Runnable {
 
   private final FaultContext context;
   private final Fault fault;
@@ -63,8 +63,9 @@ final class ImposedConditions implements FaultAction.Undo {
             .impose(from, to, instance, () -> context.count(fault.kind())));
   }
 
+  /** Lifts the conditions. */
   @Override
-  public void end() {
+  public void run() {
     imposed.forEach(Imposed::lift);
   }
 }

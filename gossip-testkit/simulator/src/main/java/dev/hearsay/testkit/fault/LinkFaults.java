@@ -76,7 +76,7 @@ final class LinkFaults {
     return new Probability(randomness, Math.ceilDiv(fault.strength(), MESSAGES_PER_BREAK));
   }
 
-  private static FaultAction.Undo delay(FaultContext context, Fault fault) {
+  private static Runnable delay(FaultContext context, Fault fault) {
     Duration jitter = fault.portionOf(LONGEST_DELAY);
     return new ImposedConditions(context, fault)
         .inBothDirections(randomness -> new Delay(randomness, Duration.ZERO, jitter));
@@ -86,7 +86,7 @@ final class LinkFaults {
    * Throttles links. The bandwidth limit is inversely proportional to the square of the fault's
    * strength, so that the possible limits span several orders of magnitude.
    */
-  private static FaultAction.Undo throttle(FaultContext context, Fault fault) {
+  private static Runnable throttle(FaultContext context, Fault fault) {
     long weakness = (long) Fault.FULL_STRENGTH * Fault.FULL_STRENGTH;
     long bytesPerSecond = MIN_BYTES_PER_SECOND * weakness / fault.strength() / fault.strength();
     Simulation simulation = context.simulation();
@@ -96,14 +96,14 @@ final class LinkFaults {
             ignored -> new Throttle(simulation::elapsed, Math.toIntExact(bytesPerSecond), end));
   }
 
-  private static FaultAction.Undo oneWay(FaultContext context, Fault fault) {
+  private static Runnable oneWay(FaultContext context, Fault fault) {
     ImposedConditions conditions = new ImposedConditions(context, fault);
     return conditions.randomness().nextInt(2) == 0
         ? conditions.outbound(ignored -> new Blackhole())
         : conditions.inbound(ignored -> new Blackhole());
   }
 
-  private static FaultAction.Undo halfOpen(FaultContext context, Fault fault) {
+  private static Runnable halfOpen(FaultContext context, Fault fault) {
     MemoryNetwork network = context.simulation().network();
     String believer = fault.nodes().getFirst();
     List<ForgottenLinks> forgotten =
@@ -114,7 +114,7 @@ final class LinkFaults {
     return () -> forgotten.forEach(ForgottenLinks::heal);
   }
 
-  private static FaultAction.Undo reset(FaultContext context, Fault fault) {
+  private static Runnable reset(FaultContext context, Fault fault) {
     String node = fault.nodes().getFirst();
     for (String other : context.others(fault)) {
       context.count(fault.kind(), context.simulation().network().cut(node, other));

@@ -27,23 +27,23 @@ final class NodeFaults {
     return all;
   }
 
-  private static FaultAction.Undo crash(FaultContext context, Fault fault) {
+  private static Runnable crash(FaultContext context, Fault fault) {
     return context.downtime().crash(countedTarget(context, fault));
   }
 
-  private static FaultAction.Undo restart(FaultContext context, Fault fault) {
+  private static Runnable restart(FaultContext context, Fault fault) {
     return context.downtime().stop(countedTarget(context, fault));
   }
 
-  private static FaultAction.Undo newIdentity(FaultContext context, Fault fault) {
+  private static Runnable newIdentity(FaultContext context, Fault fault) {
     SimulatedNode target = countedTarget(context, fault);
-    FaultAction.Undo undo = context.downtime().crash(target);
+    Runnable undo = context.downtime().crash(target);
     target.renew(context.newIdentity(target));
     return undo;
   }
 
   /** Pauses the node and counts the inputs that had to wait. */
-  private static FaultAction.Undo pause(FaultContext context, Fault fault) {
+  private static Runnable pause(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     if (!target.isRunning()) {
       return () -> {};
@@ -55,14 +55,14 @@ final class NodeFaults {
     };
   }
 
-  private static FaultAction.Undo slowNode(FaultContext context, Fault fault) {
+  private static Runnable slowNode(FaultContext context, Fault fault) {
     SimulatedNode target = countedTarget(context, fault);
     Duration perStep = fault.portionOf(SLOWEST_STEP);
     target.slowDown(perStep);
     return () -> target.slowDown(perStep.negated());
   }
 
-  private static FaultAction.Undo clockJump(FaultContext context, Fault fault) {
+  private static Runnable clockJump(FaultContext context, Fault fault) {
     SimulatedNode target = countedTarget(context, fault);
     Duration distance = fault.portionOf(LONGEST_JUMP);
     Duration jump = isForward(context, fault) ? distance : distance.negated();
@@ -70,7 +70,7 @@ final class NodeFaults {
     return () -> target.clock().jump(jump.negated());
   }
 
-  private static FaultAction.Undo clockDrift(FaultContext context, Fault fault) {
+  private static Runnable clockDrift(FaultContext context, Fault fault) {
     SimulatedNode target = countedTarget(context, fault);
     int amount = Math.ceilDiv(LARGEST_DRIFT * fault.strength(), Fault.FULL_STRENGTH);
     int drift = isForward(context, fault) ? amount : -amount;

@@ -27,7 +27,7 @@ final class PartitionFaults {
    * Separates {@code nodes} from all nodes that the fault does not affect, and counts the broken
    * links.
    */
-  private static FaultAction.Undo separate(FaultContext context, Fault fault, List<String> nodes) {
+  private static Runnable separate(FaultContext context, Fault fault, List<String> nodes) {
     MemoryNetwork network = context.simulation().network();
     List<String> others = context.others(fault);
     for (String node : nodes) {

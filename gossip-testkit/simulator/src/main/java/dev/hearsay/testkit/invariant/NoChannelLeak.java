@@ -6,9 +6,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
-import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.testkit.simulation.SentMessage;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.util.HashMap;
@@ -69,9 +67,7 @@ final class NoChannelLeak extends ReportingInvariant {
       return;
     }
     for (Envelope element : elements) {
-      if (simulation.codec().decode(element)
-              instanceof Decoded.Value<SignedMessage>(SignedMessage message)
-          && message.content() instanceof Content.StateInfo state) {
+      if (simulation.decode(element).content() instanceof Content.StateInfo state) {
         checkMac(sent, state.pkiId(), state.channelMac());
       }
     }

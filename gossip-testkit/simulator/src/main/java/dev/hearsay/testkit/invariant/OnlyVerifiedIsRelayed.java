@@ -4,7 +4,6 @@ package dev.hearsay.testkit.invariant;
 import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.testkit.simulation.SentMessage;
@@ -77,12 +76,7 @@ final class OnlyVerifiedIsRelayed extends ReportingInvariant {
   }
 
   private void checkAll(SentMessage sent, List<Envelope> elements) {
-    for (Envelope element : elements) {
-      if (simulation.codec().decode(element)
-          instanceof Decoded.Value<SignedMessage>(SignedMessage message)) {
-        check(sent, message);
-      }
-    }
+    elements.forEach(element -> check(sent, simulation.decode(element)));
   }
 
   private void check(

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * One direction between two nodes, shared by all their links and preserved across restarts. It
@@ -19,7 +18,7 @@ final class LinkDirection {
   private final String from;
   private final String to;
   private final List<Imposed> conditions = new ArrayList<>();
-  private Consumer<Envelope> listener;
+
   private long messages;
   private long bytes;
 
@@ -27,12 +26,6 @@ final class LinkDirection {
     this.network = network;
     this.from = from;
     this.to = to;
-    this.listener = network.listener().between(from, to);
-  }
-
-  /** Switches to the network's new listener. */
-  void updateListener() {
-    listener = network.listener().between(from, to);
   }
 
   Imposed impose(LinkCondition condition, Runnable acted) {
@@ -49,7 +42,7 @@ final class LinkDirection {
   void countWritten(Envelope envelope) {
     messages++;
     bytes += WireSize.of(envelope);
-    listener.accept(envelope);
+    network.listener().written(from, to, envelope);
   }
 
   Traffic traffic() {

@@ -55,11 +55,6 @@ final class LinkDirections {
     return byNames.values().stream().flatMap(byTarget -> byTarget.values().stream()).toList();
   }
 
-  /** Switches all directions to the network's new listener. */
-  void updateListener() {
-    all().forEach(LinkDirection::updateListener);
-  }
-
   /** Imposes a condition on every existing and future direction. */
   void imposeEverywhere(Supplier<LinkCondition> conditions, Runnable acted) {
     Consumer<LinkDirection> imposing = direction -> direction.impose(conditions.get(), acted);

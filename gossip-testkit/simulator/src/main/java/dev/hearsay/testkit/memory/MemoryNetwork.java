@@ -51,7 +51,7 @@ public final class MemoryNetwork {
   private final Map<String, Uplink> uplinks = new TreeMap<>();
   private volatile int windowBytes;
   private volatile int largestMessage = DEFAULT_LARGEST_MESSAGE;
-  private WireListener listener = (from, to) -> envelope -> {};
+  private WireListener listener = (from, to, envelope) -> {};
 
   /** Creates a network with the default window size. */
   public MemoryNetwork(Delivery delivery) {
@@ -260,10 +260,7 @@ public final class MemoryNetwork {
    * envelope before any conditions are applied to it.
    */
   public void listen(WireListener other) {
-    exclusively(() -> {
-      listener = other;
-      directions.updateListener();
-    });
+    exclusively(() -> listener = other);
   }
 
   /** Runs an action while holding this network's lock. */

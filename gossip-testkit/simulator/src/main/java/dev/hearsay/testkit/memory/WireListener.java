@@ -3,7 +3,6 @@ package dev.hearsay.testkit.memory;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.message.Envelope;
-import java.util.function.Consumer;
 
 /**
  * A listener for the envelopes that nodes write to each other. It is called under the network's
@@ -13,11 +12,8 @@ import java.util.function.Consumer;
 @InternalApi
 public interface WireListener {
 
-  /**
-   * Returns the consumer for the envelopes that node {@code from} writes to its open links with
-   * node {@code to}. Called once per direction.
-   */
-  Consumer<Envelope> between(String from, String to);
+  /** Called when node {@code from} writes an envelope to an open link with node {@code to}. */
+  void written(String from, String to, Envelope envelope);
 
   /**
    * Called when the last byte of an envelope has left its sender, before link conditions apply.

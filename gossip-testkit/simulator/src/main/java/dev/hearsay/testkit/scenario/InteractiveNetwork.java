@@ -302,10 +302,10 @@ public final class InteractiveNetwork {
   private void change(NetworkRules next) {
     NetworkRules before = rules;
     rules = next;
-    links.change(next.links().lossPercent(), next.links().delay());
+    links.change(next.lossPercent(), next.delay());
     resize(before);
-    if (next.links().megabitsPerSecond() > 0 || before.links().megabitsPerSecond() > 0) {
-      limitUplinks(next.links().megabitsPerSecond());
+    if (next.megabitsPerSecond() > 0 || before.megabitsPerSecond() > 0) {
+      limitUplinks(next.megabitsPerSecond());
     }
     if (!next.hasSameNodeSettings(before)) {
       restart(simulation.nodes());

@@ -15,7 +15,9 @@ import java.util.Map;
  * @param hidden the number of the organization whose nodes have no external endpoint, or 0 for none
  * @param heartbeats the heartbeat interval and expiration timeout
  * @param push the strategy for pushing blocks, and the fan-out
- * @param links the quality of all links
+ * @param lossPercent the percentage of messages that are lost
+ * @param delay the latency that is added to all links
+ * @param megabitsPerSecond each node's outgoing bandwidth, or 0 for no limit
  * @param blockKibibytes the size of new blocks
  */
 record NetworkRules(
@@ -24,27 +26,14 @@ record NetworkRules(
     int hidden,
     Heartbeats heartbeats,
     PushSettings push,
-    Links links,
+    int lossPercent,
+    Duration delay,
+    int megabitsPerSecond,
     int blockKibibytes) {
-
-  /**
-   * The quality of all links.
-   *
-   * @param lossPercent the percentage of messages that are lost
-   * @param delay the added latency
-   * @param megabitsPerSecond each node's outgoing bandwidth, or 0 for no limit
-   */
-  record Links(int lossPercent, Duration delay, int megabitsPerSecond) {}
 
   static final NetworkRules DEFAULT =
       new NetworkRules(
-          8,
-          1,
-          0,
-          Heartbeats.faster(1),
-          PushSettings.defaults(),
-          new Links(0, Duration.ZERO, 0),
-          1);
+          8, 1, 0, Heartbeats.faster(1), PushSettings.defaults(), 0, Duration.ZERO, 0, 1);
 
   static final int MAX_ORGS = 3;
 
@@ -64,9 +53,9 @@ record NetworkRules(
     values.put("timeout", Script.text(heartbeats.aliveExpirationTimeout()));
     values.put("strategy", push.strategy());
     values.put("fanout", String.valueOf(push.propagatePeerNum()));
-    values.put("loss", String.valueOf(links.lossPercent()));
-    values.put("delay", Script.text(links.delay()));
-    values.put("bandwidth", String.valueOf(links.megabitsPerSecond()));
+    values.put("loss", String.valueOf(lossPercent));
+    values.put("delay", Script.text(delay));
+    values.put("bandwidth", String.valueOf(megabitsPerSecond));
     values.put("size", String.valueOf(blockKibibytes));
     return values;
   }
@@ -78,61 +67,40 @@ record NetworkRules(
    * @throws IllegalArgumentException with a one-line message that identifies the setting
    */
   NetworkRules with(String name, String value) {
+    if (!values().containsKey(name)) {
+      throw new IllegalArgumentException(
+          "'%s' is not one of publish, stop, start, pause, resume, cut, heal, forge, %s"
+              .formatted(name, String.join(", ", values().keySet())));
+    }
+    return new NetworkRules(
+        name.equals("nodes") ? number(name, value, 2, MAX_NODES) : nodes,
+        name.equals("orgs") ? number(name, value, 1, MAX_ORGS) : orgs,
+        name.equals("hidden") ? number(name, value, 0, MAX_ORGS) : hidden,
+        heartbeatsWith(name, value),
+        pushWith(name, value),
+        name.equals("loss") ? number(name, value, 0, 100) : lossPercent,
+        name.equals("delay") ? time(name, value, Duration.ZERO, LONGEST_DELAY) : delay,
+        name.equals("bandwidth")
+            ? number(name, value, 0, MAX_MEGABITS_PER_SECOND)
+            : megabitsPerSecond,
+        name.equals("size") ? number(name, value, 1, MAX_BLOCK_KIBIBYTES) : blockKibibytes);
+  }
+
+  private Heartbeats heartbeatsWith(String name, String value) {
     return switch (name) {
-      case "nodes" -> with(number(name, value, 2, MAX_NODES), orgs, hidden);
-      case "orgs" -> with(nodes, number(name, value, 1, MAX_ORGS), hidden);
-      case "hidden" -> with(nodes, orgs, number(name, value, 0, MAX_ORGS));
-      case "heartbeat" -> with(Heartbeats.every(interval(name, value)));
-      case "timeout" -> with(new Heartbeats(heartbeats.aliveTimeInterval(), interval(name, value)));
-      case "strategy" -> with(push.withStrategy(value));
-      case "fanout" ->
-          with(
-              new PushSettings(push.strategy(), number(name, value, 1, MAX_NODES), push.emitter()));
-      case "loss" ->
-          with(new Links(number(name, value, 0, 100), links.delay(), links.megabitsPerSecond()));
-      case "delay" ->
-          with(
-              new Links(
-                  links.lossPercent(),
-                  time(name, value, Duration.ZERO, LONGEST_DELAY),
-                  links.megabitsPerSecond()));
-      case "bandwidth" ->
-          with(
-              new Links(
-                  links.lossPercent(),
-                  links.delay(),
-                  number(name, value, 0, MAX_MEGABITS_PER_SECOND)));
-      case "size" ->
-          new NetworkRules(
-              nodes,
-              orgs,
-              hidden,
-              heartbeats,
-              push,
-              links,
-              number(name, value, 1, MAX_BLOCK_KIBIBYTES));
-      default ->
-          throw new IllegalArgumentException(
-              "'%s' is not one of publish, stop, start, pause, resume, cut, heal, forge, %s"
-                  .formatted(name, String.join(", ", values().keySet())));
+      case "heartbeat" -> Heartbeats.every(interval(name, value));
+      case "timeout" -> new Heartbeats(heartbeats.aliveTimeInterval(), interval(name, value));
+      default -> heartbeats;
     };
   }
 
-  private NetworkRules with(int otherNodes, int otherOrgs, int otherHidden) {
-    return new NetworkRules(
-        otherNodes, otherOrgs, otherHidden, heartbeats, push, links, blockKibibytes);
-  }
-
-  private NetworkRules with(Heartbeats other) {
-    return new NetworkRules(nodes, orgs, hidden, other, push, links, blockKibibytes);
-  }
-
-  private NetworkRules with(PushSettings other) {
-    return new NetworkRules(nodes, orgs, hidden, heartbeats, other, links, blockKibibytes);
-  }
-
-  private NetworkRules with(Links other) {
-    return new NetworkRules(nodes, orgs, hidden, heartbeats, push, other, blockKibibytes);
+  private PushSettings pushWith(String name, String value) {
+    return switch (name) {
+      case "strategy" -> push.withStrategy(value);
+      case "fanout" ->
+          new PushSettings(push.strategy(), number(name, value, 1, MAX_NODES), push.emitter());
+      default -> push;
+    };
   }
 
   private static int number(String name, String value, int least, int most) {

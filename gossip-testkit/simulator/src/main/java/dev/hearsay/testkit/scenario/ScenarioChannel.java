@@ -14,10 +14,6 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.Envelope;
-import dev.hearsay.domain.message.GossipMessage;
-import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.message.Tag;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
@@ -157,8 +153,7 @@ final class ScenarioChannel implements ChannelUnderTest {
 
   @Override
   public int members(OrgId org) {
-    return (int)
-        ledgers.keySet().stream().filter(node -> simulation.node(node).org().equals(org)).count();
+    return members.getOrDefault(org, List.of()).size();
   }
 
   @Override
@@ -220,20 +215,14 @@ final class ScenarioChannel implements ChannelUnderTest {
     }
     Ledger ledger = ledger(publisher);
     while (ledger.height <= newest() && !unconfirmed.containsKey(publisher.name())) {
-      long ticket = publisher.command(new Command.Gossip(message(ledger.height)));
+      Bytes block = block(ledger.height).orElseThrow();
+      long ticket = publisher.command(simulation.gossip(name, ledger.height, block));
       if (awaitsReplies) {
         unconfirmed.put(publisher.name(), ticket);
       }
       ledger.add(ledger.height);
     }
     reportHeight(publisher);
-  }
-
-  private SignedMessage message(long number) {
-    Content.Payload payload = new Content.Payload(number, blocks.get((int) number - 1), List.of());
-    GossipMessage message =
-        new GossipMessage(0, name, Tag.CHAN_AND_ORG, new Content.DataMessage(payload));
-    return new SignedMessage(Envelope.unsigned(simulation.codec().encode(message)), message);
   }
 
   // ---- ledgers

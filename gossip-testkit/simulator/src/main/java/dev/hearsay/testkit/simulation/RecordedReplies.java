@@ -44,11 +44,6 @@ public final class RecordedReplies {
     return all(Output.Delivered.class).map(Output.Delivered::message).toList();
   }
 
-  /** Returns the subscriptions that were reported as lagging, with one entry per report. */
-  public List<Long> lagging() {
-    return all(Output.Lagging.class).map(Output.Lagging::subscription).toList();
-  }
-
   /** Returns the messages that were passed through to subscribers without verification. */
   public List<ReceivedMessage> passedThrough() {
     return all(Output.PassedThrough.class).map(Output.PassedThrough::message).toList();

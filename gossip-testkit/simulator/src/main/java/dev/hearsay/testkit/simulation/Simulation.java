@@ -3,7 +3,10 @@ package dev.hearsay.testkit.simulation;
 
 import dev.hearsay.application.loop.SeededRandomness;
 import dev.hearsay.application.node.Input;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.discovery.Seed;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
@@ -13,6 +16,7 @@ import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
@@ -28,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -215,8 +218,8 @@ public final class Simulation {
   /** Reports the traffic between nodes to the listeners. */
   private final class Wire implements WireListener {
     @Override
-    public Consumer<Envelope> between(String from, String to) {
-      return envelope -> sent(from, to, envelope);
+    public void written(String from, String to, Envelope envelope) {
+      sent(from, to, envelope);
     }
 
     @Override
@@ -263,7 +266,7 @@ public final class Simulation {
     SimulatedNode sender = nodes.get(from);
     if (sender != null && !listeners.isEmpty()) {
       boolean isWithinOrg = orgOf(to).filter(sender.org()::equals).isPresent();
-      SentMessage sent = new SentMessage(sender, to, isWithinOrg, decode(envelope));
+      SentMessage sent = new SentMessage(sender, to, isWithinOrg, decodeSent(envelope));
       for (SimulationListener listener : listeners) {
         listener.sent(sent);
       }
@@ -272,14 +275,9 @@ public final class Simulation {
 
   /** Decodes an envelope only once, even if it is written to many links in a row. */
   @SuppressWarnings("ReferenceEquality") // The identity comparison is intentional.
-  private SignedMessage decode(Envelope envelope) {
+  private SignedMessage decodeSent(Envelope envelope) {
     if (lastSent == null || lastSent.envelope() != envelope) {
-      lastSent =
-          switch (codec.decode(envelope)) {
-            case Decoded.Value<SignedMessage>(SignedMessage message) -> message;
-            case Decoded.Failed<SignedMessage> ignored ->
-                new SignedMessage(envelope, GossipMessage.of(new Content.Empty()));
-          };
+      lastSent = decode(envelope);
     }
     return lastSent;
   }
@@ -327,6 +325,30 @@ public final class Simulation {
   /** Returns the codec that all nodes use. */
   public MessageCodec codec() {
     return codec;
+  }
+
+  /**
+   * Decodes an envelope. The content is {@link Content.Empty} if the envelope cannot be decoded.
+   */
+  @InternalApi
+  public SignedMessage decode(Envelope envelope) {
+    return codec.decode(envelope) instanceof Decoded.Value<SignedMessage>(SignedMessage message)
+        ? message
+        : new SignedMessage(envelope, GossipMessage.of(new Content.Empty()));
+  }
+
+  /** Encodes a message without a signature. */
+  @InternalApi
+  public SignedMessage unsigned(GossipMessage message) {
+    return new SignedMessage(Envelope.unsigned(codec.encode(message)), message);
+  }
+
+  /** Returns the command that makes a node gossip a block. */
+  @InternalApi
+  public Input.Command.Gossip gossip(ChannelId channel, long number, Bytes block) {
+    Content content = new Content.DataMessage(new Content.Payload(number, block, List.of()));
+    GossipMessage message = new GossipMessage(0, channel, Tag.CHAN_AND_ORG, content);
+    return new Input.Command.Gossip(unsigned(message), KeylessAuthority.linkOf(block));
   }
 
   /** Returns an independent random stream for the given label, derived from the seed. */

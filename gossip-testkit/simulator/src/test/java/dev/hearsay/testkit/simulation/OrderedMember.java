@@ -57,7 +57,7 @@ final class OrderedMember implements CommitTarget, SimulationListener {
 
   private void follow() {
     SimulatedLoop loop = new SimulatedLoop(simulation, node, "commits", 100);
-    SimulatedGossip gossip = new SimulatedGossip(simulation.codec(), node, CHANNEL, loop);
+    SimulatedGossip gossip = new SimulatedGossip(simulation, node, CHANNEL, loop);
     Follower follower = new Follower(this, gossip, loop, failure -> assertThat(failure).isEmpty());
     process = new NodeProcess(gossip, follower);
     follower.start();
