@@ -16,8 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -34,8 +33,7 @@ public final class CommRecorder implements CommListener {
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
 
   private final Duration timeout;
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
+
   private final List<CommReport> reports = new ArrayList<>();
   private final List<String> violations = new ArrayList<>();
   private final Set<LinkId> up = new TreeSet<>();
@@ -58,11 +56,7 @@ public final class CommRecorder implements CommListener {
     record(
         link,
         new CommReport.Up(link, info),
-        () -> {
-          if (!up.add(link)) {
-            violations.add(link + ": linkUp was called twice");
-          }
-        });
+        () -> check(up.add(link), link, "linkUp was called twice"));
   }
 
   @Override
@@ -71,24 +65,15 @@ public final class CommRecorder implements CommListener {
   }
 
   @Override
-  public void receiving(LinkId link, int bytes) {
-    withLock(() -> {
-      checkUp(link, "receiving");
-      if (down.contains(link)) {
-        violations.add(link + ": receiving after linkDown");
-      }
-      progress.merge(link, (long) bytes, Long::sum);
-    });
+  public synchronized void receiving(LinkId link, int bytes) {
+    checkUp(link, "receiving");
+    check(!down.contains(link), link, "receiving after linkDown");
+    progress.merge(link, (long) bytes, Long::sum);
   }
 
   /** Returns the total number of bytes in the progress reports for {@code link}. */
-  long progress(LinkId link) {
-    lock.lock();
-    try {
-      return progress.getOrDefault(link, 0L);
-    } finally {
-      lock.unlock();
-    }
+  synchronized long progress(LinkId link) {
+    return progress.getOrDefault(link, 0L);
   }
 
   @Override
@@ -111,17 +96,21 @@ public final class CommRecorder implements CommListener {
 
   @Override
   public void pinged(long token, boolean answered, String detail) {
-    withLock(() -> add(new CommReport.Pinged(token, answered, detail)));
+    add(new CommReport.Pinged(token, answered, detail));
   }
 
   @Override
   public void refused(Rejection reason, String remoteHost, String detail) {
-    withLock(() -> add(new CommReport.Refused(reason, remoteHost, detail)));
+    add(new CommReport.Refused(reason, remoteHost, detail));
   }
 
   private void checkUp(LinkId link, String method) {
-    if (!up.contains(link)) {
-      violations.add(link + ": " + method + " was called before linkUp");
+    check(up.contains(link), link, method + " was called before linkUp");
+  }
+
+  private void check(boolean isOrderly, LinkId link, String violation) {
+    if (!isOrderly) {
+      violations.add(link + ": " + violation);
     }
   }
 
@@ -129,29 +118,27 @@ public final class CommRecorder implements CommListener {
    * Records a callback. The lock is released midway so that an overlapping call can be detected.
    */
   private void record(LinkId link, CommReport report, Runnable check) {
-    withLock(() -> {
-      if (!inCall.add(link)) {
-        violations.add(link + ": two concurrent calls");
-      }
+    synchronized (this) {
+      check(inCall.add(link), link, "two concurrent calls");
       if (down.contains(link)) {
         violations.add(link + ": " + report + " after linkDown");
       }
       check.run();
       add(report);
-    });
-    withLock(() -> inCall.remove(link));
+    }
+    synchronized (this) {
+      inCall.remove(link);
+    }
   }
 
-  private void add(CommReport report) {
+  private synchronized void add(CommReport report) {
     reports.add(report);
-    changed.signalAll();
+    notifyAll();
   }
 
   /** Returns all callbacks recorded so far, in order. */
-  public List<CommReport> reports() {
-    List<CommReport> copy = new ArrayList<>();
-    withLock(() -> copy.addAll(reports));
-    return copy;
+  public synchronized List<CommReport> reports() {
+    return new ArrayList<>(reports);
   }
 
   /** Returns all callbacks of the given kind recorded so far. */
@@ -185,19 +172,9 @@ public final class CommRecorder implements CommListener {
   /**
    * Waits until {@code link} is up or the dial has failed, and returns whether the link came up.
    */
-  public boolean awaitDialled(LinkId link) {
-    awaitThat(
-        "the result of dialing " + link, () -> isReported(up, link) || isReported(down, link));
-    return isReported(up, link);
-  }
-
-  private boolean isReported(Set<LinkId> links, LinkId link) {
-    lock.lock();
-    try {
-      return links.contains(link);
-    } finally {
-      lock.unlock();
-    }
+  public synchronized boolean awaitDialled(LinkId link) {
+    awaitThat("the result of dialing " + link, () -> up.contains(link) || down.contains(link));
+    return up.contains(link);
   }
 
   /** Waits until {@code count} envelopes have arrived on {@code link}. */
@@ -221,36 +198,25 @@ public final class CommRecorder implements CommListener {
    *
    * @param what a description of the condition, used in the failure message
    */
-  public void awaitThat(String what, BooleanSupplier condition) {
-    long remaining = timeout.toNanos();
-    lock.lock();
+  public synchronized void awaitThat(String what, BooleanSupplier condition) {
+    long deadline = System.nanoTime() + timeout.toNanos();
     try {
       while (!condition.getAsBoolean()) {
-        remaining = changed.awaitNanos(remaining);
+        long remaining = deadline - System.nanoTime();
         if (remaining <= 0) {
           throw new AssertionError(
               "timeout after " + timeout + " waiting for " + what + "; reports: " + reports);
         }
+        TimeUnit.NANOSECONDS.timedWait(this, remaining);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new AssertionError("interrupted while waiting for " + what, e);
-    } finally {
-      lock.unlock();
     }
   }
 
   /** Fails if the transport called the listener in the wrong order. */
-  public void assertOrderly() {
-    withLock(() -> assertThat(violations).as("calls in the wrong order").isEmpty());
-  }
-
-  private void withLock(Runnable action) {
-    lock.lock();
-    try {
-      action.run();
-    } finally {
-      lock.unlock();
-    }
+  public synchronized void assertOrderly() {
+    assertThat(violations).as("calls in the wrong order").isEmpty();
   }
 }
