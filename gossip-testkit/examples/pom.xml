@@ -27,6 +27,10 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-pki</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
       <artifactId>adapter-socket</artifactId>
     </dependency>
     <dependency>
@@ -61,7 +65,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>The example adapters may depend on gossip-domain, adapter-socket and the JDK only.</message>
+                  <message>The example adapters may depend on gossip-domain, gossip-pki, adapter-socket and the JDK only.</message>
                   <searchTransitive>false</searchTransitive>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>
@@ -71,6 +75,7 @@
                   <includes>
                     <include>org.jspecify:jspecify</include>
                     <include>dev.hearsay:gossip-domain</include>
+                    <include>dev.hearsay:gossip-pki</include>
                     <include>dev.hearsay:adapter-socket</include>
                   </includes>
                 </bannedDependencies>

@@ -7,8 +7,8 @@ import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import dev.hearsay.testkit.examples.ed25519.Fields.MalformedMessageException;
+import dev.hearsay.wire.der.Der;
 import java.math.BigInteger;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,9 +26,6 @@ record Ed25519Block(
     long number, Bytes channel, BlockLink link, boolean hasValidData, List<SignedData> signatures) {
 
   private static final int HASH_BYTES = 32;
-  private static final int DER_SEQUENCE = 0x30;
-  private static final int DER_INTEGER = 0x02;
-  private static final int DER_OCTET_STRING = 0x04;
 
   /** This limit is higher than Fabric's limit on the number of consenters. */
   private static final int MAX_SIGNATURES = 256;
@@ -85,33 +82,22 @@ record Ed25519Block(
       signatures.add(
           new SignedData(
               new PeerIdentity(Fields.of(signerHeader).bytes(1)),
-              concat(List.of(value, signerHeader, header)),
+              Bytes.concat(List.of(value, signerHeader, header)),
               signature.bytes(2)));
     }
     return signatures;
   }
 
-  private static Bytes concat(List<Bytes> parts) {
-    ByteBuffer all = ByteBuffer.allocate(parts.stream().mapToInt(Bytes::length).sum());
-    parts.forEach(part -> all.put(part.asByteBuffer()));
-    return Bytes.wrap(all.array());
-  }
-
   // ---- the header is hashed and signed in DER
 
   private static Bytes derOf(long number, Bytes previousHash, Bytes dataHash) {
-    byte[] unsigned = new BigInteger(Long.toUnsignedString(number)).toByteArray();
-    return der(
-        DER_SEQUENCE,
-        concat(
+    return Bytes.wrap(
+        Der.constructed(
+            Der.SEQUENCE,
             List.of(
-                der(DER_INTEGER, Bytes.wrap(unsigned)),
-                der(DER_OCTET_STRING, previousHash),
-                der(DER_OCTET_STRING, dataHash))));
-  }
-
-  private static Bytes der(int tag, Bytes content) {
-    return concat(List.of(Bytes.wrap(new byte[] {(byte) tag, (byte) content.length()}), content));
+                Der.integer(new BigInteger(Long.toUnsignedString(number))),
+                Der.octetString(previousHash.toArray()),
+                Der.octetString(dataHash.toArray()))));
   }
 
   /** Returns whether this is block number {@code expected} of the channel {@code name}. */

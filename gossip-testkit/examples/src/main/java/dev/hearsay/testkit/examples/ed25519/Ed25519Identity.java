@@ -9,10 +9,10 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.testkit.examples.ed25519.Fields.MalformedMessageException;
 import dev.hearsay.testkit.examples.pem.PemReader;
 import dev.hearsay.testkit.examples.pem.UnusableMaterialException;
+import dev.hearsay.wire.der.PemBlock;
 import java.nio.ByteBuffer;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
 
@@ -32,8 +32,6 @@ record Ed25519Identity(OrgId org, X509Certificate certificate, Bytes pem, PeerId
 
   private static final int MAX_BYTES = 16 * 1024;
 
-  private static final byte[] LINE_END = {'\n'};
-
   /** The DER header of a sequence, to be followed by a two-byte length. */
   private static final byte[] SEQUENCE_HEADER = HexFormat.of().parseHex("3082");
 
@@ -42,9 +40,7 @@ record Ed25519Identity(OrgId org, X509Certificate certificate, Bytes pem, PeerId
 
   /** Creates the identity of the certificate's holder. */
   static Ed25519Identity of(OrgId org, X509Certificate certificate) {
-    String base64 = Base64.getMimeEncoder(64, LINE_END).encodeToString(canonicalDer(certificate));
-    Bytes pem =
-        Bytes.utf8("-----BEGIN CERTIFICATE-----\n" + base64 + "\n-----END CERTIFICATE-----\n");
+    Bytes pem = PemBlock.encode(PemBlock.CERTIFICATE, canonicalDer(certificate));
     Bytes serialized = Fields.write(Bytes.utf8(org.mspId()), pem);
     return new Ed25519Identity(org, certificate, pem, new PeerIdentity(serialized));
   }

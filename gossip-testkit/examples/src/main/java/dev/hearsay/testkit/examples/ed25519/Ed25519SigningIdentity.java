@@ -5,11 +5,12 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.SigningException;
 import dev.hearsay.testkit.examples.pem.PemReader;
-import dev.hearsay.testkit.examples.pem.PemReader.CertifiedKey;
 import dev.hearsay.testkit.examples.pem.UnusableMaterialException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 
 /**
@@ -29,13 +30,27 @@ record Ed25519SigningIdentity(Ed25519Identity identity, PrivateKey key) {
   static Ed25519SigningIdentity read(Path mspFolder, Path keystore, OrgId org, Instant now) {
     Path certificateFile = PemReader.onlyFileIn(mspFolder.resolve("signcerts"));
     Path keyFile = PemReader.onlyFileIn(keystore);
-    CertifiedKey own = PemReader.certifiedKey(certificateFile, keyFile);
-    Instant expiresAt = own.certificate().getNotAfter().toInstant();
+    X509Certificate certificate = PemReader.certificates(certificateFile).getFirst();
+    PublicKey publicKey = certificate.getPublicKey();
+    Ed25519SigningIdentity own =
+        new Ed25519SigningIdentity(
+            Ed25519Identity.of(org, certificate),
+            PemReader.privateKey(keyFile, publicKey.getAlgorithm()));
+    // The MSP rejects a certificate with any other kind of key.
+    if (Ed25519Signatures.isEd25519(publicKey) && !own.hasMatchingKey()) {
+      throw new UnusableMaterialException(
+          "%s does not match %s: provide the matching key".formatted(keyFile, certificateFile));
+    }
+    Instant expiresAt = certificate.getNotAfter().toInstant();
     if (now.isAfter(expiresAt)) {
       throw new UnusableMaterialException(
           certificateFile + " expired at " + expiresAt + ": renew it");
     }
-    return new Ed25519SigningIdentity(Ed25519Identity.of(org, own.certificate()), own.key());
+    return own;
+  }
+
+  private boolean hasMatchingKey() {
+    return identity.hasSigned(Bytes.EMPTY, sign(Bytes.EMPTY));
   }
 
   Bytes sign(Bytes message) {

@@ -2,56 +2,30 @@
 package dev.hearsay.testkit.examples.pem;
 
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.wire.der.PemBlock;
+import dev.hearsay.wire.der.PemFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
-import java.security.PublicKey;
-import java.security.Signature;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A reader for PEM text and files that uses only JDK classes. All methods throw {@link
+ * A reader for the certificates, CRLs and keys in PEM text and files. All methods throw {@link
  * UnusableMaterialException} if the input cannot be read.
  */
 public final class PemReader {
 
-  private static final Pattern BLOCK =
-      Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\\s]*)-----END \\1-----");
   private static final int MAX_FILE_BYTES = 1 << 20;
-
-  /**
-   * A private key and its certificate.
-   *
-   * @param chain the key's certificate, followed by any intermediate certificates
-   * @param key the private key
-   */
-  public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
-
-    /** Makes an unmodifiable copy of the list. */
-    public CertifiedKey {
-      chain = List.copyOf(chain);
-    }
-
-    /** Returns the key's certificate. */
-    public X509Certificate certificate() {
-      return chain.getFirst();
-    }
-  }
 
   private PemReader() {}
 
@@ -62,14 +36,14 @@ public final class PemReader {
    * ignored. A single DER-encoded certificate is also accepted.
    */
   public static List<X509Certificate> certificates(Bytes pem) {
-    List<byte[]> blocks = blocks(pem, "CERTIFICATE");
+    List<byte[]> blocks = blocks(pem, PemBlock.CERTIFICATE);
     return blocks.isEmpty()
         ? List.of(certificate(pem.toArray()))
         : blocks.stream().map(PemReader::certificate).toList();
   }
 
   /** Reads a DER-encoded certificate. */
-  public static X509Certificate certificate(byte[] der) {
+  private static X509Certificate certificate(byte[] der) {
     try {
       return (X509Certificate)
           CertificateFactory.getInstance("X.509")
@@ -95,25 +69,10 @@ public final class PemReader {
   }
 
   private static List<byte[]> blocks(Bytes pem, String type) {
-    String text =
-        pem.read((array, offset, length) ->
-            new String(array, offset, length, StandardCharsets.ISO_8859_1));
-    List<byte[]> blocks = new ArrayList<>();
-    Matcher block = BLOCK.matcher(text);
-    while (block.find()) {
-      if (block.group(1).equals(type)) {
-        blocks.add(decodeBase64(block.group(2)));
-      }
-    }
-    return blocks;
-  }
-
-  private static byte[] decodeBase64(String text) {
-    try {
-      return Base64.getMimeDecoder().decode(text);
-    } catch (IllegalArgumentException e) {
-      throw new UnusableMaterialException("not base64", e);
-    }
+    return PemFile.blocks(pem).stream()
+        .filter(block -> block.type().equals(type))
+        .map(block -> block.content().toArray())
+        .toList();
   }
 
   // ---- files -----------------------------------------------------------------------------------
@@ -143,19 +102,8 @@ public final class PemReader {
     }
   }
 
-  /** Reads a certificate and its unencrypted PKCS #8 private key. */
-  public static CertifiedKey certifiedKey(Path certificateFile, Path keyFile) {
-    List<X509Certificate> chain = certificates(certificateFile);
-    PublicKey publicKey = chain.getFirst().getPublicKey();
-    PrivateKey key = privateKey(keyFile, publicKey.getAlgorithm());
-    if (!isPair(key, publicKey)) {
-      throw new UnusableMaterialException(
-          "%s does not match %s: provide the matching key".formatted(keyFile, certificateFile));
-    }
-    return new CertifiedKey(chain, key);
-  }
-
-  private static PrivateKey privateKey(Path file, String algorithm) {
+  /** Reads an unencrypted PKCS #8 private key. */
+  public static PrivateKey privateKey(Path file, String algorithm) {
     Bytes pem = read(file);
     try {
       List<byte[]> keys = blocks(pem, "PRIVATE KEY");
@@ -167,24 +115,6 @@ public final class PemReader {
     } catch (GeneralSecurityException | UnusableMaterialException e) {
       throw new UnusableMaterialException(
           "%s contains no %s key: provide a PKCS #8 PEM key".formatted(file, algorithm), e);
-    }
-  }
-
-  private static boolean isPair(PrivateKey privateKey, PublicKey publicKey) {
-    String algorithm =
-        switch (privateKey.getAlgorithm()) {
-          case "EC" -> "SHA256withECDSA";
-          case "RSA" -> "SHA256withRSA";
-          default -> "EdDSA";
-        };
-    try {
-      Signature signature = Signature.getInstance(algorithm);
-      signature.initSign(privateKey);
-      byte[] signed = signature.sign();
-      signature.initVerify(publicKey);
-      return signature.verify(signed);
-    } catch (GeneralSecurityException e) {
-      return false;
     }
   }
 
