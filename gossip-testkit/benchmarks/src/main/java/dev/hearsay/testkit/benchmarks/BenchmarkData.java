@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.benchmarks;
 
+import dev.hearsay.application.loop.SeededRandomness;
 import dev.hearsay.domain.block.StateTransferResponder;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.id.Bytes;
@@ -95,13 +96,10 @@ final class BenchmarkData {
   /** Returns an equal message that is backed by new byte arrays, as if another node had sent it. */
   static SignedMessage copy(SignedMessage message) {
     Envelope original = message.envelope();
-    Envelope copy =
-        original.signature().isEmpty()
-            ? Envelope.unsigned(Bytes.copyOf(original.payload().toArray()))
-            : Envelope.signed(
-                Bytes.copyOf(original.payload().toArray()),
-                Bytes.copyOf(original.signature().toArray()));
-    return decode(copy);
+    return decode(
+        Envelope.signed(
+            Bytes.copyOf(original.payload().toArray()),
+            Bytes.copyOf(original.signature().toArray())));
   }
 
   static SignedMessage decode(Envelope envelope) {
@@ -135,6 +133,6 @@ final class BenchmarkData {
   /** Returns node services that do not send any messages or fire any timers. */
   static <T> NodeServices<T> services(GossipMetrics metrics) {
     return new NodeServices<>(
-        new NoMessenger(), CODEC, (delay, timer) -> {}, new FixedRandomness(), metrics);
+        new NoMessenger(), CODEC, (delay, timer) -> {}, new SeededRandomness(1), metrics);
   }
 }

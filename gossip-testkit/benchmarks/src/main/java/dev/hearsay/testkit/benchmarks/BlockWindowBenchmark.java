@@ -6,30 +6,15 @@ import dev.hearsay.domain.msgstore.AddResult;
 import dev.hearsay.domain.msgstore.BlockWindow;
 import dev.hearsay.domain.msgstore.MessageStoreSettings;
 import dev.hearsay.domain.time.Now;
-import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
-import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.Warmup;
 
 /**
  * Measures the cost of adding a block to the store that holds a channel's latest blocks. The added
  * block is either the next block or a duplicate.
  */
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Warmup(iterations = 3, time = 1)
-@Measurement(iterations = 5, time = 1)
-@Fork(1)
-@State(Scope.Thread)
-public class BlockWindowBenchmark {
+public class BlockWindowBenchmark extends Microbenchmark {
 
   private static final Now NOW = BenchmarkData.now(1);
   private static final int BLOCK_BYTES = 1_100;
