@@ -2,6 +2,9 @@
 
 package dev.hearsay.testkit.lab.bench;
 
+import static dev.hearsay.testkit.lab.load.JsonValues.byName;
+import static dev.hearsay.testkit.lab.load.JsonValues.hundredths;
+
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.testkit.lab.load.DeliveryReport;
 import dev.hearsay.testkit.lab.load.LatencyPercentiles;
@@ -9,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -98,7 +100,7 @@ record DisseminationResult(
     json.put("converged", true);
     json.put("membershipMillis", membership.millis());
     json.putAll(deliveries.toJson());
-    json.put("rejections", rejectionsByName());
+    json.put("rejections", new TreeMap<>(byName(rejections)));
     json.put("strategy", options.network.strategy().name());
     json.put("stoppedMember", options.stoppedMember);
     json.put("blockSize", options.workload().blockBytes());
@@ -108,12 +110,6 @@ record DisseminationResult(
     json.put("blocksPerSecond", blocksPerSecond());
     putResources(json);
     return json;
-  }
-
-  private SortedMap<String, Long> rejectionsByName() {
-    SortedMap<String, Long> byName = new TreeMap<>();
-    rejections.forEach((reason, count) -> byName.put(reason.name(), count));
-    return byName;
   }
 
   /** Returns the publication rate, or null if only one block was published. */
@@ -139,9 +135,5 @@ record DisseminationResult(
     if (membership.idle() >= 0) {
       json.put("idleCpuSecondsPerMinute", hundredths(membership.idle()));
     }
-  }
-
-  private static double hundredths(double value) {
-    return Math.round(value * 100) / 100.0;
   }
 }

@@ -2,11 +2,10 @@
 
 package dev.hearsay.testkit.lab.bench;
 
-import com.sun.management.OperatingSystemMXBean;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.testkit.lab.network.LocalNetwork;
 import dev.hearsay.testkit.lab.network.NodeStatistics;
-import dev.hearsay.testkit.lab.network.ProcessMemory;
+import dev.hearsay.testkit.lab.network.ProcessUsage;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
@@ -71,7 +70,7 @@ final class ResourceMeter {
   private Reading read() {
     return new Reading(
         System.nanoTime(),
-        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime(),
+        ProcessUsage.cpuNanos(),
         network.sum(NodeStatistics::bytesSent),
         network.sum(NodeStatistics::blockCopies),
         network.sum(NodeStatistics::signatures),
@@ -99,7 +98,7 @@ final class ResourceMeter {
         now.signatures() - start.signatures(),
         now.dials() - start.dials(),
         heap().stream().mapToLong(pool -> pool.getPeakUsage().getUsed()).sum(),
-        ProcessMemory.peakBytes(),
+        ProcessUsage.peakBytes(),
         linksPerNode());
   }
 

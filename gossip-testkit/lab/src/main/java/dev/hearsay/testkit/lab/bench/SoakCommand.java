@@ -15,7 +15,7 @@ import dev.hearsay.testkit.lab.bench.SoakResult.Sample;
 import dev.hearsay.testkit.lab.network.LabHost;
 import dev.hearsay.testkit.lab.network.LocalNetwork;
 import dev.hearsay.testkit.lab.network.NetworkPlan;
-import dev.hearsay.testkit.lab.network.ProcessMemory;
+import dev.hearsay.testkit.lab.network.ProcessUsage;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,6 +131,6 @@ public final class SoakCommand implements Callable<Integer> {
 
   private static Sample sample(long publishedBytes) {
     long heapBytes = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getCommitted();
-    return new Sample(publishedBytes, ProcessMemory.peakBytes(), heapBytes);
+    return new Sample(publishedBytes, ProcessUsage.peakBytes(), heapBytes);
   }
 }

@@ -2,6 +2,8 @@
 
 package dev.hearsay.testkit.lab.demo;
 
+import static dev.hearsay.testkit.lab.load.JsonValues.byName;
+
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.testkit.lab.load.DeliveryReport;
 import java.util.Collections;
@@ -49,25 +51,17 @@ public record DemoResult(
    * @param dials the number of connection attempts
    * @param rejections the number of rejections by reason
    * @param rssPeakBytes the peak resident memory, or 0 if unknown
-   * @param idle the cost of the idle network
+   * @param idle the CPU time of the idle network in seconds per minute, or null if it was not
+   *     measured
    */
   public record Cost(
-      long dials, Map<Rejection, Long> rejections, long rssPeakBytes, IdleCost idle) {
+      long dials, Map<Rejection, Long> rejections, long rssPeakBytes, @Nullable Double idle) {
     /** Makes a copy of the rejections, sorted by reason. */
     public Cost {
       Map<Rejection, Long> sorted = new EnumMap<>(Rejection.class);
       sorted.putAll(rejections);
       rejections = Collections.unmodifiableMap(sorted);
     }
-  }
-
-  /** The CPU time of the idle network. */
-  public sealed interface IdleCost {
-    /** The idle cost was not measured. */
-    record Unknown() implements IdleCost {}
-
-    /** The measured CPU time of all threads, in seconds per minute. */
-    record Measured(double cpuSecondsPerMinute) implements IdleCost {}
   }
 
   /**
@@ -96,18 +90,12 @@ public record DemoResult(
           case Formation.Incomplete incomplete -> null;
         });
     json.putAll(deliveries.toJson());
-    json.put("rejections", rejectionsByName());
+    json.put("rejections", byName(cost.rejections()));
     json.put("dials", cost.dials());
     json.put("rssPeakBytes", cost.rssPeakBytes());
-    if (cost.idle() instanceof IdleCost.Measured(double seconds)) {
-      json.put("idleCpuSecondsPerMinute", seconds);
+    if (cost.idle() != null) {
+      json.put("idleCpuSecondsPerMinute", cost.idle());
     }
     return json;
-  }
-
-  private Map<String, Long> rejectionsByName() {
-    Map<String, Long> byName = new LinkedHashMap<>();
-    cost.rejections().forEach((reason, count) -> byName.put(reason.name(), count));
-    return byName;
   }
 }

@@ -12,7 +12,7 @@ import dev.hearsay.testkit.lab.load.DeliveryReport;
 import dev.hearsay.testkit.lab.network.FormationProgress;
 import dev.hearsay.testkit.lab.network.LocalNetwork;
 import dev.hearsay.testkit.lab.network.NodeStatistics;
-import dev.hearsay.testkit.lab.network.ProcessMemory;
+import dev.hearsay.testkit.lab.network.ProcessUsage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -140,17 +140,14 @@ final class DemoRun {
     if (formation instanceof Formation.Incomplete && progress.isComplete()) {
       formation = new Formation.Complete(TimeUnit.NANOSECONDS.toMillis(now - lastStart));
     }
-    if (publisher == null && hasFormed()) {
-      idle.begin(now);
-      if (idle.isDone(now)) {
-        Workload workload = options.workload();
-        publisher =
-            new BlockPublisher(
-                isEndless ? workload.lasting(ENDLESS) : workload,
-                network.blockMaker(),
-                network::publish,
-                now);
-      }
+    if (publisher == null && hasFormed() && idle.measure(now)) {
+      Workload workload = options.workload();
+      publisher =
+          new BlockPublisher(
+              isEndless ? workload.lasting(ENDLESS) : workload,
+              network.blockMaker(),
+              network::publish,
+              now);
     }
   }
 
@@ -217,7 +214,7 @@ final class DemoRun {
         new Cost(
             network.sum(NodeStatistics::dials),
             network.rejections(),
-            ProcessMemory.peakBytes(),
+            ProcessUsage.peakBytes(),
             idle.cost()));
   }
 }

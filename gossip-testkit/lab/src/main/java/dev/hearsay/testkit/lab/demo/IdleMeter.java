@@ -2,57 +2,45 @@
 
 package dev.hearsay.testkit.lab.demo;
 
-import com.sun.management.OperatingSystemMXBean;
-import dev.hearsay.testkit.lab.demo.DemoResult.IdleCost;
-import java.lang.management.ManagementFactory;
+import static dev.hearsay.testkit.lab.load.JsonValues.hundredths;
+
+import dev.hearsay.testkit.lab.network.ProcessUsage;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** Measures the CPU time of an idle network. This class is not thread-safe. */
 final class IdleMeter {
   private final long periodNanos;
-  private State state = new State.Waiting();
+  private @Nullable Start start;
+  private @Nullable Double cost;
 
-  private sealed interface State {
-    record Waiting() implements State {}
-
-    record Measuring(long sinceNanos, long cpuNanos) implements State {}
-
-    record Done(IdleCost cost) implements State {}
-  }
+  private record Start(long nanos, long cpuNanos) {}
 
   /**
    * Creates a meter that measures for {@code period}. A period of zero disables the measurement.
    */
   IdleMeter(Duration period) {
     this.periodNanos = period.toNanos();
-    if (period.isZero()) {
-      state = new State.Done(new IdleCost.Unknown());
+  }
+
+  /**
+   * Starts the measurement on the first call. Returns true once the measurement has finished, or if
+   * none was requested.
+   */
+  boolean measure(long nowNanos) {
+    if (start == null) {
+      start = new Start(nowNanos, ProcessUsage.cpuNanos());
     }
-  }
-
-  /** Starts the measurement. Has no effect after the first call. */
-  void begin(long nowNanos) {
-    if (state instanceof State.Waiting) {
-      state = new State.Measuring(nowNanos, cpuNanos());
+    long elapsed = nowNanos - start.nanos();
+    if (cost == null && periodNanos > 0 && elapsed >= periodNanos) {
+      double share = (double) (ProcessUsage.cpuNanos() - start.cpuNanos()) / elapsed;
+      cost = hundredths(share * Duration.ofMinutes(1).toSeconds());
     }
+    return elapsed >= periodNanos;
   }
 
-  /** Returns true if the measurement has finished or none was requested. */
-  boolean isDone(long nowNanos) {
-    if (state instanceof State.Measuring(long since, long cpu) && nowNanos - since >= periodNanos) {
-      double share = (double) (cpuNanos() - cpu) / (nowNanos - since);
-      double perMinute = share * Duration.ofMinutes(1).toSeconds();
-      state = new State.Done(new IdleCost.Measured(Math.round(perMinute * 100) / 100.0));
-    }
-    return state instanceof State.Done;
-  }
-
-  /** Returns the result, which is unknown until the measurement has finished. */
-  IdleCost cost() {
-    return state instanceof State.Done(IdleCost cost) ? cost : new IdleCost.Unknown();
-  }
-
-  private static long cpuNanos() {
-    return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime();
+  /** Returns the CPU time in seconds per minute, or null until the measurement has finished. */
+  @Nullable Double cost() {
+    return cost;
   }
 }

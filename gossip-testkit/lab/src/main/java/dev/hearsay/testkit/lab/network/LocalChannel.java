@@ -11,17 +11,14 @@ import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.testkit.lab.load.DeliveryTracker;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -101,36 +98,13 @@ final class LocalChannel {
         : CompletableFuture.failedFuture(thrown);
   }
 
-  /**
-   * Counts the ordered pairs of nodes from the same organization in which the first node sees the
-   * second as a channel member.
-   */
-  static FormationProgress progress(List<LocalNode> running) {
-    int known = 0;
-    int expected = 0;
-    for (LocalNode observer : running) {
-      Set<PkiId> peers = peersOf(observer);
-      for (LocalNode subject : running) {
-        if (subject != observer && observer.slot().org().equals(subject.slot().org())) {
-          expected++;
-          known += peers.contains(subject.pkiId()) ? 1 : 0;
-        }
-      }
-    }
-    return new FormationProgress(known, expected);
-  }
-
-  private static Set<PkiId> peersOf(LocalNode observer) {
-    return membersSeenBy(observer).map(NetworkMember::pkiId).collect(Collectors.toSet());
-  }
-
   /** Returns whether a node sees another node from the same organization as a channel member. */
   static boolean sees(LocalNode observer, NodeSlot other) {
     return membersSeenBy(observer)
         .anyMatch(member -> member.internalEndpoint().equals(other.internalEndpoint()));
   }
 
-  private static Stream<NetworkMember> membersSeenBy(LocalNode observer) {
+  static Stream<NetworkMember> membersSeenBy(LocalNode observer) {
     return observer.view().flatMap(view -> view.channel(NAME)).map(ChannelView::peers).stream()
         .flatMap(Collection::stream)
         .map(ChannelPeer::member);

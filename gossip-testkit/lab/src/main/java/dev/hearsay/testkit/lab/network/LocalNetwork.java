@@ -32,11 +32,9 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -325,26 +323,12 @@ public final class LocalNetwork implements AutoCloseable {
 
   private void startWithBootstrap(LocalNode node) {
     GossipService service = node.start();
-    firstRunning(node.slot().org(), node)
+    running().stream()
+        .filter(other -> other != node && other.slot().org().equals(node.slot().org()))
+        .findFirst()
         .map(LocalNode::slot)
         .map(NodeSlot::internalEndpoint)
         .ifPresent(endpoint -> service.connect(new Seed.Bootstrap(endpoint)));
-  }
-
-  private Set<OrgId> organizations() {
-    Set<OrgId> orgs = new LinkedHashSet<>();
-    nodes.values().forEach(node -> orgs.add(node.slot().org()));
-    return orgs;
-  }
-
-  private Optional<LocalNode> firstRunning(OrgId org) {
-    return running().stream().filter(node -> node.slot().org().equals(org)).findFirst();
-  }
-
-  private Optional<LocalNode> firstRunning(OrgId org, LocalNode except) {
-    return running().stream()
-        .filter(node -> node.slot().org().equals(org) && node != except)
-        .findFirst();
   }
 
   /** Returns how long a node can go without a heartbeat before it is declared dead. */
@@ -366,7 +350,7 @@ public final class LocalNetwork implements AutoCloseable {
    * Returns how many pairs of running nodes within an organization see each other in the channel.
    */
   public FormationProgress channelProgress() {
-    return LocalChannel.progress(running());
+    return FormationProgress.ofChannel(running());
   }
 
   /** Returns the tracker for all block deliveries. */
@@ -404,9 +388,9 @@ public final class LocalNetwork implements AutoCloseable {
    * @return a stage that completes when these nodes can accept another block
    */
   public CompletionStage<?> publish(Content.Payload block) {
-    published =
-        channel.publish(
-            block, organizations().stream().flatMap(org -> firstRunning(org).stream()).toList());
+    Map<OrgId, LocalNode> leaders = new LinkedHashMap<>();
+    running().forEach(node -> leaders.putIfAbsent(node.slot().org(), node));
+    published = channel.publish(block, List.copyOf(leaders.values()));
     return published;
   }
 

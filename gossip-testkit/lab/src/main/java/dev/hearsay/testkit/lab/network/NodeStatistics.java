@@ -5,8 +5,9 @@ package dev.hearsay.testkit.lab.network;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.GossipMetrics;
-import java.util.EnumMap;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts one node's activity across restarts. This class is thread-safe. */
@@ -17,14 +18,7 @@ public final class NodeStatistics implements GossipMetrics {
   private final LongAdder blockCopies = new LongAdder();
   private final LongAdder signatures = new LongAdder();
   private final RateMeter messageRate = new RateMeter();
-  private final Map<Rejection, LongAdder> rejections = new EnumMap<>(Rejection.class);
-
-  /** Creates statistics with all counts at zero. */
-  public NodeStatistics() {
-    for (Rejection reason : Rejection.values()) {
-      rejections.put(reason, new LongAdder());
-    }
-  }
+  private final Map<Rejection, Long> rejections = new ConcurrentHashMap<>();
 
   @Override
   public void on(GossipEvent event) {
@@ -35,7 +29,7 @@ public final class NodeStatistics implements GossipMetrics {
       }
       case GossipEvent.MessageReceived received -> messages.increment();
       case GossipEvent.DialStarted dial -> dials.increment();
-      case GossipEvent.Rejected rejected -> count(rejected.reason());
+      case GossipEvent.Rejected rejected -> rejections.merge(rejected.reason(), 1L, Long::sum);
       case GossipEvent.SignaturesChecked checked -> signatures.add(checked.count());
       case GossipEvent.BlockPushed pushed -> blockCopies.add(pushed.copies());
       default -> {}
@@ -49,13 +43,6 @@ public final class NodeStatistics implements GossipMetrics {
   @Override
   public boolean replacesLog() {
     return true;
-  }
-
-  private void count(Rejection reason) {
-    LongAdder counter = rejections.get(reason);
-    if (counter != null) {
-      counter.increment();
-    }
   }
 
   /** Returns the number of messages sent and received. */
@@ -95,12 +82,6 @@ public final class NodeStatistics implements GossipMetrics {
 
   /** Returns the number of rejections by reason, omitting reasons that have not occurred. */
   public Map<Rejection, Long> rejections() {
-    Map<Rejection, Long> counted = new EnumMap<>(Rejection.class);
-    rejections.forEach((reason, counter) -> {
-      if (counter.sum() > 0) {
-        counted.put(reason, counter.sum());
-      }
-    });
-    return counted;
+    return new TreeMap<>(rejections);
   }
 }

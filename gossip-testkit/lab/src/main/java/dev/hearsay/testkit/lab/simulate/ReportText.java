@@ -2,6 +2,8 @@
 
 package dev.hearsay.testkit.lab.simulate;
 
+import static dev.hearsay.testkit.lab.load.JsonValues.byName;
+
 import dev.hearsay.testkit.fault.Fault;
 import dev.hearsay.testkit.scenario.LatencySummary;
 import dev.hearsay.testkit.scenario.ScenarioReport;
@@ -146,7 +148,7 @@ final class ReportText {
     lines.addAll(
         ReportFormat.counts(
             "faults", RunJson.faults(report.settings().faults().kinds(), counts.faultsInjected())));
-    lines.addAll(ReportFormat.counts("rejections", RunJson.byName(counts.rejections())));
+    lines.addAll(ReportFormat.counts("rejections", byName(counts.rejections())));
   }
 
   private void entry(String label, String text) {

@@ -2,6 +2,9 @@
 
 package dev.hearsay.testkit.lab.simulate;
 
+import static dev.hearsay.testkit.lab.load.JsonValues.byName;
+import static dev.hearsay.testkit.lab.load.JsonValues.hundredths;
+
 import dev.hearsay.testkit.fault.Fault;
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.invariant.Violation;
@@ -116,19 +119,7 @@ final class RunJson {
     return json;
   }
 
-  /** Returns the counts keyed by enum constant name. */
-  static Map<String, Long> byName(Map<? extends Enum<?>, Long> counts) {
-    Map<String, Long> json = new LinkedHashMap<>();
-    counts.forEach((kind, count) -> json.put(kind.name(), count));
-    return json;
-  }
-
   private static double millis(Duration time) {
     return Math.round(time.toNanos() / NANOS_PER_MILLI * 1e3) / 1e3;
-  }
-
-  /** Rounds a value to two decimal places. */
-  static double hundredths(double value) {
-    return Math.round(value * 100) / 100.0;
   }
 }

@@ -2,11 +2,12 @@
 
 package dev.hearsay.testkit.lab.simulate;
 
+import static dev.hearsay.testkit.lab.load.JsonValues.hundredths;
+
 import dev.hearsay.testkit.scenario.InteractiveNetwork;
 import dev.hearsay.testkit.scenario.ScenarioReport.Run;
 import dev.hearsay.testkit.scenario.Script;
 import dev.hearsay.wire.ProtobufCodec;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,20 +21,13 @@ final class ScriptRun {
 
   private final SimulateOptions options;
   private final Script script;
-  private final PrintWriter text;
-  private final PrintWriter out;
+  private final RunOutput output;
 
-  /**
-   * Prepares a run.
-   *
-   * @param text receives the human-readable report
-   * @param out receives machine-readable results that are directed to standard output
-   */
-  ScriptRun(SimulateOptions options, Script script, PrintWriter text, PrintWriter out) {
+  /** Prepares a run. */
+  ScriptRun(SimulateOptions options, Script script, RunOutput output) {
     this.options = options;
     this.script = script;
-    this.text = text;
-    this.out = out;
+    this.output = output;
   }
 
   /**
@@ -54,13 +48,13 @@ final class ScriptRun {
     network.run(duration);
     double wallSeconds = (System.nanoTime() - begin) / NANOS;
     Run run = new Run(duration, network.simulation().events(), network.simulation().traceHash());
-    print(lines(network, run, wallSeconds));
+    output.print(lines(network, run, wallSeconds));
     if (options.map) {
-      print(MembershipMatrix.lines(network.membershipSnapshot()));
+      output.print(MembershipMatrix.lines(network.membershipSnapshot()));
     }
-    options.json().writeJson(json(network, run, wallSeconds), out);
+    options.json().writeJson(json(network, run, wallSeconds), output.out());
     if (options.web != null) {
-      timeline.serve(options.web, script.seed(), duration, timeline.observations(), text);
+      timeline.serve(options.web, script.seed(), duration, timeline.observations(), output.text());
     }
   }
 
@@ -85,15 +79,10 @@ final class ScriptRun {
     Map<String, @Nullable Object> json = new LinkedHashMap<>();
     json.put("script", network.script().toString());
     json.put("simulatedSeconds", run.simulated().toMillis() / 1_000.0);
-    json.put("wallSeconds", RunJson.hundredths(wallSeconds));
+    json.put("wallSeconds", hundredths(wallSeconds));
     json.put("events", run.events());
     json.put("traceHash", run.traceHash());
     json.put("heights", network.heights());
     return json;
-  }
-
-  private void print(List<String> lines) {
-    lines.forEach(text::println);
-    text.flush();
   }
 }

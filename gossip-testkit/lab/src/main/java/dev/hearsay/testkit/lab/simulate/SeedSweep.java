@@ -8,7 +8,6 @@ import dev.hearsay.testkit.scenario.Scenario;
 import dev.hearsay.testkit.scenario.ScenarioSettings;
 import dev.hearsay.testkit.scenario.ScenarioTooShortException;
 import dev.hearsay.wire.ProtobufCodec;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -30,31 +29,24 @@ final class SeedSweep {
   private final ScenarioSettings settings;
   private final boolean varied;
   private final SeedSelection.Range range;
-  private final PrintWriter text;
-  private final PrintWriter out;
+  private final RunOutput output;
   private final SweepResult result = new SweepResult();
   private final long begin = System.nanoTime();
   private long lastProgressNanos = begin;
 
-  /**
-   * Prepares the runs for a range of seeds.
-   *
-   * @param text receives the human-readable summary
-   * @param out receives machine-readable results that are directed to standard output
-   */
-  SeedSweep(SimulateOptions options, SeedSelection.Range range, PrintWriter text, PrintWriter out) {
+  /** Prepares the runs for a range of seeds. */
+  SeedSweep(SimulateOptions options, SeedSelection.Range range, RunOutput output) {
     this.options = options;
     this.settings = options.scenario();
     this.varied = options.areVaried();
     this.range = range;
-    this.text = text;
-    this.out = out;
+    this.output = output;
   }
 
   /** Runs all seeds and returns whether they all succeeded. */
   boolean run() throws InterruptedException {
     String seeds = "seeds %s to %s".formatted(range.first(), range.last());
-    print(
+    output.print(
         varied
             ? List.of(
                 seeds
@@ -73,8 +65,8 @@ final class SeedSweep {
     double wallSeconds = seconds();
     Collection<FaultKind> asked =
         varied ? ScenarioSettings.faultKinds(options.commit) : settings.faults().kinds();
-    print(result.summary(asked, wallSeconds));
-    options.json().writeJson(result.toJson(asked, wallSeconds), out);
+    output.print(result.summary(asked, wallSeconds));
+    options.json().writeJson(result.toJson(asked, wallSeconds), output.out());
     return result.failures() == 0;
   }
 
@@ -112,7 +104,7 @@ final class SeedSweep {
 
   private void take(CompletionService<RunOutcome> runs) throws InterruptedException {
     try {
-      print(result.add(runs.take().get()));
+      output.print(result.add(runs.take().get()));
     } catch (ExecutionException e) {
       if (e.getCause() instanceof ScenarioTooShortException mistake) {
         throw mistake;
@@ -121,7 +113,7 @@ final class SeedSweep {
     }
     if (System.nanoTime() - lastProgressNanos > PROGRESS_INTERVAL.toNanos()) {
       lastProgressNanos = System.nanoTime();
-      print(List.of(progress()));
+      output.print(List.of(progress()));
     }
   }
 
@@ -138,10 +130,5 @@ final class SeedSweep {
 
   private double seconds() {
     return (System.nanoTime() - begin) / NANOS;
-  }
-
-  private void print(List<String> lines) {
-    lines.forEach(text::println);
-    text.flush();
   }
 }

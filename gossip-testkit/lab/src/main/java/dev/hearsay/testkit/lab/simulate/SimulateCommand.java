@@ -50,21 +50,21 @@ public final class SimulateCommand implements Callable<Integer> {
   }
 
   private boolean run() throws InterruptedException {
-    PrintWriter out = spec.commandLine().getOut();
+
     PrintWriter text = OutputTarget.report(spec.commandLine(), options.json(), options.plot());
+    RunOutput output = new RunOutput(text, spec.commandLine().getOut());
     if (options.script().isPresent()) {
-      return runScript(options.script().get(), text, out);
+      return runScript(options.script().get(), output);
     }
     return switch (options.seeds()) {
-      case SeedSelection.One ignored -> new SingleRun(options, text, out).run();
-      case SeedSelection.Range range -> new SeedSweep(options, range, text, out).run();
+      case SeedSelection.One ignored -> new SingleRun(options, output).run();
+      case SeedSelection.Range range -> new SeedSweep(options, range, output).run();
     };
   }
 
-  private boolean runScript(Script script, PrintWriter text, PrintWriter out)
-      throws InterruptedException {
+  private boolean runScript(Script script, RunOutput output) throws InterruptedException {
     try {
-      new ScriptRun(options, script, text, out).run();
+      new ScriptRun(options, script, output).run();
       return true;
     } catch (IllegalArgumentException e) {
       throw new SetupException("--script: " + e.getMessage());

@@ -2,17 +2,16 @@
 
 package dev.hearsay.testkit.lab.simulate;
 
-import com.sun.management.OperatingSystemMXBean;
+import static dev.hearsay.testkit.lab.load.JsonValues.byName;
+
 import dev.hearsay.cli.support.OutputTarget;
+import dev.hearsay.testkit.lab.network.ProcessUsage;
 import dev.hearsay.testkit.lab.simulate.plot.PushedDeliveries;
 import dev.hearsay.testkit.lab.simulate.plot.RunPlot;
 import dev.hearsay.testkit.scenario.Scenario;
 import dev.hearsay.testkit.scenario.ScenarioReport;
 import dev.hearsay.testkit.scenario.ScenarioSettings;
 import dev.hearsay.wire.ProtobufCodec;
-import java.io.PrintWriter;
-import java.lang.management.ManagementFactory;
-import java.util.List;
 
 /** Simulates one seed and prints a full report. */
 final class SingleRun {
@@ -20,20 +19,13 @@ final class SingleRun {
 
   private final SimulateOptions options;
   private final ScenarioSettings settings;
-  private final PrintWriter text;
-  private final PrintWriter out;
+  private final RunOutput output;
 
-  /**
-   * Prepares a run.
-   *
-   * @param text receives the human-readable report
-   * @param out receives machine-readable results that are directed to standard output
-   */
-  SingleRun(SimulateOptions options, PrintWriter text, PrintWriter out) {
+  /** Prepares a run. */
+  SingleRun(SimulateOptions options, RunOutput output) {
     this.options = options;
     this.settings = options.scenario();
-    this.text = text;
-    this.out = out;
+    this.output = output;
   }
 
   /**
@@ -41,9 +33,9 @@ final class SingleRun {
    * method blocks until the thread is interrupted.
    */
   boolean run() throws InterruptedException {
-    print(SettingsText.lines(settings));
+    output.print(SettingsText.lines(settings));
     long begin = System.nanoTime();
-    long cpuBegin = cpuNanos();
+    long cpuBegin = ProcessUsage.cpuNanos();
     Scenario scenario = new Scenario(settings, new ProtobufCodec());
     RunTimeline timeline = new RunTimeline(scenario.simulation());
     if (options.web != null) {
@@ -55,18 +47,18 @@ final class SingleRun {
     }
     ScenarioReport report = scenario.run();
     double wallSeconds = (System.nanoTime() - begin) / NANOS;
-    double cpuSeconds = (cpuNanos() - cpuBegin) / NANOS;
+    double cpuSeconds = (ProcessUsage.cpuNanos() - cpuBegin) / NANOS;
     if (settings.commits()) {
-      print(ReportFormat.counts("commits", RunJson.byName(scenario.commitCounts())));
+      output.print(ReportFormat.counts("commits", byName(scenario.commitCounts())));
     }
-    print(ReportText.lines(report, wallSeconds));
+    output.print(ReportText.lines(report, wallSeconds));
     if (options.map) {
-      print(MembershipMatrix.lines(scenario.membershipSnapshot()));
+      output.print(MembershipMatrix.lines(scenario.membershipSnapshot()));
     }
     try {
-      options.plot().write(() -> RunPlot.of(report, pushed), out);
+      options.plot().write(() -> RunPlot.of(report, pushed), output.out());
     } finally {
-      options.json().writeJson(RunJson.of(report, wallSeconds, cpuSeconds), out);
+      options.json().writeJson(RunJson.of(report, wallSeconds, cpuSeconds), output.out());
     }
     if (options.web != null) {
       timeline.serve(
@@ -74,17 +66,8 @@ final class SingleRun {
           settings.seed(),
           report.run().simulated(),
           timeline.withFaults(report),
-          text);
+          output.text());
     }
     return report.violations().isEmpty();
-  }
-
-  private static long cpuNanos() {
-    return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime();
-  }
-
-  private void print(List<String> lines) {
-    lines.forEach(text::println);
-    text.flush();
   }
 }

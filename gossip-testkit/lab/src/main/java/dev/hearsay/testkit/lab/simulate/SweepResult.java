@@ -2,6 +2,9 @@
 
 package dev.hearsay.testkit.lab.simulate;
 
+import static dev.hearsay.testkit.lab.load.JsonValues.byName;
+import static dev.hearsay.testkit.lab.load.JsonValues.hundredths;
+
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.invariant.Violation;
@@ -102,7 +105,7 @@ final class SweepResult {
                 ReportFormat.number(
                     simulated.toMillis() / THOUSAND / Math.max(wallSeconds, 1e-3))));
     lines.addAll(ReportFormat.counts("faults", RunJson.faults(asked, faults)));
-    lines.addAll(ReportFormat.counts("rejections", RunJson.byName(rejections)));
+    lines.addAll(ReportFormat.counts("rejections", byName(rejections)));
     if (!failed.isEmpty()) {
       lines.add("failed: " + failed);
     }
@@ -114,11 +117,11 @@ final class SweepResult {
     Map<String, @Nullable Object> json = new LinkedHashMap<>();
     json.put("seeds", seeds);
     json.put("failed", List.copyOf(failed));
-    json.put("wallSeconds", RunJson.hundredths(wallSeconds));
+    json.put("wallSeconds", hundredths(wallSeconds));
     json.put("simulatedSeconds", simulated.toMillis() / THOUSAND);
     json.put("events", events);
     json.put("faultsInjected", RunJson.faults(asked, faults));
-    json.put("rejections", RunJson.byName(rejections));
+    json.put("rejections", byName(rejections));
     return json;
   }
 }

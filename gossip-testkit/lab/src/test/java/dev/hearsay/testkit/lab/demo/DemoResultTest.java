@@ -7,14 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.testkit.lab.demo.DemoResult.Cost;
 import dev.hearsay.testkit.lab.demo.DemoResult.Formation;
-import dev.hearsay.testkit.lab.demo.DemoResult.IdleCost;
 import dev.hearsay.testkit.lab.load.DeliveryReport;
 import dev.hearsay.testkit.lab.load.LatencyPercentiles;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class DemoResultTest {
-  private static final Cost COST = new Cost(30, Map.of(), 1 << 20, new IdleCost.Unknown());
+  private static final Cost COST = new Cost(30, Map.of(), 1 << 20, null);
 
   private static final LatencyPercentiles NONE = LatencyPercentiles.of(new long[0]);
 
@@ -80,7 +79,7 @@ class DemoResultTest {
 
   @Test
   void idleCostIsWrittenIfMeasured() {
-    Cost measured = new Cost(1, Map.of(), 0, new IdleCost.Measured(4.2));
+    Cost measured = new Cost(1, Map.of(), 0, 4.2);
     DemoResult result = result(new Formation.Complete(1), measured);
 
     assertThat(result.toJson()).containsEntry("idleCpuSecondsPerMinute", 4.2);
@@ -89,7 +88,7 @@ class DemoResultTest {
   @Test
   void rejectionsAreWrittenInTheOrderOfTheirReasons() {
     Map<Rejection, Long> counts = Map.of(Rejection.LANE_FULL, 1L, Rejection.STALE_ALIVE, 3L);
-    Cost rejecting = new Cost(1, counts, 0, new IdleCost.Unknown());
+    Cost rejecting = new Cost(1, counts, 0, null);
 
     assertThat(result(new Formation.Complete(1), rejecting).toJson())
         .hasEntrySatisfying(
