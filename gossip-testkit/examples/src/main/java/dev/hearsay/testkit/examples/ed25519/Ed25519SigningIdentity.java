@@ -50,7 +50,11 @@ record Ed25519SigningIdentity(Ed25519Identity identity, PrivateKey key) {
   }
 
   private boolean hasMatchingKey() {
-    return identity.hasSigned(Bytes.EMPTY, sign(Bytes.EMPTY));
+    try {
+      return identity.hasSigned(Bytes.EMPTY, Ed25519Signatures.sign(key, Bytes.EMPTY));
+    } catch (GeneralSecurityException otherCurve) {
+      return false;
+    }
   }
 
   Bytes sign(Bytes message) {
