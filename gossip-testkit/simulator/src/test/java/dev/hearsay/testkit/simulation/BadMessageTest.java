@@ -14,11 +14,9 @@ import dev.hearsay.domain.event.GossipEvent.Rejected;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.Content.ConnEstablish;
 import dev.hearsay.domain.message.Content.DataDigest;
 import dev.hearsay.domain.message.Content.MembershipRequest;
 import dev.hearsay.domain.message.Content.MembershipResponse;
@@ -34,7 +32,6 @@ import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.message.TagRules;
 import dev.hearsay.testkit.contracts.MessageGenerator;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -74,41 +71,14 @@ class BadMessageTest extends SimulatedChannelFixture {
 
   // ---- the link ends
 
-  static Stream<Arguments> firstMessages() {
-    return Stream.of(
-        row("no handshake", Rejection.HANDSHAKE_EXPECTED, t -> t.aliveOf(t.stranger)),
-        row(
-            "for another TLS certificate",
-            Rejection.TLS_BINDING_MISMATCH,
-            t -> t.stranger.handshake(ZEROS)),
-        row(
-            "recorded on another link",
-            Rejection.TLS_BINDING_MISMATCH,
-            t -> t.mallory.handshake(t.mallory.tlsHash())),
-        row(
-            "wrong signature",
-            Rejection.BAD_SIGNATURE,
-            t -> withWrongSignature(t.handshakeOf(t.stranger))),
-        row(
-            "PKI-ID of another peer",
-            Rejection.PKI_ID_MISMATCH,
-            t -> t.handshakeAs(t.observer.pkiId())),
-        row(
-            "foreign authority",
-            Rejection.FOREIGN_IDENTITY,
-            t -> t.handshakeOf(t.peer("foreigner", new OrgId("Org9MSP")))),
-        row("expired certificate", Rejection.EXPIRED_IDENTITY, t -> t.handshakeOf(t.expired())),
-        row("revoked certificate", Rejection.REVOKED_IDENTITY, t -> t.handshakeOf(t.revoked())));
-  }
+  /** The domain's {@code HandshakeVerifierTest} has the other invalid handshakes. */
+  @Test
+  void invalidHandshakeEndsTheLink() {
+    simulation.authority().revoke(stranger.identity().identity());
 
-  @ParameterizedTest
-  @MethodSource("firstMessages")
-  void invalidHandshakeEndsTheLink(Rejection reason, Function<BadMessageTest, Envelope> first) {
-    stranger.dial(target);
+    stranger.connect(target);
 
-    stranger.send(first.apply(this));
-
-    assertRejectedAndDisconnected(stranger, reason);
+    assertRejectedAndDisconnected(stranger, Rejection.REVOKED_IDENTITY);
   }
 
   @Test
@@ -358,27 +328,5 @@ class BadMessageTest extends SimulatedChannelFixture {
             author,
             ChannelMac.of(author, CHANNEL),
             new Content.Properties(1_000, true, List.of())));
-  }
-
-  /** A handshake for the link of the stranger. */
-  private Envelope handshakeOf(ScriptedPeer author) {
-    return author.handshake(stranger.tlsHash());
-  }
-
-  private Envelope handshakeAs(PkiId claimed) {
-    Content claim =
-        new ConnEstablish(claimed, stranger.identity().identity(), stranger.tlsHash(), false);
-    return stranger.sign(GossipMessage.of(claim)).envelope();
-  }
-
-  private ScriptedPeer expired() {
-    Instant notAfter = Simulation.EPOCH.minusSeconds(1);
-    return new ScriptedPeer(
-        simulation, "expired", simulation.authority().newIdentity(ORG1, "expired", notAfter));
-  }
-
-  private ScriptedPeer revoked() {
-    simulation.authority().revoke(stranger.identity().identity());
-    return stranger;
   }
 }

@@ -17,7 +17,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Invalid messages in a pull of blocks are rejected, and valid blocks are still pulled. */
+/**
+ * Invalid messages in a pull of blocks are rejected, and valid blocks are still pulled. The
+ * domain's {@code PullRejectionsTest} has the rules that apply to every kind of pull.
+ */
 class BadPullTest extends SimulatedChannelFixture {
 
   private static final long UNKNOWN_NONCE = 4_711;
@@ -53,37 +56,17 @@ class BadPullTest extends SimulatedChannelFixture {
   }
 
   @Test
-  void digestWithAWrongNonceIsRejectedAndTheRightOneIsAccepted() {
+  void unsolicitedMessagesDoNotEndARound() {
     long nonce = awaitHello();
 
     mallory.send(messages.digest(nonce + 1, 1, 1));
     mallory.send(messages.digest(nonce, 1, 1));
-    mallory.send(messages.update(nonce, messages.block(1)));
-
-    assertRejected(mallory, Rejection.UNSOLICITED);
-    assertThat(blocksAt(target)).containsExactly(1L);
-  }
-
-  @Test
-  void updateWithAWrongNonceIsRejectedAndTheRightOneIsAccepted() {
-    long nonce = offer(1, 1);
-
+    mallory.send(messages.digest(nonce, 2, 2));
     mallory.send(messages.update(nonce + 1, messages.block(1)));
     assertThat(blocksAt(target)).isEmpty();
     mallory.send(messages.update(nonce, messages.block(1)));
 
-    assertRejected(mallory, Rejection.UNSOLICITED);
-    assertThat(blocksAt(target)).containsExactly(1L);
-  }
-
-  @Test
-  void secondDigestInARoundIsRejected() {
-    long nonce = offer(1, 1);
-
-    mallory.send(messages.digest(nonce, 2, 2));
-    mallory.send(messages.update(nonce, messages.block(1)));
-
-    assertRejected(mallory, Rejection.UNSOLICITED);
+    assertRejected(mallory, Rejection.UNSOLICITED, Rejection.UNSOLICITED, Rejection.UNSOLICITED);
     assertThat(blocksAt(target)).containsExactly(1L);
   }
 
@@ -96,16 +79,6 @@ class BadPullTest extends SimulatedChannelFixture {
     assertRejected(mallory);
     assertThat(mallory.received(DataRequest.class).getFirst().digests()).hasSizeBetween(50, 512);
     assertThat(blocksAt(target)).containsExactlyInAnyOrder(50L, 1L);
-  }
-
-  @Test
-  void digestWithTooManyItemsIsRejected() {
-    long nonce = awaitHello();
-
-    mallory.send(messages.digest(nonce, 1, 10_001));
-
-    assertRejected(mallory, Rejection.TOO_MANY_ELEMENTS);
-    assertThat(mallory.received(DataRequest.class)).isEmpty();
   }
 
   @Test
@@ -167,16 +140,6 @@ class BadPullTest extends SimulatedChannelFixture {
         Rejection.UNEXPECTED_ELEMENT,
         Rejection.MALFORMED_MESSAGE);
     assertThat(blocksAt(target)).containsExactly(4L);
-  }
-
-  @Test
-  void unrequestedBlockDoesNotHideARequestedOne() {
-    long nonce = offer(1, 2);
-
-    mallory.send(messages.update(nonce, messages.block(9), messages.block(2)));
-
-    assertRejected(mallory, Rejection.UNEXPECTED_ELEMENT);
-    assertThat(blocksAt(target)).containsExactly(2L);
   }
 
   @Test

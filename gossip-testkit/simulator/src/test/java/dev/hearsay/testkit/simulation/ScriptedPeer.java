@@ -60,16 +60,8 @@ final class ScriptedPeer implements CommListener {
   /** Dials a node and sends a handshake. */
   void connect(SimulatedNode node) {
     dial(node);
-    send(handshake(tlsHash()));
-  }
-
-  /** A handshake that is bound to a TLS certificate, possibly a wrong one. */
-  Envelope handshake(Bytes tlsHash) {
-    return sign(HandshakeMessages.own(identity, tlsHash, false)).envelope();
-  }
-
-  Bytes tlsHash() {
-    return up.map(LinkInfo::ownTlsHash).orElse(Bytes.EMPTY);
+    Bytes tlsHash = up.map(LinkInfo::ownTlsHash).orElse(Bytes.EMPTY);
+    send(sign(HandshakeMessages.own(identity, tlsHash, false)).envelope());
   }
 
   SignedMessage sign(GossipMessage message) {
@@ -108,10 +100,6 @@ final class ScriptedPeer implements CommListener {
 
   boolean isConnected() {
     return up.isPresent() && end.isEmpty();
-  }
-
-  Optional<LinkEnd> end() {
-    return end;
   }
 
   /** All messages from the node. */
