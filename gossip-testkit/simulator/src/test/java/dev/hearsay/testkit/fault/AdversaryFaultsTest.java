@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.fault;
 
+import static dev.hearsay.testkit.simulation.Networks.ORG2;
+import static dev.hearsay.testkit.simulation.Networks.alive;
+import static dev.hearsay.testkit.simulation.Networks.blocksAt;
+import static dev.hearsay.testkit.simulation.Networks.events;
+import static dev.hearsay.testkit.simulation.Networks.rejections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.event.GossipEvent.MemberDead;
-import dev.hearsay.domain.event.GossipEvent.Rejected;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.testkit.scenario.FaultFixture;
 import dev.hearsay.testkit.simulation.SentMessage;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.SimulationListener;
@@ -47,10 +52,10 @@ class AdversaryFaultsTest extends FaultFixture {
   void forgedMessagesAreRejected() {
     injectAndRun(FaultKind.FORGED_SIGNATURES);
 
-    for (SimulatedNode node : List.of(neighbour, foreigner)) {
+    for (SimulatedNode node : List.of(neighbor, foreigner)) {
       assertThat(rejections(node)).contains(Rejection.BAD_SIGNATURE, Rejection.MISSING_SIGNATURE);
     }
-    assertThat(rejections(neighbour)).contains(Rejection.BAD_BLOCK);
+    assertThat(rejections(neighbor)).contains(Rejection.BAD_BLOCK);
     assertNoDeaths();
   }
 
@@ -59,19 +64,19 @@ class AdversaryFaultsTest extends FaultFixture {
     inject(fault(FaultKind.REPLAYED_ALIVE, 0, 70), fault(FaultKind.CRASH, 10, 70));
     run(Duration.ofSeconds(69));
 
-    assertThat(rejections(neighbour)).contains(Rejection.STALE_ALIVE);
-    assertThat(alive(neighbour)).doesNotContain(target.pkiId());
+    assertThat(rejections(neighbor)).contains(Rejection.STALE_ALIVE);
+    assertThat(alive(neighbor)).doesNotContain(target.pkiId());
     assertThat(count(FaultKind.REPLAYED_ALIVE)).isPositive();
     run(Duration.ofSeconds(40));
   }
 
   @Test
   void staleMessagesAreRejectedAndTheirAuthorStaysAMember() {
-    inject(FaultKind.STALE_TIMESTAMPS, target, LENGTH);
+    inject(FaultKind.STALE_TIMESTAMPS, LENGTH);
     run(LENGTH.minusSeconds(5));
 
-    assertThat(adversariesSeenBy(neighbour)).hasSize(1);
-    assertThat(rejections(neighbour)).contains(Rejection.STALE_ALIVE, Rejection.STALE_STATE_INFO);
+    assertThat(adversariesSeenBy(neighbor)).hasSize(1);
+    assertThat(rejections(neighbor)).contains(Rejection.STALE_ALIVE, Rejection.STALE_STATE_INFO);
     assertThat(count(FaultKind.STALE_TIMESTAMPS)).isPositive();
     run(Duration.ofSeconds(5));
   }
@@ -80,10 +85,10 @@ class AdversaryFaultsTest extends FaultFixture {
   void memberWithTheLargestTimestampExpires() {
     injectAndRun(FaultKind.FUTURE_TIMESTAMPS);
 
-    assertThat(rejections(neighbour)).contains(Rejection.STALE_ALIVE);
+    assertThat(rejections(neighbor)).contains(Rejection.STALE_ALIVE);
     assertNoDeaths();
     run(Duration.ofSeconds(30));
-    assertThat(adversariesSeenBy(neighbour)).isEmpty();
+    assertThat(adversariesSeenBy(neighbor)).isEmpty();
   }
 
   @Test
@@ -97,7 +102,7 @@ class AdversaryFaultsTest extends FaultFixture {
   void offersOfMissingBlocksDoNotDelayBlocks() {
     injectAndRun(FaultKind.DIGEST_LIES);
 
-    assertThat(rejections(neighbour)).contains(Rejection.UNSOLICITED);
+    assertThat(rejections(neighbor)).contains(Rejection.UNSOLICITED);
     assertNoDeaths();
   }
 
@@ -112,7 +117,7 @@ class AdversaryFaultsTest extends FaultFixture {
   void messagesThatOneNodeDropsArriveThroughOthers() {
     injectAndRun(FaultKind.SELECTIVE_DROP);
 
-    assertThat(events(neighbour, MemberDead.class)).isEmpty();
+    assertThat(events(neighbor, MemberDead.class)).isEmpty();
   }
 
   @Test
@@ -127,22 +132,9 @@ class AdversaryFaultsTest extends FaultFixture {
   }
 
   private void injectAndRun(FaultKind kind) {
-    inject(kind, target, LENGTH);
+    inject(kind, LENGTH);
     run(LENGTH);
     assertThat(count(kind)).isPositive();
-  }
-
-  private Fault fault(FaultKind kind, long begin, long end) {
-    return new Fault(
-        kind,
-        Duration.ofSeconds(begin),
-        Duration.ofSeconds(end),
-        List.of(target.name()),
-        Fault.FULL_STRENGTH);
-  }
-
-  private static List<Rejection> rejections(SimulatedNode node) {
-    return events(node, Rejected.class).stream().map(Rejected::reason).distinct().toList();
   }
 
   /** The members of a node's membership that are no nodes. */

@@ -2,15 +2,18 @@
 package dev.hearsay.testkit.fault;
 
 import static dev.hearsay.testkit.fault.Fault.FULL_STRENGTH;
+import static dev.hearsay.testkit.simulation.Networks.alive;
+import static dev.hearsay.testkit.simulation.Networks.events;
+import static dev.hearsay.testkit.simulation.Networks.rejections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.event.GossipEvent.IdentityPurged;
 import dev.hearsay.domain.event.GossipEvent.LinkOpened;
 import dev.hearsay.domain.event.GossipEvent.MemberDead;
 import dev.hearsay.domain.event.GossipEvent.PurgeCause;
-import dev.hearsay.domain.event.GossipEvent.Rejected;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.testkit.scenario.FaultFixture;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import java.time.Duration;
 import java.util.List;
@@ -27,16 +30,16 @@ class IdentityFaultsTest extends FaultFixture {
   @Test
   void nodeWithAnExpiredCertificateIsRemovedUntilItIsRenewed() {
     PkiId first = target.pkiId();
-    inject(FaultKind.IDENTITY_EXPIRY, target, LENGTH);
+    inject(FaultKind.IDENTITY_EXPIRY, LENGTH);
     run(HALF.minusSeconds(5));
     PkiId expiring = target.pkiId();
     assertThat(expiring).isNotEqualTo(first);
-    assertThat(alive(neighbour)).contains(expiring);
+    assertThat(alive(neighbor)).contains(expiring);
 
     run(Duration.ofSeconds(10));
     assertThat(target.isRunning()).isTrue();
-    assertThat(alive(neighbour)).doesNotContain(expiring);
-    assertThat(purges(neighbour, PurgeCause.EXPIRED)).containsExactly(expiring);
+    assertThat(alive(neighbor)).doesNotContain(expiring);
+    assertThat(purges(neighbor, PurgeCause.EXPIRED)).containsExactly(expiring);
     run(HALF);
 
     assertRecovers();
@@ -46,26 +49,26 @@ class IdentityFaultsTest extends FaultFixture {
 
   @Test
   void nodeRenewedInTimeStaysAMemberUnderItsNewIdentity() {
-    inject(FaultKind.RENEWAL, target, LENGTH);
+    inject(FaultKind.RENEWAL, LENGTH);
     run(HALF.minusSeconds(1));
     PkiId expiring = target.pkiId();
     run(Duration.ofSeconds(30));
 
     assertThat(target.pkiId()).isNotEqualTo(expiring);
-    assertThat(alive(neighbour)).contains(target.pkiId());
-    assertThat(purges(neighbour, PurgeCause.SWITCHED)).contains(expiring);
+    assertThat(alive(neighbor)).contains(target.pkiId());
+    assertThat(purges(neighbor, PurgeCause.SWITCHED)).contains(expiring);
     assertRecovers();
     assertThat(count(FaultKind.RENEWAL)).isEqualTo(1);
   }
 
   @Test
   void nodeRenewedLateReturnsUnderItsNewIdentity() {
-    inject(FaultKind.LATE_RENEWAL, target, LENGTH);
+    inject(FaultKind.LATE_RENEWAL, LENGTH);
     run(Duration.ofSeconds(1));
     PkiId expiring = target.pkiId();
     run(HALF.plusSeconds(5));
     assertThat(target.isRunning()).isFalse();
-    assertThat(purges(neighbour, PurgeCause.EXPIRED)).contains(expiring);
+    assertThat(purges(neighbor, PurgeCause.EXPIRED)).contains(expiring);
     run(HALF);
 
     assertRecovers();
@@ -77,7 +80,7 @@ class IdentityFaultsTest extends FaultFixture {
   @Tag("smoke")
   void revokedNodeIsRemovedByAllOthers() {
     PkiId revoked = target.pkiId();
-    inject(FaultKind.REVOCATION, target, LENGTH);
+    inject(FaultKind.REVOCATION, LENGTH);
     run(HALF.plusSeconds(5));
 
     for (SimulatedNode node : nodes) {
@@ -86,7 +89,7 @@ class IdentityFaultsTest extends FaultFixture {
         assertThat(purges(node, PurgeCause.SUSPECTED)).containsExactly(revoked);
       }
     }
-    assertThat(rejections(neighbour)).contains(Rejection.REVOKED_IDENTITY);
+    assertThat(rejections(neighbor)).contains(Rejection.REVOKED_IDENTITY);
     run(HALF);
     assertRecovers();
     assertThat(count(FaultKind.REVOCATION)).isEqualTo(nodes.size() - 1);
@@ -95,7 +98,7 @@ class IdentityFaultsTest extends FaultFixture {
   @Test
   void organizationReconnectsAfterAChangeOfItsCa() {
     List<PkiId> former = nodes.stream().map(SimulatedNode::pkiId).toList();
-    inject(FaultKind.CA_CHANGE, target, LENGTH);
+    inject(FaultKind.CA_CHANGE, LENGTH);
     run(LENGTH);
 
     assertRecovers();
@@ -110,13 +113,13 @@ class IdentityFaultsTest extends FaultFixture {
   @Test
   void newTlsCertificateDoesNotAffectMembership() {
     int before = events(target, LinkOpened.class).size();
-    inject(FaultKind.TLS_SWAP, target, Duration.ofSeconds(30));
+    inject(FaultKind.TLS_SWAP, Duration.ofSeconds(30));
     run(Duration.ofSeconds(30));
 
     assertThat(count(FaultKind.TLS_SWAP)).isPositive();
     assertThat(events(target, LinkOpened.class)).hasSizeGreaterThan(before);
-    assertThat(rejections(neighbour)).doesNotContain(Rejection.TLS_BINDING_MISMATCH);
-    assertThat(events(neighbour, MemberDead.class)).isEmpty();
+    assertThat(rejections(neighbor)).doesNotContain(Rejection.TLS_BINDING_MISMATCH);
+    assertThat(events(neighbor, MemberDead.class)).isEmpty();
     assertConnected();
   }
 
@@ -125,8 +128,8 @@ class IdentityFaultsTest extends FaultFixture {
     injectTlsLapse(FULL_STRENGTH / 4);
     run(Duration.ofSeconds(30));
 
-    assertThat(rejections(neighbour)).contains(Rejection.NO_TLS_CERTIFICATE);
-    assertThat(alive(neighbour)).contains(target.pkiId());
+    assertThat(rejections(neighbor)).contains(Rejection.NO_TLS_CERTIFICATE);
+    assertThat(alive(neighbor)).contains(target.pkiId());
     assertConnected();
   }
 
@@ -135,9 +138,9 @@ class IdentityFaultsTest extends FaultFixture {
     injectTlsLapse(FULL_STRENGTH);
     run(Duration.ofSeconds(50));
 
-    assertThat(rejections(neighbour)).contains(Rejection.TLS_HANDSHAKE_FAILED);
+    assertThat(rejections(neighbor)).contains(Rejection.TLS_HANDSHAKE_FAILED);
     assertThat(alive(target)).isEmpty();
-    assertThat(alive(neighbour)).doesNotContain(target.pkiId());
+    assertThat(alive(neighbor)).doesNotContain(target.pkiId());
     run(Duration.ofSeconds(10));
     assertRecovers();
   }
@@ -152,9 +155,5 @@ class IdentityFaultsTest extends FaultFixture {
         .filter(purged -> purged.cause() == cause)
         .map(IdentityPurged::peer)
         .toList();
-  }
-
-  private static List<Rejection> rejections(SimulatedNode node) {
-    return events(node, Rejected.class).stream().map(Rejected::reason).toList();
   }
 }

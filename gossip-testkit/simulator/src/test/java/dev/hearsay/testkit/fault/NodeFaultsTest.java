@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.fault;
 
+import static dev.hearsay.testkit.simulation.Networks.alive;
+import static dev.hearsay.testkit.simulation.Networks.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.event.GossipEvent.IdentityPurged;
 import dev.hearsay.domain.event.GossipEvent.MemberDead;
 import dev.hearsay.domain.event.GossipEvent.PurgeCause;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.testkit.scenario.FaultFixture;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -24,10 +26,10 @@ class NodeFaultsTest extends FaultFixture {
   @Tag("smoke")
   void crashedNodeReturnsWithTheSameIdentity() {
     PkiId before = target.pkiId();
-    inject(FaultKind.CRASH, target, LENGTH);
+    inject(FaultKind.CRASH, LENGTH);
     run(LENGTH.minusSeconds(1));
     assertThat(target.isRunning()).isFalse();
-    assertThat(alive(neighbour)).doesNotContain(before);
+    assertThat(alive(neighbor)).doesNotContain(before);
 
     assertRecovers();
 
@@ -38,7 +40,10 @@ class NodeFaultsTest extends FaultFixture {
 
   @Test
   void nodeReturnsWhenTheLastOfSeveralCrashesEnds() {
-    inject(crash(0, 60), crash(10, 20), crash(50, 90));
+    inject(
+        fault(FaultKind.CRASH, 0, 60),
+        fault(FaultKind.CRASH, 10, 20),
+        fault(FaultKind.CRASH, 50, 90));
     run(Duration.ofSeconds(30));
     assertThat(target.isRunning()).isFalse();
     run(Duration.ofSeconds(50));
@@ -50,18 +55,9 @@ class NodeFaultsTest extends FaultFixture {
     assertThat(count(FaultKind.CRASH)).isEqualTo(1);
   }
 
-  private Fault crash(long begin, long end) {
-    return new Fault(
-        FaultKind.CRASH,
-        Duration.ofSeconds(begin),
-        Duration.ofSeconds(end),
-        List.of(target.name()),
-        1);
-  }
-
   @Test
   void restartStopsTheNodeFirst() {
-    inject(FaultKind.RESTART, target, LENGTH);
+    inject(FaultKind.RESTART, LENGTH);
     run(Duration.ofSeconds(2));
     assertThat(target.isRunning()).isFalse();
 
@@ -75,24 +71,24 @@ class NodeFaultsTest extends FaultFixture {
   @Test
   void nodeReturnsWithAnotherIdentityAndTheFormerOneIsRemoved() {
     PkiId before = target.pkiId();
-    inject(FaultKind.NEW_IDENTITY, target, LENGTH);
+    inject(FaultKind.NEW_IDENTITY, LENGTH);
     run(LENGTH);
 
     assertRecovers();
 
     assertThat(target.pkiId()).isNotEqualTo(before);
-    assertThat(alive(neighbour)).doesNotContain(before);
-    assertThat(events(neighbour, IdentityPurged.class))
+    assertThat(alive(neighbor)).doesNotContain(before);
+    assertThat(events(neighbor, IdentityPurged.class))
         .contains(new IdentityPurged(before, PurgeCause.SWITCHED));
     assertThat(count(FaultKind.NEW_IDENTITY)).isEqualTo(1);
   }
 
   @Test
   void pausedNodeIsDeclaredDeadAndReturns() {
-    inject(FaultKind.PAUSE, target, LENGTH);
+    inject(FaultKind.PAUSE, LENGTH);
     run(LENGTH.minusSeconds(1));
     assertThat(target.waitingInputs()).isPositive();
-    assertThat(alive(neighbour)).doesNotContain(target.pkiId());
+    assertThat(alive(neighbor)).doesNotContain(target.pkiId());
 
     assertRecovers();
 
@@ -103,17 +99,17 @@ class NodeFaultsTest extends FaultFixture {
 
   @Test
   void slowNodeStaysAMember() {
-    inject(FaultKind.SLOW_NODE, target, LENGTH);
+    inject(FaultKind.SLOW_NODE, LENGTH);
     run(LENGTH);
 
     assertConnected();
-    assertThat(events(neighbour, MemberDead.class)).isEmpty();
+    assertThat(events(neighbor, MemberDead.class)).isEmpty();
     assertThat(count(FaultKind.SLOW_NODE)).isEqualTo(1);
   }
 
   @Test
   void clockJumpDoesNotAffectMembership() {
-    inject(FaultKind.CLOCK_JUMP, target, LENGTH);
+    inject(FaultKind.CLOCK_JUMP, LENGTH);
     run(Duration.ofSeconds(30));
     assertThat(Duration.between(wall(), target.clock().now().wall()).abs())
         .isEqualTo(Duration.ofDays(1));
@@ -122,7 +118,7 @@ class NodeFaultsTest extends FaultFixture {
 
     assertThat(target.clock().now().wall()).isEqualTo(wall());
     assertRecovers();
-    assertThat(events(neighbour, MemberDead.class)).isEmpty();
+    assertThat(events(neighbor, MemberDead.class)).isEmpty();
     assertThat(count(FaultKind.CLOCK_JUMP)).isEqualTo(1);
   }
 
@@ -130,7 +126,7 @@ class NodeFaultsTest extends FaultFixture {
   @Test
   void nodeThatRestartsWithAClockBehindReturns() {
     target.clock().jump(Duration.ofDays(-1));
-    inject(FaultKind.RESTART, target, Duration.ofSeconds(10));
+    inject(FaultKind.RESTART, Duration.ofSeconds(10));
 
     run(Duration.ofSeconds(40));
 
@@ -140,13 +136,13 @@ class NodeFaultsTest extends FaultFixture {
 
   @Test
   void clockDriftDoesNotAffectMembership() {
-    inject(FaultKind.CLOCK_DRIFT, target, LENGTH);
+    inject(FaultKind.CLOCK_DRIFT, LENGTH);
     run(LENGTH.plusSeconds(1));
 
     assertThat(Duration.between(wall(), target.clock().now().wall()).abs())
         .isEqualTo(LENGTH.dividedBy(10));
     assertRecovers();
-    assertThat(events(neighbour, MemberDead.class)).isEmpty();
+    assertThat(events(neighbor, MemberDead.class)).isEmpty();
     assertThat(count(FaultKind.CLOCK_DRIFT)).isEqualTo(1);
   }
 

@@ -25,15 +25,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 class DropsAreCountedTest {
 
   private final InvariantFixture fixture = new InvariantFixture();
+  private final DropsAreCounted invariant = new DropsAreCounted(fixture.reporter());
 
   @Test
   void dropWithoutARejectionIsAViolation() {
-    Invariant invariant = new DropsAreCounted(fixture.reporter());
     GossipEvent dropped =
         new GossipEvent.Dropped(GossipEvent.Queue.BLOCK_LANE, Rejection.LANE_FULL);
-    invariant.started(fixture.node);
 
-    invariant.emitted(fixture.node, new GossipEvent.Rejected(Rejection.LANE_FULL, "neighbour", ""));
+    reject(Rejection.LANE_FULL);
     invariant.emitted(fixture.node, dropped);
     invariant.stepped(fixture.node, new Input.Writable(LinkId.inbound(1)));
     fixture.assertNoViolation();
@@ -45,23 +44,18 @@ class DropsAreCountedTest {
 
   @Test
   void blockThatIsNeitherDeliveredNorRejectedIsAViolation() {
-    DropsAreCounted invariant = new DropsAreCounted(fixture.reporter());
-    invariant.started(fixture.node);
 
-    invariant.emitted(
-        fixture.node, new GossipEvent.Rejected(Rejection.KNOWN_BLOCK, "neighbour", ""));
+    reject(Rejection.KNOWN_BLOCK);
     invariant.stepped(fixture.node, arrival());
     invariant.checkAtRest();
     fixture.assertNoViolation();
 
-    invariant.emitted(
-        fixture.node, new GossipEvent.Rejected(Rejection.LINK_ENDED, "neighbour", ""));
+    reject(Rejection.LINK_ENDED);
     invariant.stepped(fixture.node, arrival());
     invariant.checkAtRest();
     fixture.assertNoViolation();
 
-    invariant.emitted(
-        fixture.node, new GossipEvent.Rejected(Rejection.TLS_HANDSHAKE_FAILED, "unknown", ""));
+    reject(Rejection.TLS_HANDSHAKE_FAILED);
     invariant.stepped(fixture.node, arrival());
     invariant.checkAtRest();
     fixture.assertOneViolation(invariant);
@@ -71,12 +65,9 @@ class DropsAreCountedTest {
   @ParameterizedTest
   @EnumSource(names = {"UNEXPECTED_ELEMENT", "ILLEGAL_TAG"})
   void rejectionOfOneBlockDoesNotExplainTheLossOfOthersInItsUpdate(Rejection reason) {
-    DropsAreCounted invariant = new DropsAreCounted(fixture.reporter());
-    invariant.started(fixture.node);
     Envelope block = fixture.envelope(InvariantFixture.ofChannel(InvariantFixture.block(1, BLOCK)));
 
-    invariant.emitted(
-        fixture.node, new GossipEvent.Rejected(reason, "neighbour", "the first block"));
+    reject(reason);
     invariant.stepped(fixture.node, arrival(update(block, block)));
     fixture.assertNoViolation();
 
@@ -86,14 +77,11 @@ class DropsAreCountedTest {
 
   @Test
   void updateWithAnIllegalTagIsRejectedWithAllItsBlocks() {
-    DropsAreCounted invariant = new DropsAreCounted(fixture.reporter());
-    invariant.started(fixture.node);
     Envelope block = fixture.envelope(InvariantFixture.ofChannel(InvariantFixture.block(1, BLOCK)));
     GossipMessage update =
         new GossipMessage(0, InvariantFixture.CHANNEL, Tag.EMPTY, update(block, block).content());
 
-    invariant.emitted(
-        fixture.node, new GossipEvent.Rejected(Rejection.ILLEGAL_TAG, "neighbour", ""));
+    reject(Rejection.ILLEGAL_TAG);
     invariant.stepped(fixture.node, arrival(update));
     invariant.checkAtRest();
 
@@ -106,8 +94,6 @@ class DropsAreCountedTest {
 
   @Test
   void blockThatIsTheFirstMessageOnALinkIsNotExpected() {
-    DropsAreCounted invariant = new DropsAreCounted(fixture.reporter());
-    invariant.started(fixture.node);
 
     invariant.stepped(
         fixture.node,
@@ -119,6 +105,10 @@ class DropsAreCountedTest {
     invariant.stepped(fixture.node, arrival());
     invariant.checkAtRest();
     fixture.assertOneViolation(invariant);
+  }
+
+  private void reject(Rejection reason) {
+    invariant.emitted(fixture.node, new GossipEvent.Rejected(reason, "neighbor", ""));
   }
 
   private Input arrival() {

@@ -9,11 +9,8 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
-import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SecretEnvelope;
-import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.testkit.simulation.SentMessage;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import java.util.List;
@@ -46,11 +43,8 @@ class LeakInvariantsTest {
   }
 
   private SentMessage sentTo(SimulatedNode receiver, Envelope envelope) {
-    if (fixture.simulation.codec().decode(envelope)
-        instanceof Decoded.Value<SignedMessage>(SignedMessage(_, GossipMessage message))) {
-      return fixture.sent(fixture.node, receiver, envelope, message);
-    }
-    throw new AssertionError("cannot be decoded");
+    return fixture.sent(
+        fixture.node, receiver, envelope, fixture.simulation.decode(envelope).message());
   }
 
   /** An envelope that must not leave its organization. */

@@ -2,6 +2,9 @@
 package dev.hearsay.testkit.simulation;
 
 import static dev.hearsay.testkit.simulation.Networks.ORG1;
+import static dev.hearsay.testkit.simulation.Networks.blocksAt;
+import static dev.hearsay.testkit.simulation.Networks.events;
+import static dev.hearsay.testkit.simulation.Networks.peersOf;
 import static dev.hearsay.testkit.simulation.ScriptedMessages.alive;
 import static dev.hearsay.testkit.simulation.ScriptedMessages.stateInfo;
 import static dev.hearsay.testkit.simulation.ScriptedMessages.tagged;

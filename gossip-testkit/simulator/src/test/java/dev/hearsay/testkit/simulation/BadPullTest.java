@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.simulation;
 
+import static dev.hearsay.testkit.simulation.Networks.blocksAt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Bytes;

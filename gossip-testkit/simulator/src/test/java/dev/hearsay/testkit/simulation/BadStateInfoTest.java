@@ -2,6 +2,9 @@
 package dev.hearsay.testkit.simulation;
 
 import static dev.hearsay.testkit.simulation.Networks.ORG1;
+import static dev.hearsay.testkit.simulation.Networks.blocksAt;
+import static dev.hearsay.testkit.simulation.Networks.heightAt;
+import static dev.hearsay.testkit.simulation.Networks.peersOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.channel.ChannelMac;
@@ -89,7 +92,7 @@ class BadStateInfoTest extends SimulatedChannelFixture {
     assertRejected(mallory, Rejection.STALE_STATE_INFO, Rejection.STALE_STATE_INFO);
     sendSigned(mallory, messages.stateInfo(self, 6, 13));
 
-    assertThat(heightOf(mallory)).isEqualTo(13);
+    assertThat(heightAt(target, CHANNEL, self)).isEqualTo(13);
   }
 
   @Test
@@ -101,17 +104,10 @@ class BadStateInfoTest extends SimulatedChannelFixture {
     mallory.send(messages.block(1));
 
     assertThat(blocksAt(target)).containsExactly(1L);
-    assertThat(heightOf(mallory)).isEqualTo(-1);
+    assertThat(heightAt(target, CHANNEL, self)).isEqualTo(-1);
   }
 
   private Envelope wrongMac(ScriptedPeer author) {
     return author.sign(ScriptedMessages.stateInfo(idOf(author), 1, 1, OTHER_MAC)).envelope();
-  }
-
-  private long heightOf(ScriptedPeer peer) {
-    return target.view().channel(CHANNEL).orElseThrow().peers().stream()
-        .filter(listed -> listed.member().pkiId().equals(idOf(peer)))
-        .mapToLong(listed -> listed.properties().ledgerHeight())
-        .sum();
   }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Load;
-import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.message.Rejection;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -37,7 +36,7 @@ class CatchUpTest {
   void fiveThousandMissingBlocksArriveWithinASecondAndNoneTwice() {
     SimulatedChannel channel = SimulatedChannel.join(simulation, nodes);
     simulation.run(Duration.ofSeconds(10));
-    nodes.subList(0, 4).forEach(node -> simulation.network().separate(late.name(), node.name()));
+    Networks.isolate(simulation, late);
     publish(channel);
     simulation.network().rejoinAll();
 
@@ -46,10 +45,7 @@ class CatchUpTest {
     runUntilDelivered(BLOCKS);
 
     assertThat(simulation.elapsed().minus(first)).isLessThan(Duration.ofSeconds(1));
-    assertThat(late.events())
-        .noneMatch(event ->
-            event instanceof GossipEvent.Rejected rejected
-                && rejected.reason() == Rejection.OVERLOADED);
+    assertThat(Networks.rejections(late)).doesNotContain(Rejection.OVERLOADED);
   }
 
   private void publish(SimulatedChannel channel) {

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.simulation;
 
+import static dev.hearsay.testkit.simulation.Networks.blocksAt;
+import static dev.hearsay.testkit.simulation.Networks.events;
+import static dev.hearsay.testkit.simulation.Networks.peersOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.Input.Command;
@@ -8,7 +11,6 @@ import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.event.GossipEvent.ChannelConfigRefused;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SignedMessage;
 import java.util.List;
 import java.util.stream.Stream;
@@ -96,8 +98,6 @@ class ChannelCommandsTest extends SimulatedChannelFixture {
   }
 
   private SignedMessage blockOf(ChannelId name) {
-    ScriptedMessages elsewhere = new ScriptedMessages(simulation, name);
-    GossipMessage block = elsewhere.block(1);
-    return new SignedMessage(elsewhere.unsigned(block), block);
+    return simulation.unsigned(new ScriptedMessages(simulation, name).block(1));
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.simulation;
 
+import static dev.hearsay.testkit.simulation.Networks.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.event.GossipEvent;
@@ -63,9 +64,8 @@ class DialsTest {
 
   private static long dials(List<SimulatedNode> nodes) {
     return nodes.stream()
-        .flatMap(node -> node.events().stream())
-        .filter(GossipEvent.DialStarted.class::isInstance)
-        .count();
+        .mapToLong(node -> events(node, GossipEvent.DialStarted.class).size())
+        .sum();
   }
 
   /** The number of pairs of nodes that had a link. */

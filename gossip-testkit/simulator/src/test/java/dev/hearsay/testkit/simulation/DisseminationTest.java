@@ -3,11 +3,12 @@ package dev.hearsay.testkit.simulation;
 
 import static dev.hearsay.testkit.simulation.Networks.ORG1;
 import static dev.hearsay.testkit.simulation.Networks.ORG2;
+import static dev.hearsay.testkit.simulation.Networks.blocksAt;
+import static dev.hearsay.testkit.simulation.Networks.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.domain.emitter.EmitterSettings;
-import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockDelivered;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.message.Envelope;
@@ -127,15 +128,14 @@ class DisseminationTest {
     List<SimulatedNode> other = Networks.organization(simulation, ORG2, 3);
     List<SimulatedNode> all = new ArrayList<>(one);
     all.addAll(other);
-    SimulatedChannel channel = SimulatedChannel.join(simulation, all);
-    assertThat(simulation.runUntil(channel::isFormed, FORMATION)).isPresent();
+    SimulatedChannel channel = SimulatedChannel.form(simulation, all, FORMATION);
 
     channel.publish(one.getFirst(), 1);
     simulation.run(Duration.ofSeconds(20));
 
-    assertThat(SimulatedChannel.deliveredTo(one.get(1))).containsExactly(1L);
-    assertThat(SimulatedChannel.deliveredTo(one.get(2))).containsExactly(1L);
-    assertThat(other).allMatch(node -> SimulatedChannel.deliveredTo(node).isEmpty());
+    assertThat(blocksAt(one.get(1))).containsExactly(1L);
+    assertThat(blocksAt(one.get(2))).containsExactly(1L);
+    assertThat(other).allMatch(node -> blocksAt(node).isEmpty());
   }
 
   @Test
@@ -166,8 +166,7 @@ class DisseminationTest {
       this.simulation = simulation;
       this.nodes = Networks.organization(simulation, ORG1, count);
       this.publisher = nodes.getFirst();
-      this.channel = SimulatedChannel.join(simulation, nodes);
-      assertThat(simulation.runUntil(channel::isFormed, FORMATION)).isPresent();
+      this.channel = SimulatedChannel.form(simulation, nodes, FORMATION);
     }
 
     /** Loses all pushes of every tenth block from 1 to {@code blocks}. */
@@ -198,21 +197,17 @@ class DisseminationTest {
       List<Long> all = LongStream.rangeClosed(1, last).boxed().toList();
       for (SimulatedNode node : nodes) {
         if (!node.equals(publisher)) {
-          assertThat(SimulatedChannel.deliveredTo(node)).containsExactlyInAnyOrderElementsOf(all);
+          assertThat(blocksAt(node)).containsExactlyInAnyOrderElementsOf(all);
         }
       }
-      assertThat(SimulatedChannel.deliveredTo(publisher)).isEmpty();
+      assertThat(blocksAt(publisher)).isEmpty();
     }
 
     long delivered(BlockRoute route) {
       return nodes.stream()
-          .flatMap(node -> node.events().stream())
-          .filter(event -> isDelivery(event, route))
+          .flatMap(node -> events(node, BlockDelivered.class).stream())
+          .filter(block -> block.route() == route)
           .count();
-    }
-
-    private static boolean isDelivery(GossipEvent event, BlockRoute route) {
-      return event instanceof BlockDelivered delivered && delivered.route() == route;
     }
   }
 }

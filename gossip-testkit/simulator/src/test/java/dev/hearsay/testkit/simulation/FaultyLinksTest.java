@@ -2,6 +2,7 @@
 package dev.hearsay.testkit.simulation;
 
 import static dev.hearsay.testkit.simulation.Networks.ORG1;
+import static dev.hearsay.testkit.simulation.Networks.blocksAt;
 import static dev.hearsay.testkit.simulation.Networks.seeEachOther;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -120,9 +121,7 @@ class FaultyLinksTest {
     List<Long> all = LongStream.rangeClosed(1, BLOCKS).boxed().toList();
     for (SimulatedNode node : nodes) {
       if (!node.equals(publisher)) {
-        assertThat(SimulatedChannel.deliveredTo(node))
-            .as(node.name())
-            .containsExactlyInAnyOrderElementsOf(all);
+        assertThat(blocksAt(node)).as(node.name()).containsExactlyInAnyOrderElementsOf(all);
       }
     }
   }

@@ -4,17 +4,10 @@ package dev.hearsay.testkit.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.ChannelMessage;
-import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Reply;
-import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.Envelope;
-import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.message.Tag;
-import dev.hearsay.testkit.crypto.KeylessAuthority;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,13 +48,7 @@ class ForkedBlocksTest {
 
     long publishNextAt(SimulatedNode node) {
       Bytes block = next();
-      Content content =
-          new Content.DataMessage(new Content.Payload(blocks.size(), block, List.of()));
-      GossipMessage message =
-          new GossipMessage(0, SimulatedChannel.CHANNEL, Tag.CHAN_AND_ORG, content);
-      Envelope envelope = Envelope.unsigned(simulation.codec().encode(message));
-      return node.command(
-          new Command.Gossip(new SignedMessage(envelope, message), KeylessAuthority.linkOf(block)));
+      return node.command(simulation.gossip(SimulatedChannel.CHANNEL, blocks.size(), block));
     }
   }
 
@@ -85,10 +72,7 @@ class ForkedBlocksTest {
     for (SimulatedNode node : nodes.subList(1, nodes.size() - 1)) {
       assertThat(lastDeliveredTo(node)).as(node.name()).isIn(right.blocks, fork.blocks);
     }
-    assertThat(simulation.nodes().stream().flatMap(node -> node.events().stream()))
-        .anyMatch(event ->
-            event instanceof GossipEvent.Rejected rejected
-                && rejected.reason() == Rejection.WRONG_PREVIOUS_HASH);
+    assertThat(nodes).flatMap(Networks::rejections).contains(Rejection.WRONG_PREVIOUS_HASH);
   }
 
   @Test

@@ -2,6 +2,7 @@
 package dev.hearsay.testkit.simulation;
 
 import static dev.hearsay.testkit.simulation.Networks.ORG1;
+import static dev.hearsay.testkit.simulation.Networks.blocksAt;
 import static dev.hearsay.testkit.simulation.SimulatedChannel.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -77,15 +78,13 @@ class HiddenNodesTest {
     SimulatedChannel channel = join();
     SimulatedNode publisher = simulation.node(name);
     assertThat(hides(alsoHidden)).isTrue();
-    simulation.nodes().stream()
-        .filter(node -> !node.equals(alsoHidden))
-        .forEach(node -> simulation.network().separate(alsoHidden.name(), node.name()));
+    Networks.isolate(simulation, alsoHidden);
 
     for (long number = 1; number <= 30; number++) {
       channel.publish(publisher, number);
     }
     simulation.run(Duration.ofSeconds(2));
-    assertThat(SimulatedChannel.deliveredTo(alsoHidden)).isEmpty();
+    assertThat(blocksAt(alsoHidden)).isEmpty();
     simulation.network().rejoinAll();
 
     await(() -> channel.haveAll(30, publisher));

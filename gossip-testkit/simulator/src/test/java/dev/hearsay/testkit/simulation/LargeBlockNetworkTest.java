@@ -66,8 +66,7 @@ class LargeBlockNetworkTest {
       nodes.stream().findFirst().ifPresent(first -> simulation.bootstrap(node, first));
       nodes.add(node);
     }
-    SimulatedChannel channel = SimulatedChannel.join(simulation, nodes);
-    assertThat(simulation.runUntil(channel::isFormed, Duration.ofSeconds(30))).isPresent();
+    SimulatedChannel channel = SimulatedChannel.form(simulation, nodes, Duration.ofSeconds(30));
     simulation.run(Duration.ofSeconds(15));
     simulation.keepNoHistory();
     simulation.listen(new Observer());

@@ -27,18 +27,12 @@ class LongPartitionTest {
   private final Simulation simulation = Networks.empty(1);
   private final List<SimulatedNode> nodes = Networks.organization(simulation, ORG1, 3);
 
-  private void separate(SimulatedNode isolated) {
-    nodes.stream()
-        .filter(node -> node != isolated)
-        .forEach(node -> simulation.network().separate(isolated.name(), node.name()));
-  }
-
   @ParameterizedTest
   @ValueSource(ints = {0, 2})
   void nodeSeparatedForHoursReconnects(int index) {
     simulation.runUntil(() -> seeEachOther(nodes), Duration.ofSeconds(10));
     SimulatedNode isolated = nodes.get(index);
-    separate(isolated);
+    Networks.isolate(simulation, isolated);
     simulation.run(LONG);
     assertThat(alive(isolated)).isEmpty();
 
@@ -50,7 +44,7 @@ class LongPartitionTest {
   @Test
   void nodeThatStartsSeparatedReachesItsBootstrapPeerHoursLater() {
     SimulatedNode isolated = nodes.getLast();
-    separate(isolated);
+    Networks.isolate(simulation, isolated);
     simulation.run(LONG);
     assertThat(alive(isolated)).isEmpty();
 

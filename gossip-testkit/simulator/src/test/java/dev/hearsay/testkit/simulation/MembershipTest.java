@@ -9,6 +9,7 @@ import static dev.hearsay.testkit.simulation.Networks.seeEachOther;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.Input.Command;
+import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.DeathCause;
@@ -47,7 +48,8 @@ class MembershipTest {
 
   @Test
   void sixNodesConvergeWithinTwoSecondsWithFastTimers() {
-    Simulation fast = Networks.empty(SimulationSettings.of(1).withNode(Networks.faster(10)));
+    Simulation fast =
+        Networks.empty(SimulationSettings.of(1).withNode(NodeSettings.defaults().faster(10)));
     List<SimulatedNode> nodes = twoOrganizations(3, fast);
 
     assertThat(fast.runUntil(() -> seeEachOther(nodes), Duration.ofSeconds(2))).isPresent();

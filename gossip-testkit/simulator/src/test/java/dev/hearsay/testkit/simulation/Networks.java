@@ -2,10 +2,13 @@
 package dev.hearsay.testkit.simulation;
 
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.application.node.ServiceSettings;
 import dev.hearsay.domain.discovery.NetworkMember;
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.wire.ProtobufCodec;
 import java.util.List;
@@ -13,14 +16,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Networks for tests. */
-final class Networks {
+public final class Networks {
 
-  static final OrgId ORG1 = new OrgId("Org1MSP");
-  static final OrgId ORG2 = new OrgId("Org2MSP");
+  public static final OrgId ORG1 = new OrgId("Org1MSP");
+  public static final OrgId ORG2 = new OrgId("Org2MSP");
 
   private Networks() {}
 
-  static Simulation empty(long seed) {
+  public static Simulation empty(long seed) {
     return empty(SimulationSettings.of(seed));
   }
 
@@ -28,19 +31,9 @@ final class Networks {
     return new Simulation(settings, new ProtobufCodec(), List.of(ORG1, ORG2));
   }
 
-  /** Default settings with all timers divided by {@code factor}. */
-  static NodeSettings faster(int factor) {
-    return NodeSettings.defaults().faster(factor);
-  }
-
   /** Default settings with another push. */
   static NodeSettings pushing(PushSettings push) {
     return NodeSettings.defaults().with(push);
-  }
-
-  /** Default settings with other limits for embedders. */
-  static NodeSettings serving(ServiceSettings service) {
-    return NodeSettings.defaults().with(service);
   }
 
   /**
@@ -82,12 +75,64 @@ final class Networks {
     return true;
   }
 
-  static Set<PkiId> alive(SimulatedNode node) {
+  public static Set<PkiId> alive(SimulatedNode node) {
     return ids(node.view().alive());
   }
 
   static Set<PkiId> dead(SimulatedNode node) {
     return ids(node.view().dead());
+  }
+
+  public static <E extends GossipEvent> List<E> events(SimulatedNode node, Class<E> kind) {
+    return node.events().stream().filter(kind::isInstance).map(kind::cast).toList();
+  }
+
+  /** The reasons for all rejections at a node, in order. */
+  public static List<Rejection> rejections(SimulatedNode node) {
+    return events(node, GossipEvent.Rejected.class).stream()
+        .map(GossipEvent.Rejected::reason)
+        .toList();
+  }
+
+  /** The numbers of the blocks that a node delivered, in order and across restarts. */
+  public static List<Long> blocksAt(SimulatedNode node) {
+    return blocksAt(node, SimulatedChannel.CHANNEL);
+  }
+
+  static List<Long> blocksAt(SimulatedNode node, ChannelId channel) {
+    return node.replies().delivered().stream()
+        .filter(message -> message.channel().equals(channel))
+        .filter(message -> message.content() instanceof Content.DataMessage)
+        .map(message -> ((Content.DataMessage) message.content()).payload().number())
+        .toList();
+  }
+
+  /** The peers of the channel that a node knows. */
+  public static List<PkiId> peersOf(SimulatedNode node) {
+    return peersOf(node, SimulatedChannel.CHANNEL);
+  }
+
+  static List<PkiId> peersOf(SimulatedNode node, ChannelId channel) {
+    return node.view().channel(channel).stream()
+        .flatMap(view -> view.peers().stream())
+        .map(peer -> peer.member().pkiId())
+        .toList();
+  }
+
+  /** The ledger height that {@code observer} knows for a peer, or 0 if it knows none. */
+  static long heightAt(SimulatedNode observer, ChannelId channel, PkiId peer) {
+    return observer.view().channel(channel).stream()
+        .flatMap(view -> view.peers().stream())
+        .filter(listed -> listed.member().pkiId().equals(peer))
+        .mapToLong(listed -> listed.properties().ledgerHeight())
+        .sum();
+  }
+
+  /** Separates a node from all other nodes. */
+  static void isolate(Simulation simulation, SimulatedNode isolated) {
+    simulation.nodes().stream()
+        .filter(node -> !node.equals(isolated))
+        .forEach(node -> simulation.network().separate(isolated.name(), node.name()));
   }
 
   private static Set<PkiId> ids(List<NetworkMember> members) {

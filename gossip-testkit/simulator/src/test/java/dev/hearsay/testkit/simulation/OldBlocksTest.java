@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.simulation;
 
+import static dev.hearsay.testkit.simulation.Networks.blocksAt;
 import static dev.hearsay.testkit.simulation.SimulatedChannel.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.Input.Command;
-import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.DataDigest;
 import dev.hearsay.domain.message.Content.DataMessage;
 import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
-import dev.hearsay.domain.message.Decoded;
-import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.SignedMessage;
 import java.time.Duration;
@@ -68,7 +66,7 @@ class OldBlocksTest {
     SimulatedNode late = nodes.getLast();
 
     assertThat(timeUntilDelivered(late, 100, BLOCKS)).isLessThan(Duration.ofSeconds(60));
-    assertThat(SimulatedChannel.deliveredTo(late)).hasSize(BLOCKS - 99);
+    assertThat(blocksAt(late)).hasSize(BLOCKS - 99);
   }
 
   /**
@@ -89,20 +87,18 @@ class OldBlocksTest {
     owner.record();
     owner.discardOutbound(envelope ->
         envelope.weight() > 1 << 20
-            || (contentOf(envelope) instanceof DataDigest digest
+            || (simulation.decode(envelope).content() instanceof DataDigest digest
                 && digest.type() == PullType.BLOCK));
 
     timeUntilDelivered(nodes.getLast(), 1, 30);
 
     assertThat(owner.received())
-        .map(this::contentOf)
+        .map(envelope -> simulation.decode(envelope).content())
         .contains(new RemoteStateRequest(1, 11), new RemoteStateRequest(1, 6));
   }
 
   private SimulatedChannel formed(List<SimulatedNode> nodes) {
-    SimulatedChannel channel = SimulatedChannel.join(simulation, nodes);
-    assertThat(simulation.runUntil(channel::isFormed, Duration.ofMinutes(1))).isPresent();
-    return channel;
+    return SimulatedChannel.form(simulation, nodes, Duration.ofMinutes(1));
   }
 
   private void keepInLedger(SimulatedNode node, SimulatedChannel channel, long first, long last) {
@@ -122,19 +118,11 @@ class OldBlocksTest {
     return ((DataMessage) block.content()).payload();
   }
 
-  private Content contentOf(Envelope envelope) {
-    return simulation.codec().decode(envelope) instanceof Decoded.Value<SignedMessage>(var message)
-        ? message.content()
-        : new Content.Empty();
-  }
-
   /** Runs until a node has delivered these blocks, within five minutes. */
   private Duration timeUntilDelivered(SimulatedNode node, long first, long last) {
     List<Long> numbers = LongStream.rangeClosed(first, last).boxed().toList();
     return simulation
-        .runUntil(
-            () -> SimulatedChannel.deliveredTo(node).containsAll(numbers), Duration.ofMinutes(5))
-        .orElseThrow(() ->
-            new AssertionError("delivered after 5 min: " + SimulatedChannel.deliveredTo(node)));
+        .runUntil(() -> blocksAt(node).containsAll(numbers), Duration.ofMinutes(5))
+        .orElseThrow(() -> new AssertionError("delivered after 5 min: " + blocksAt(node)));
   }
 }

@@ -82,15 +82,6 @@ final class OrderedMember implements CommitTarget, SimulationListener {
     return ledger;
   }
 
-  /** The height of another member as this one knows it; 0 if it does not. */
-  long heightOf(OrderedMember other) {
-    return node.view().channels().stream()
-        .flatMap(view -> view.peers().stream())
-        .filter(peer -> peer.member().pkiId().equals(other.node.pkiId()))
-        .mapToLong(peer -> peer.properties().ledgerHeight())
-        .sum();
-  }
-
   boolean isLeading() {
     return isLeading;
   }

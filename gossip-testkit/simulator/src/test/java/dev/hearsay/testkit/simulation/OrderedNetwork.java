@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.simulation;
 
+import static dev.hearsay.testkit.simulation.Networks.heightAt;
 import static dev.hearsay.testkit.simulation.SimulatedChannel.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,8 +42,7 @@ final class OrderedNetwork {
     orderers = IntStream.range(0, ORDERERS).mapToObj(i -> service.add("orderer" + i)).toList();
     configure("etcdraft", orderers.toArray(MemoryOrderer[]::new));
     List<SimulatedNode> nodes = Networks.organization(simulation, Networks.ORG1, MEMBERS);
-    SimulatedChannel channel = SimulatedChannel.join(simulation, nodes);
-    assertThat(simulation.runUntil(channel::isFormed, Duration.ofMinutes(1))).isPresent();
+    SimulatedChannel channel = SimulatedChannel.form(simulation, nodes, Duration.ofMinutes(1));
     members =
         nodes.stream()
             .map(node -> new OrderedMember(simulation, node, channel, service, () -> configuration))
@@ -84,7 +84,8 @@ final class OrderedNetwork {
       assertThat(ledger).isEqualTo(chain.subList(0, ledger.size()));
       for (OrderedMember other : members) {
         if (other.node().isRunning()) {
-          assertThat(other.heightOf(member)).isLessThanOrEqualTo(ledger.size());
+          assertThat(heightAt(other.node(), CHANNEL, member.node().pkiId()))
+              .isLessThanOrEqualTo(ledger.size());
         }
       }
     }

@@ -72,8 +72,7 @@ abstract class PrefixTreeFixture {
 
   /** Starts the nodes, and waits until all know each other as members of the channel. */
   final SimulatedChannel join(List<SimulatedNode> nodes) {
-    SimulatedChannel channel = SimulatedChannel.join(simulation, nodes);
-    assertThat(simulation.runUntil(channel::isFormed, Duration.ofSeconds(30))).isPresent();
+    SimulatedChannel channel = SimulatedChannel.form(simulation, nodes, Duration.ofSeconds(30));
     simulation.run(UNTIL_ALL_KNOW_ALL);
     return channel;
   }
@@ -132,11 +131,7 @@ abstract class PrefixTreeFixture {
   }
 
   static <E extends GossipEvent> List<E> events(List<SimulatedNode> nodes, Class<E> kind) {
-    return nodes.stream()
-        .flatMap(node -> node.events().stream())
-        .filter(kind::isInstance)
-        .map(kind::cast)
-        .toList();
+    return nodes.stream().flatMap(node -> Networks.events(node, kind).stream()).toList();
   }
 
   static List<Rejected> rejected(List<SimulatedNode> nodes, Rejection reason) {

@@ -8,11 +8,8 @@ import dev.hearsay.domain.message.Content.DataDigest;
 import dev.hearsay.domain.message.Content.DataMessage;
 import dev.hearsay.domain.message.Content.DataRequest;
 import dev.hearsay.domain.message.Content.DataUpdate;
-import dev.hearsay.domain.message.Decoded;
-import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.testkit.memory.LinkCondition;
 import dev.hearsay.testkit.memory.Passage;
 import java.time.Duration;
@@ -51,7 +48,7 @@ class PrefixTreeLiarsTest extends PrefixTreeFixture {
         new LinkCondition() {
           @Override
           public List<Passage> pass(Passage passage) {
-            List<GossipMessage> sent = lie.apply(contentOf(passage.envelope()));
+            List<GossipMessage> sent = lie.apply(simulation.decode(passage.envelope()).content());
             return sent.isEmpty()
                 ? List.of(passage)
                 : IntStream.range(0, sent.size())
@@ -65,12 +62,6 @@ class PrefixTreeLiarsTest extends PrefixTreeFixture {
   private Passage after(Duration delay, GossipMessage message, Passage original) {
     Passage replaced = original.replacedBy(messages.unsigned(message));
     return delay.isZero() ? replaced : replaced.later(delay).outOfOrder();
-  }
-
-  private Content contentOf(Envelope envelope) {
-    return simulation.codec().decode(envelope) instanceof Decoded.Value<SignedMessage>(var message)
-        ? message.content()
-        : new Content.Empty();
   }
 
   /** To whom questions for blocks that do not exist are sent. */

@@ -6,10 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.domain.message.SignedMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,8 +94,7 @@ class PrefixTreeNetworkTest extends PrefixTreeFixture {
   }
 
   private boolean isBlock(Envelope envelope) {
-    return simulation.codec().decode(envelope) instanceof Decoded.Value<SignedMessage>(var message)
-        && message.content() instanceof Content.DataMessage;
+    return simulation.decode(envelope).content() instanceof Content.DataMessage;
   }
 
   @Test

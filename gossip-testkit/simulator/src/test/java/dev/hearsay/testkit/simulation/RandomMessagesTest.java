@@ -3,6 +3,9 @@ package dev.hearsay.testkit.simulation;
 
 import static dev.hearsay.testkit.simulation.Networks.ORG1;
 import static dev.hearsay.testkit.simulation.Networks.ORG2;
+import static dev.hearsay.testkit.simulation.Networks.blocksAt;
+import static dev.hearsay.testkit.simulation.Networks.events;
+import static dev.hearsay.testkit.simulation.Networks.peersOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.channel.ChannelMac;
@@ -42,11 +45,11 @@ class RandomMessagesTest {
       fixture.channel.publish(fixture.publisher, number);
       randomPeers.sendMessagesAround(number);
     }
-    fixture.await(() -> SimulatedChannelFixture.blocksAt(fixture.target).size() >= BLOCKS);
+    fixture.await(() -> blocksAt(fixture.target).size() >= BLOCKS);
 
-    assertThat(SimulatedChannelFixture.blocksAt(fixture.target))
+    assertThat(blocksAt(fixture.target))
         .containsExactlyInAnyOrderElementsOf(LongStream.rangeClosed(1, BLOCKS).boxed().toList());
-    assertThat(SimulatedChannelFixture.events(fixture.target, GossipEvent.Rejected.class))
+    assertThat(events(fixture.target, GossipEvent.Rejected.class))
         .extracting(GossipEvent.Rejected::reason)
         .contains(
             Rejection.MALFORMED_MESSAGE,
@@ -56,7 +59,7 @@ class RandomMessagesTest {
             Rejection.BAD_BLOCK,
             Rejection.BAD_CHANNEL_MAC,
             Rejection.STALE_STATE_INFO);
-    assertThat(SimulatedChannelFixture.peersOf(fixture.target))
+    assertThat(peersOf(fixture.target))
         .contains(fixture.publisher.pkiId(), fixture.observer.pkiId());
     fixture.channelStillDeliversBlocks();
   }

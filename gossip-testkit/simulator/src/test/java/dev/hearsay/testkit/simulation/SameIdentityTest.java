@@ -3,6 +3,7 @@ package dev.hearsay.testkit.simulation;
 
 import static dev.hearsay.testkit.simulation.Networks.ORG1;
 import static dev.hearsay.testkit.simulation.Networks.ORG2;
+import static dev.hearsay.testkit.simulation.Networks.heightAt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.Input.Command;
@@ -192,10 +193,7 @@ class SameIdentityTest {
 
   private boolean isKnownWithHeight(long height, SimulatedNode node) {
     return Stream.of(seed, member, foreign)
-        .allMatch(other ->
-            other.view().channel(SimulatedChannel.CHANNEL).orElseThrow().peers().stream()
-                .filter(peer -> peer.member().pkiId().equals(node.pkiId()))
-                .anyMatch(peer -> peer.properties().ledgerHeight() == height));
+        .allMatch(other -> heightAt(other, SimulatedChannel.CHANNEL, node.pkiId()) == height);
   }
 
   @Test

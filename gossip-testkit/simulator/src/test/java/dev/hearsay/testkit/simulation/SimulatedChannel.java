@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.simulation;
 
+import static dev.hearsay.testkit.simulation.Networks.blocksAt;
+import static dev.hearsay.testkit.simulation.Networks.peersOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Interest;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -10,10 +14,8 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.Envelope;
-import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.message.Tag;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,6 +48,13 @@ final class SimulatedChannel {
   static SimulatedChannel join(Simulation simulation, List<SimulatedNode> members) {
     SimulatedChannel channel = new SimulatedChannel(simulation, members);
     members.forEach(node -> channel.join(node, channel.config(1)));
+    return channel;
+  }
+
+  /** Like {@link #join(Simulation, List)}, and waits until the channel has formed. */
+  static SimulatedChannel form(Simulation simulation, List<SimulatedNode> members, Duration limit) {
+    SimulatedChannel channel = join(simulation, members);
+    assertThat(simulation.runUntil(channel::isFormed, limit)).isPresent();
     return channel;
   }
 
@@ -82,14 +91,7 @@ final class SimulatedChannel {
   /** Whether every running member sees all others as peers of the channel. */
   boolean isFormed() {
     List<SimulatedNode> living = members.stream().filter(SimulatedNode::isRunning).toList();
-    return living.stream().allMatch(node -> peersOf(node) == living.size() - 1);
-  }
-
-  private static int peersOf(SimulatedNode node) {
-    return node.view().channels().stream()
-        .filter(view -> view.channel().equals(CHANNEL))
-        .mapToInt(view -> view.peers().size())
-        .sum();
+    return living.stream().allMatch(node -> peersOf(node).size() == living.size() - 1);
   }
 
   /** Gossips a block through {@code node}. */
@@ -108,20 +110,7 @@ final class SimulatedChannel {
 
   private SignedMessage block(long number, Bytes transactions) {
     Bytes block = simulation.authority().newBlock(CHANNEL, number, transactions);
-    GossipMessage message =
-        new GossipMessage(
-            0,
-            CHANNEL,
-            Tag.CHAN_AND_ORG,
-            new Content.DataMessage(new Content.Payload(number, block, List.of())));
-    return new SignedMessage(Envelope.unsigned(simulation.codec().encode(message)), message);
-  }
-
-  /** The numbers of the blocks that were delivered to a node's subscriber, in order. */
-  static List<Long> deliveredTo(SimulatedNode node) {
-    return node.replies().delivered().stream()
-        .map(message -> ((Content.DataMessage) message.content()).payload().number())
-        .toList();
+    return simulation.gossip(CHANNEL, number, block).message();
   }
 
   /**
@@ -141,7 +130,7 @@ final class SimulatedChannel {
   }
 
   private static long contiguous(SimulatedNode node) {
-    TreeSet<Long> delivered = new TreeSet<>(deliveredTo(node));
+    TreeSet<Long> delivered = new TreeSet<>(blocksAt(node));
     long height = 1;
     while (delivered.contains(height)) {
       height++;

@@ -3,6 +3,9 @@ package dev.hearsay.testkit.simulation;
 
 import static dev.hearsay.testkit.simulation.Networks.ORG1;
 import static dev.hearsay.testkit.simulation.Networks.ORG2;
+import static dev.hearsay.testkit.simulation.Networks.blocksAt;
+import static dev.hearsay.testkit.simulation.Networks.events;
+import static dev.hearsay.testkit.simulation.Networks.peersOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.Input.Command;
@@ -11,7 +14,6 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Rejection;
 import java.time.Duration;
@@ -139,35 +141,6 @@ class SimulatedChannelFixture {
     long ticket = node.command(command);
     await(() -> node.replies().to(ticket).isPresent());
     return node.replies().to(ticket).orElseThrow();
-  }
-
-  /** The numbers of the blocks of the channel that a node delivered, in order. */
-  static List<Long> blocksAt(SimulatedNode node) {
-    return blocksAt(node, CHANNEL);
-  }
-
-  static List<Long> blocksAt(SimulatedNode node, ChannelId channel) {
-    return node.replies().delivered().stream()
-        .filter(message -> message.channel().equals(channel))
-        .filter(message -> message.content() instanceof Content.DataMessage)
-        .map(message -> ((Content.DataMessage) message.content()).payload().number())
-        .toList();
-  }
-
-  /** The peers of the channel that a node knows. */
-  static List<PkiId> peersOf(SimulatedNode node) {
-    return peersOf(node, CHANNEL);
-  }
-
-  static List<PkiId> peersOf(SimulatedNode node, ChannelId channel) {
-    return node.view().channel(channel).stream()
-        .flatMap(view -> view.peers().stream())
-        .map(peer -> peer.member().pkiId())
-        .toList();
-  }
-
-  static <E extends GossipEvent> List<E> events(SimulatedNode node, Class<E> kind) {
-    return node.events().stream().filter(kind::isInstance).map(kind::cast).toList();
   }
 
   /** The reasons for which a node rejected messages of {@code source}, in order. */

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.simulation;
 
+import static dev.hearsay.testkit.simulation.Networks.blocksAt;
+import static dev.hearsay.testkit.simulation.Networks.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Interest;
 import dev.hearsay.application.node.Load;
+import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.node.ServiceSettings;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
@@ -29,7 +32,7 @@ class SlowSubscriberTest extends SimulatedChannelFixture {
   private final Map<SimulatedNode, Integer> read = new LinkedHashMap<>();
 
   SlowSubscriberTest() {
-    super(SimulationSettings.of(6).withNode(Networks.serving(narrow())), 0);
+    super(SimulationSettings.of(6).withNode(NodeSettings.defaults().with(narrow())), 0);
   }
 
   private static ServiceSettings narrow() {
@@ -43,7 +46,7 @@ class SlowSubscriberTest extends SimulatedChannelFixture {
 
     assertThat(blocksAt(target)).hasSizeBetween(MAX_UNREAD, MAX_UNREAD + 3);
     assertThat(blocksAt(observer)).hasSize((int) BLOCKS);
-    assertThat(reasons()).contains(Rejection.SUBSCRIBER_FULL);
+    assertThat(Networks.rejections(target)).contains(Rejection.SUBSCRIBER_FULL);
     readAll();
   }
 
@@ -152,12 +155,6 @@ class SlowSubscriberTest extends SimulatedChannelFixture {
 
   private void readAll() {
     nodes.forEach(this::read);
-  }
-
-  private List<Rejection> reasons() {
-    return events(target, GossipEvent.Rejected.class).stream()
-        .map(GossipEvent.Rejected::reason)
-        .toList();
   }
 
   private static Interest onlyOf(Class<? extends Content> kind) {

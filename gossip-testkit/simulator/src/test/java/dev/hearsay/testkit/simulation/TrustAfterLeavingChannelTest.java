@@ -3,12 +3,12 @@ package dev.hearsay.testkit.simulation;
 
 import static dev.hearsay.testkit.simulation.Networks.ORG1;
 import static dev.hearsay.testkit.simulation.Networks.ORG2;
+import static dev.hearsay.testkit.simulation.Networks.peersOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
-import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.wire.ProtobufCodec;
 import java.time.Duration;
@@ -91,10 +91,6 @@ class TrustAfterLeavingChannelTest {
 
   private void await(BooleanSupplier condition) {
     assertThat(simulation.runUntil(condition, TIMEOUT)).isPresent();
-  }
-
-  private static List<PkiId> peersOf(SimulatedNode node) {
-    return SimulatedChannelFixture.peersOf(node);
   }
 
   private static Set<OrgId> organizationsKnownTo(SimulatedNode node) {

@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.simulation;
 
+import static dev.hearsay.testkit.simulation.Networks.blocksAt;
+import static dev.hearsay.testkit.simulation.Networks.heightAt;
+import static dev.hearsay.testkit.simulation.Networks.peersOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Interest;
-import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.domain.message.SignedMessage;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,7 +63,9 @@ class TwoChannelsTest extends SimulatedChannelFixture {
     execute(target, new Command.UpdateLedgerHeight(CHANNEL, 7));
     execute(target, new Command.UpdateLedgerHeight(OTHER, 9));
 
-    await(() -> heightAt(observer, CHANNEL) == 7 && heightAt(observer, OTHER) == 9);
+    await(() ->
+        heightAt(observer, CHANNEL, target.pkiId()) == 7
+            && heightAt(observer, OTHER, target.pkiId()) == 9);
     mallory.send(otherMessages.block(8));
     mallory.send(messages.block(8));
 
@@ -114,17 +115,6 @@ class TwoChannelsTest extends SimulatedChannelFixture {
   }
 
   private void publishInOtherChannel(long number) {
-    GossipMessage block = otherMessages.block(number);
-    publisher.command(new Command.Gossip(new SignedMessage(otherMessages.unsigned(block), block)));
-  }
-
-  /** The ledger height of the target that {@code node} knows. */
-  private long heightAt(SimulatedNode node, ChannelId channel) {
-    PkiId of = target.pkiId();
-    return node.view().channel(channel).orElseThrow().peers().stream()
-        .filter(peer -> peer.member().pkiId().equals(of))
-        .map(ChannelPeer::properties)
-        .mapToLong(Content.Properties::ledgerHeight)
-        .sum();
+    publisher.command(simulation.gossip(OTHER, number, otherMessages.signedBlock(number)));
   }
 }
