@@ -3,6 +3,7 @@ package dev.hearsay.testkit.running;
 
 import static dev.hearsay.testkit.running.RunningNodes.CHANNEL;
 import static dev.hearsay.testkit.running.RunningNodes.TIMEOUT;
+import static dev.hearsay.testkit.running.RunningNodes.awaitUntil;
 import static dev.hearsay.testkit.running.RunningNodes.config;
 import static dev.hearsay.testkit.running.RunningNodes.done;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -135,14 +136,12 @@ class ElectedDeliveryTest {
   }
 
   private static Candidate awaitLeader(List<Candidate> group) {
-    await().atMost(TIMEOUT).until(() -> group.stream().filter(Candidate::isLeader).count() == 1);
+    awaitUntil(() -> group.stream().filter(Candidate::isLeader).count() == 1);
     return group.stream().filter(Candidate::isLeader).findAny().orElseThrow();
   }
 
   private void awaitAllBlocks(List<Candidate> group) {
-    await()
-        .atMost(TIMEOUT)
-        .until(() -> group.stream().allMatch(each -> each.ledger.height() == ordered + 1));
+    awaitUntil(() -> group.stream().allMatch(each -> each.ledger.height() == ordered + 1));
   }
 
   @Test
@@ -179,12 +178,12 @@ class ElectedDeliveryTest {
     RunningNode bob = nodes.start("bob");
     nodes.joinChannel();
     Candidate cutOff = new Candidate(alice, broken);
-    await().atMost(TIMEOUT).until(cutOff::isLeader);
+    awaitUntil(cutOff::isLeader);
     Candidate other = new Candidate(bob, orderer);
     order(3);
 
     awaitAllBlocks(List.of(cutOff, other));
-    await().atMost(TIMEOUT).until(other::isLeader); // a late declaration can interrupt it
+    awaitUntil(other::isLeader); // a late declaration can interrupt it
   }
 
   @Test
@@ -193,7 +192,7 @@ class ElectedDeliveryTest {
     nodes.joinChannel();
     BlockLog pulled = BlockLog.open(folder.resolve("blocks"), 1);
     Candidate silent = new Candidate(started.getFirst(), pulled, orderer, false, SLOW);
-    await().atMost(TIMEOUT).until(silent::isLeader);
+    awaitUntil(silent::isLeader);
     List<Candidate> others =
         started.stream()
             .skip(1)
@@ -216,10 +215,10 @@ class ElectedDeliveryTest {
   @Test
   void nodeLeadsOnlyWhileItIsInTheChannel() {
     Candidate alone = start("alice").getFirst();
-    await().atMost(TIMEOUT).until(alone::fetches);
+    awaitUntil(alone::fetches);
 
     done(alone.node.leaveChan(CHANNEL));
-    await().atMost(TIMEOUT).until(() -> !alone.isLeader() && !alone.fetches());
+    awaitUntil(() -> !alone.isLeader() && !alone.fetches());
 
     done(alone.node.joinChan(config(2)));
     order(1);

@@ -2,12 +2,11 @@
 package dev.hearsay.testkit.running;
 
 import static dev.hearsay.testkit.running.RunningNodes.CHANNEL;
-import static dev.hearsay.testkit.running.RunningNodes.TIMEOUT;
+import static dev.hearsay.testkit.running.RunningNodes.awaitUntil;
 import static dev.hearsay.testkit.running.RunningNodes.config;
 import static dev.hearsay.testkit.running.RunningNodes.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.ledger.BlockSink;
@@ -35,7 +34,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,34 +45,26 @@ class LedgerFollowerTest {
 
   private static final Load SMALL = new Load(4, 1 << 20);
 
-  private final RunningNodes nodes = new RunningNodes();
+  @AutoClose private final RunningNodes nodes = new RunningNodes();
+  private final RunningNode alice = nodes.start("alice");
+  private final RecordingSink sink = new RecordingSink();
 
   @TempDir private Path folder;
 
-  @AfterEach
-  void close() {
-    nodes.close();
-  }
-
   @Test
   void heightGrowsWithBlocksAndIsPublished() {
-    RunningNode alice = nodes.start("alice");
-    RunningNode bob = nodes.start("bob");
-    nodes.joinChannel();
+    RunningNode bob = joinWithBob();
     LedgerFollower ledger = follow(bob, BlockSink.counting(1));
 
     publish(alice, 1, 2, 3);
 
-    await().atMost(TIMEOUT).until(() -> ledger.height() == 4);
-    await().atMost(TIMEOUT).until(() -> heightOfItsOnlyPeer(alice) == 4);
+    awaitUntil(() -> ledger.height() == 4);
+    awaitUntil(() -> heightOfItsOnlyPeer(alice) == 4);
   }
 
   @Test
   void blockOfAForkThatCameTooEarlyIsNotCommitted() {
-    RunningNode alice = nodes.start("alice");
-    RunningNode bob = nodes.start("bob");
-    nodes.joinChannel();
-    RecordingSink sink = new RecordingSink(1);
+    RunningNode bob = joinWithBob();
     LedgerFollower ledger = follow(bob, sink);
     List<Bytes> right = nodes.chain("right", 3);
 
@@ -82,40 +73,35 @@ class LedgerFollowerTest {
       done(alice.gossip(RunningNodes.block(number, right.get(number - 1))));
     }
 
-    await().atMost(TIMEOUT).until(() -> ledger.height() == 4);
+    awaitUntil(() -> ledger.height() == 4);
     assertThat(sink.blocks).isEqualTo(right);
   }
 
   @Test
   void blocksAreCommittedInOrderWhateverTheOrderOfArrival() {
-    RunningNode alice = nodes.start("alice");
-    RunningNode bob = nodes.start("bob");
-    nodes.joinChannel();
-    RecordingSink sink = new RecordingSink(1);
+    RunningNode bob = joinWithBob();
     LedgerFollower ledger = follow(bob, sink);
 
     publish(alice, 3, 2, 5, 1, 4);
 
-    await().atMost(TIMEOUT).until(() -> ledger.height() == 6);
+    awaitUntil(() -> ledger.height() == 6);
     assertThat(sink.numbers).containsExactly(1L, 2L, 3L, 4L, 5L);
   }
 
   @Test
   void committedAndWaitingBlocksAreReportedAsEvents() {
-    RunningNode alice = nodes.start("alice");
-    RunningNode bob = nodes.start("bob");
-    nodes.joinChannel();
+    RunningNode bob = joinWithBob();
     LedgerFollower ledger = follow(bob, BlockSink.counting(1));
 
     publish(alice, 1, 3);
 
-    await().atMost(TIMEOUT).until(() -> ledger.height() == 2);
-    await().atMost(TIMEOUT).until(() -> lastNumberOfWaitingBlocks(bob) == 1);
+    awaitUntil(() -> ledger.height() == 2);
+    awaitUntil(() -> lastNumberOfWaitingBlocks(bob) == 1);
     assertThat(nodes.eventsOf(bob).count(GossipEvent.BlockCommitted.class)).isEqualTo(1);
 
     publish(alice, 2);
 
-    await().atMost(TIMEOUT).until(() -> ledger.height() == 4);
+    awaitUntil(() -> ledger.height() == 4);
     assertThat(lastNumberOfWaitingBlocks(bob)).isZero();
     assertThat(nodes.eventsOf(bob).count(GossipEvent.BlockCommitted.class)).isEqualTo(3);
   }
@@ -127,7 +113,6 @@ class LedgerFollowerTest {
 
   @Test
   void blocksBeforeAMissingOneAreKeptHoweverManyThereAre() {
-    RunningNode alice = nodes.start("alice");
     RunningNode bob = nodes.start("bob", ServiceSettings.defaults().withUnread(SMALL));
     nodes.joinChannel();
     LedgerFollower ledger = follow(bob, BlockSink.counting(1));
@@ -135,25 +120,23 @@ class LedgerFollowerTest {
     publish(alice, LongStream.rangeClosed(2, 60).toArray());
     publish(alice, 1);
 
-    await().atMost(TIMEOUT).until(() -> ledger.height() == 61);
+    awaitUntil(() -> ledger.height() == 61);
   }
 
   @Test
   void blocksThatNoPeerHasAreSkippedWithoutDelayingOtherSubscribers() {
-    RunningNode alice = nodes.start("alice");
     RunningNode bob = nodes.start("bob", ServiceSettings.defaults().withUnread(SMALL));
     nodes.joinChannel();
-    RecordingSink sink = new RecordingSink(1);
     LedgerFollower ledger = follow(bob, sink);
     List<Long> seen = new CopyOnWriteArrayList<>();
     bob.accept(MessageFilter.blocksOf(CHANNEL)).consume(message -> seen.add(numberOf(message)));
 
     publish(alice, LongStream.rangeClosed(50, 60).toArray());
 
-    await().atMost(TIMEOUT).until(() -> ledger.height() == 61);
+    awaitUntil(() -> ledger.height() == 61);
     assertThat(sink.numbers)
         .containsExactlyElementsOf(LongStream.rangeClosed(50, 60).boxed().toList());
-    await().atMost(TIMEOUT).until(() -> seen.size() == 11);
+    awaitUntil(() -> seen.size() == 11);
     assertThat(nodes.eventsOf(bob).count(GossipEvent.BlocksSkipped.class)).isEqualTo(1);
   }
 
@@ -163,36 +146,30 @@ class LedgerFollowerTest {
 
   @Test
   void newFollowerDoesNotWaitForBlocksDeliveredBefore() {
-    RunningNode alice = nodes.start("alice");
-    RunningNode bob = nodes.start("bob");
-    nodes.joinChannel();
+    RunningNode bob = joinWithBob();
     publish(alice, 1, 2, 5);
-    await().atMost(TIMEOUT).until(() -> deliveredTo(bob) == 3);
+    awaitUntil(() -> deliveredTo(bob) == 3);
 
-    RecordingSink sink = new RecordingSink(1);
     LedgerFollower ledger = follow(bob, sink);
     publish(alice, 3, 4, 6);
 
-    await().atMost(TIMEOUT).until(() -> ledger.height() == 7);
+    awaitUntil(() -> ledger.height() == 7);
     assertThat(sink.numbers).containsExactly(3L, 4L, 6L);
   }
 
   @Test
   void followerContinuesAfterLeavingAndJoining() {
-    RunningNode alice = nodes.start("alice");
-    RunningNode bob = nodes.start("bob");
-    nodes.joinChannel();
-    RecordingSink sink = new RecordingSink(1);
+    RunningNode bob = joinWithBob();
     LedgerFollower ledger = follow(bob, sink);
     publish(alice, 1, 2, 3);
-    await().atMost(TIMEOUT).until(() -> ledger.height() == 4);
+    awaitUntil(() -> ledger.height() == 4);
 
     done(bob.leaveChan(CHANNEL));
     done(bob.joinChan(RunningNodes.config(1)));
 
-    await().atMost(TIMEOUT).until(() -> heightInChannel(bob) == 4);
+    awaitUntil(() -> heightInChannel(bob) == 4);
     publish(alice, 4);
-    await().atMost(TIMEOUT).until(() -> ledger.height() == 5);
+    awaitUntil(() -> ledger.height() == 5);
     assertThat(sink.numbers).containsExactly(1L, 2L, 3L, 4L);
   }
 
@@ -202,9 +179,7 @@ class LedgerFollowerTest {
 
   @Test
   void publisherAddsItsOwnBlocks() {
-    RunningNode alice = nodes.start("alice");
-    nodes.start("bob");
-    nodes.joinChannel();
+    joinWithBob();
     LedgerFollower ledger = follow(alice, BlockSink.counting(1));
 
     ledger.add(2, Bytes.utf8("two"));
@@ -212,20 +187,15 @@ class LedgerFollowerTest {
     ledger.add(1, Bytes.utf8("one again"));
 
     assertThat(ledger.height()).isEqualTo(3);
-    await().atMost(TIMEOUT).until(() -> heightInChannel(alice) == 3);
+    awaitUntil(() -> heightInChannel(alice) == 3);
   }
 
   @Test
   void severalBlocksOfAPublisherAreMadeDurableAndReportedTogether() {
-    RunningNode alice = nodes.start("alice");
-    nodes.start("bob");
-    nodes.joinChannel();
-    RecordingSink sink = new RecordingSink(1);
+    joinWithBob();
     LedgerFollower ledger = follow(alice, sink);
     // the first news, about blocks before the ledger, would make stored blocks durable, too
-    await()
-        .atMost(TIMEOUT)
-        .until(() -> nodes.eventsOf(alice).count(GossipEvent.BlocksWaiting.class) == 1);
+    awaitUntil(() -> nodes.eventsOf(alice).count(GossipEvent.BlocksWaiting.class) == 1);
     ledger.addLater(1, Bytes.utf8("one"));
     ledger.addLater(2, Bytes.utf8("two"));
 
@@ -236,17 +206,15 @@ class LedgerFollowerTest {
 
     assertThat(sink.forced).isEqualTo(1);
     assertThat(nodes.eventsOf(alice).count(GossipEvent.BlockCommitted.class)).isEqualTo(2);
-    await().atMost(TIMEOUT).until(() -> heightInChannel(alice) == 3);
+    awaitUntil(() -> heightInChannel(alice) == 3);
   }
 
   @Test
   void blockLogIsResumedAfterARestart() {
-    RunningNode alice = nodes.start("alice");
-    RunningNode bob = nodes.start("bob");
-    nodes.joinChannel();
+    RunningNode bob = joinWithBob();
     LedgerFollower first = follow(bob, BlockLog.open(log(), 1));
     publish(alice, 1, 2);
-    await().atMost(TIMEOUT).until(() -> first.height() == 3);
+    awaitUntil(() -> first.height() == 3);
     first.close();
     done(first.termination());
 
@@ -254,12 +222,11 @@ class LedgerFollowerTest {
     assertThat(second.height()).isEqualTo(3);
     publish(alice, 3);
 
-    await().atMost(TIMEOUT).until(() -> second.height() == 4);
+    awaitUntil(() -> second.height() == 4);
   }
 
   @Test
   void blockLogIsClosedWithTheNode() {
-    RunningNode alice = nodes.start("alice");
     LedgerFollower ledger = follow(alice, BlockLog.open(log(), 1));
 
     alice.close();
@@ -275,14 +242,12 @@ class LedgerFollowerTest {
     for (long number = 1; number <= blocks; number++) {
       full.append(number, blockOf(nodes.block(number)));
     }
-    RunningNode alice = nodes.start("alice");
-    RunningNode bob = nodes.start("bob");
-    nodes.joinChannel();
+    RunningNode bob = joinWithBob();
     follow(alice, full);
 
     LedgerFollower late = follow(bob, BlockLog.open(folder.resolve("late.log"), 1));
 
-    await().atMost(TIMEOUT).until(() -> late.height() == blocks + 1);
+    awaitUntil(() -> late.height() == blocks + 1);
     assertThat(nodes.eventsOf(bob).count(GossipEvent.BlocksSkipped.class)).isZero();
   }
 
@@ -292,28 +257,22 @@ class LedgerFollowerTest {
 
   @Test
   void failingSinkEndsTheFollowerAndNotTheNode() {
-    RunningNode alice = nodes.start("alice");
-    RunningNode bob = nodes.start("bob");
-    nodes.joinChannel();
-    RecordingSink full = new RecordingSink(1);
-    full.capacity = 1;
-    LedgerFollower ledger = follow(bob, full);
+    RunningNode bob = joinWithBob();
+    sink.capacity = 1;
+    LedgerFollower ledger = follow(bob, sink);
 
     publish(alice, 1, 2);
 
     assertThatThrownBy(() -> done(ledger.termination()))
         .isInstanceOf(UncheckedIOException.class)
         .hasMessageContaining("no space");
-    assertThat(full.closed).isTrue();
+    assertThat(sink.closed).isTrue();
     assertThat(bob.peersOfChannel(CHANNEL)).hasSize(1);
   }
 
   @Test
   void refusedBlockEndsTheLedgerAndKeepsTheBlocksBefore() {
-    RunningNode alice = nodes.start("alice");
-    RunningNode bob = nodes.start("bob");
-    nodes.joinChannel();
-    RecordingSink sink = new RecordingSink(1);
+    RunningNode bob = joinWithBob();
     sink.refused = 3;
     LedgerFollower ledger = follow(bob, sink);
 
@@ -323,7 +282,7 @@ class LedgerFollowerTest {
         .isInstanceOf(RefusedBlockException.class)
         .hasMessage("block 3 is refused");
     assertThat(sink.numbers).containsExactly(1L, 2L);
-    await().atMost(TIMEOUT).until(() -> heightInChannel(bob) == 3);
+    awaitUntil(() -> heightInChannel(bob) == 3);
     assertThat(nodes.eventsOf(bob).events(GossipEvent.Rejected.class))
         .contains(
             new GossipEvent.Rejected(
@@ -333,27 +292,23 @@ class LedgerFollowerTest {
 
   @Test
   void noBlockIsAddedAfterOneThatTheSinkRejected() {
-    RunningNode alice = nodes.start("alice");
-    RecordingSink full = new RecordingSink(1);
-    full.capacity = 1;
-    LedgerFollower ledger = follow(alice, full);
+    sink.capacity = 1;
+    LedgerFollower ledger = follow(alice, sink);
     ledger.add(1, Bytes.utf8("one"));
 
     assertThatThrownBy(() -> ledger.add(2, Bytes.utf8("two")))
         .isInstanceOf(UncheckedIOException.class);
-    full.capacity = 10;
+    sink.capacity = 10;
     assertThatThrownBy(() -> ledger.add(3, Bytes.utf8("three")))
         .isInstanceOf(IllegalStateException.class);
 
     assertThatThrownBy(() -> done(ledger.termination())).isInstanceOf(UncheckedIOException.class);
-    assertThat(full.numbers).containsExactly(1L);
-    assertThat(full.closed).isTrue();
+    assertThat(sink.numbers).containsExactly(1L);
+    assertThat(sink.closed).isTrue();
   }
 
   @Test
   void rejectedConfigurationClosesTheSink() {
-    RunningNode alice = nodes.start("alice");
-    RecordingSink sink = new RecordingSink(1);
     ChannelConfig empty = new ChannelConfig(ChannelId.of("empty"), 1, List.of(), List.of());
 
     assertThatThrownBy(() -> done(LedgerFollower.join(alice, empty, sink)))
@@ -365,11 +320,10 @@ class LedgerFollowerTest {
   @Test
   void illegalChannelNameClosesSinkAndSubscription() {
     List<Subscription<?>> opened = new CopyOnWriteArrayList<>();
-    GossipService alice = recording(opened, nodes.start("alice"));
-    RecordingSink sink = new RecordingSink(1);
+    GossipService service = recording(opened, alice);
     ChannelConfig withoutId = new ChannelConfig(ChannelId.of("No Name"), 1, List.of(), List.of());
 
-    assertThatThrownBy(() -> LedgerFollower.join(alice, withoutId, sink))
+    assertThatThrownBy(() -> LedgerFollower.join(service, withoutId, sink))
         .isInstanceOf(IllegalArgumentException.class);
 
     assertThat(sink.closed).isTrue();
@@ -393,6 +347,13 @@ class LedgerFollowerTest {
                 throw thrown.getCause();
               }
             });
+  }
+
+  /** Starts a second node, and joins the channel with both nodes. */
+  private RunningNode joinWithBob() {
+    RunningNode bob = nodes.start("bob");
+    nodes.joinChannel();
+    return bob;
   }
 
   private LedgerFollower follow(GossipService service, BlockSink sink) {
@@ -428,11 +389,7 @@ class LedgerFollowerTest {
     private long refused;
     private volatile boolean closed;
     private int forced;
-    private long height;
-
-    RecordingSink(long first) {
-      this.height = first;
-    }
+    private long height = 1;
 
     @Override
     public long height() {

@@ -3,6 +3,7 @@ package dev.hearsay.testkit.running;
 
 import static dev.hearsay.testkit.running.RunningNodes.CHANNEL;
 import static dev.hearsay.testkit.running.RunningNodes.TIMEOUT;
+import static dev.hearsay.testkit.running.RunningNodes.awaitUntil;
 import static dev.hearsay.testkit.running.RunningNodes.config;
 import static dev.hearsay.testkit.running.RunningNodes.done;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,7 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -45,7 +46,8 @@ class OrdererDeliveryTest {
           Duration.ofMillis(50),
           Duration.ofMillis(50));
 
-  private final RunningNodes nodes = new RunningNodes();
+  @AutoClose private final RunningNodes nodes = new RunningNodes();
+  private final RunningNode alice = nodes.start("alice");
   private final MemoryOrderers orderers = new MemoryOrderers(Delivery.immediate());
   private final MemoryOrderer first = orderers.add("first");
   private final OrderingService configured = orderers.configuration(first);
@@ -57,11 +59,6 @@ class OrdererDeliveryTest {
   @BeforeEach
   void createChannel() {
     orderers.append(CHANNEL, Bytes.utf8("genesis"));
-  }
-
-  @AfterEach
-  void close() {
-    nodes.close();
   }
 
   private void order(int blocks) {
@@ -81,15 +78,14 @@ class OrdererDeliveryTest {
 
   @Test
   void ledgerGetsOldAndNewBlocksInOrder() {
-    RunningNode alice = nodes.start("alice");
     LedgerFollower ledger = follow(alice, BlockLog.open(folder.resolve("blocks"), 1));
     order(200);
 
     try (OrdererDelivery delivery = delivery(alice, false)) {
       delivery.start(ledger, () -> configured);
-      await().atMost(TIMEOUT).until(() -> ledger.height() == 201);
+      awaitUntil(() -> ledger.height() == 201);
       order(1);
-      await().atMost(TIMEOUT).until(() -> ledger.height() == 202);
+      awaitUntil(() -> ledger.height() == 202);
 
       await()
           .atMost(TIMEOUT)
@@ -110,7 +106,6 @@ class OrdererDeliveryTest {
 
   @Test
   void leaderWithBlockGossipPublishesWhatItFetches() {
-    RunningNode alice = nodes.start("alice");
     RunningNode bob = nodes.start("bob");
     nodes.joinChannel();
     LedgerFollower ledger = follow(alice, BlockSink.counting(1));
@@ -120,24 +115,23 @@ class OrdererDeliveryTest {
       delivery.start(ledger, () -> configured);
       order(10);
 
-      await().atMost(TIMEOUT).until(() -> other.height() == 11);
+      awaitUntil(() -> other.height() == 11);
     }
     assertThat(nodes.eventsOf(alice).count(GossipEvent.BlockDelivered.class)).isEqualTo(10);
   }
 
   @Test
   void leaderThatCatchesUpPublishesNoFasterThanItsPeersCommit() {
-    RunningNode alice = nodes.start("alice");
     RunningNode bob = nodes.start("bob");
     nodes.joinChannel();
     StrictPeer strict = new StrictPeer(bob);
     LedgerFollower ledger = follow(alice, BlockSink.counting(1));
-    await().atMost(TIMEOUT).until(() -> heightOfItsOnlyPeer(alice) == 1);
+    awaitUntil(() -> heightOfItsOnlyPeer(alice) == 1);
     order(300);
 
     try (OrdererDelivery delivery = delivery(alice, true)) {
       delivery.start(ledger, () -> configured);
-      await().atMost(TIMEOUT).until(() -> ledger.height() == 301);
+      awaitUntil(() -> ledger.height() == 301);
     }
 
     assertThat(strict.refused()).isZero();
@@ -150,7 +144,6 @@ class OrdererDeliveryTest {
 
   @Test
   void blockThatDoesNotContinueTheLedgerIsNotStored() {
-    RunningNode alice = nodes.start("alice");
     LedgerFollower ledger = follow(alice, BlockSink.counting(1));
     List<Bytes> fork = nodes.chain("fork", 5);
     MemoryOrderer liar = orderers.add("liar");
@@ -160,11 +153,11 @@ class OrdererDeliveryTest {
     try (OrdererDelivery delivery = delivery(alice, false)) {
       delivery.start(ledger, () -> orderers.configuration(liar));
 
-      await().atMost(TIMEOUT).until(() -> ends(delivery, DeliveryEnd.INVALID_BLOCK) > 0);
+      awaitUntil(() -> ends(delivery, DeliveryEnd.INVALID_BLOCK) > 0);
       assertThat(ledger.height()).isEqualTo(4);
 
       liar.recover();
-      await().atMost(TIMEOUT).until(() -> ledger.height() == 6);
+      awaitUntil(() -> ledger.height() == 6);
     }
   }
 
@@ -174,25 +167,23 @@ class OrdererDeliveryTest {
 
   @Test
   void blocksOfOtherPeersAreNotStoredTwice() {
-    RunningNode alice = nodes.start("alice");
     LedgerFollower ledger = follow(alice, BlockSink.counting(1));
     order(2);
     try (OrdererDelivery delivery = delivery(alice, false)) {
       delivery.start(ledger, () -> configured);
-      await().atMost(TIMEOUT).until(() -> ledger.height() == 3);
+      awaitUntil(() -> ledger.height() == 3);
 
       ledger.add(3, chain.get(2));
       ledger.add(4, chain.get(3));
       order(5);
 
-      await().atMost(TIMEOUT).until(() -> ledger.height() == 8);
+      awaitUntil(() -> ledger.height() == 8);
       assertThat(nodes.eventsOf(alice).count(GossipEvent.BlockCommitted.class)).isEqualTo(7);
     }
   }
 
   @Test
   void dynamicLeaderIsToldThatNoOrdererCanBeReached() {
-    RunningNode alice = nodes.start("alice");
     LedgerFollower ledger = follow(alice, BlockSink.counting(1));
     CompletableFuture<Integer> gaveUp = new CompletableFuture<>();
     first.fail(DeliveryEnd.SERVICE_UNAVAILABLE);
@@ -206,13 +197,12 @@ class OrdererDeliveryTest {
       first.recover();
       order(1);
       delivery.start(ledger, () -> configured);
-      await().atMost(TIMEOUT).until(() -> ledger.height() == 2);
+      awaitUntil(() -> ledger.height() == 2);
     }
   }
 
   @Test
   void stoppedDeliveryAddsNoMoreBlocksAndCanStartAgain() {
-    RunningNode alice = nodes.start("alice");
     LedgerFollower ledger = follow(alice, BlockSink.counting(1));
     try (OrdererDelivery delivery = delivery(alice, false)) {
       delivery.start(ledger, () -> configured);
@@ -220,7 +210,7 @@ class OrdererDeliveryTest {
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining("already");
       order(1);
-      await().atMost(TIMEOUT).until(() -> ledger.height() == 2);
+      awaitUntil(() -> ledger.height() == 2);
 
       delivery.stop(CHANNEL);
       delivery.stop(CHANNEL);
@@ -229,13 +219,12 @@ class OrdererDeliveryTest {
       assertThat(ledger.height()).isEqualTo(2);
 
       delivery.start(ledger, () -> configured);
-      await().atMost(TIMEOUT).until(() -> ledger.height() == 3);
+      awaitUntil(() -> ledger.height() == 3);
     }
   }
 
   @Test
   void errorOnTheDeliveryThreadFailsTheLedger() {
-    RunningNode alice = nodes.start("alice");
     LedgerFollower ledger = follow(alice, BlockSink.counting(1));
     Error error = new OutOfMemoryError("planted");
 

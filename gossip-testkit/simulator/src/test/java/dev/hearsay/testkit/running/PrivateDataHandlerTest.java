@@ -5,6 +5,7 @@ import static dev.hearsay.testkit.running.RunningNodes.CHANNEL;
 import static dev.hearsay.testkit.running.RunningNodes.TIMEOUT;
 import static dev.hearsay.testkit.running.RunningNodes.UNKNOWN;
 import static dev.hearsay.testkit.running.RunningNodes.addressOf;
+import static dev.hearsay.testkit.running.RunningNodes.awaitUntil;
 import static dev.hearsay.testkit.running.RunningNodes.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -60,7 +61,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -82,7 +83,7 @@ class PrivateDataHandlerTest {
           Rejection.STORE_FAILED,
           Rejection.UNKNOWN_CHANNEL);
 
-  private final RunningNodes nodes = new RunningNodes();
+  @AutoClose private final RunningNodes nodes = new RunningNodes();
   private final RunningNode endorser = nodes.start("endorser");
   private final RunningNode outsider = nodes.start("outsider");
   private final RunningNode keeper = nodes.start("keeper");
@@ -149,11 +150,6 @@ class PrivateDataHandlerTest {
   void join() {
     nodes.joinChannel();
     nodes.eventsOf(keeper).clear();
-  }
-
-  @AfterEach
-  void close() {
-    nodes.close();
   }
 
   private PrivateDataHandler handle(TransientStore where) {
@@ -365,12 +361,10 @@ class PrivateDataHandlerTest {
       assertThat(blocks).containsExactly(9L, 10L);
       assertThat(rejections()).containsExactly(Rejection.STORE_FAILED);
       disk.countDown();
-      await()
-          .atMost(TIMEOUT)
-          .until(() -> {
-            handler.committed(CHANNEL, 20, Bytes.utf8("tx"));
-            return blocks.contains(20L);
-          });
+      awaitUntil(() -> {
+        handler.committed(CHANNEL, 20, Bytes.utf8("tx"));
+        return blocks.contains(20L);
+      });
     }
   }
 

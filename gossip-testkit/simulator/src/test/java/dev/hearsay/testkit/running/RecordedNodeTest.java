@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.running;
 
+import static dev.hearsay.testkit.running.RunningNodes.awaitUntil;
 import static dev.hearsay.testkit.running.RunningNodes.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.ledger.BlockSink;
 import dev.hearsay.application.ledger.LedgerFollower;
@@ -81,7 +81,7 @@ class RecordedNodeTest {
       done(owner.updateLedgerHeight(30, RunningNodes.CHANNEL));
       LedgerFollower ledger =
           done(LedgerFollower.join(late, RunningNodes.config(1), BlockSink.counting(1)));
-      await().atMost(RunningNodes.TIMEOUT).until(() -> ledger.height() == 30);
+      awaitUntil(() -> ledger.height() == 30);
     }
 
     ReplayReport report = RecordedNodes.replay(file);

@@ -2,8 +2,8 @@
 package dev.hearsay.testkit.running;
 
 import static dev.hearsay.testkit.running.RunningNodes.CHANNEL;
+import static dev.hearsay.testkit.running.RunningNodes.awaitUntil;
 import static dev.hearsay.testkit.running.RunningNodes.done;
-import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodeMaker;
@@ -35,9 +35,7 @@ final class RecordedNodes {
       for (int number = 1; number <= BLOCKS; number++) {
         done(first.gossip(nodes.block(number, BLOCK_BYTES)));
       }
-      await()
-          .atMost(RunningNodes.TIMEOUT)
-          .until(() -> nodes.eventsOf(second).count(GossipEvent.BlockDelivered.class) == BLOCKS);
+      awaitUntil(() -> nodes.eventsOf(second).count(GossipEvent.BlockDelivered.class) == BLOCKS);
       subscription.close();
     }
   }

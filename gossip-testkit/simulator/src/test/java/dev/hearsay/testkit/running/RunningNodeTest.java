@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.running;
 
+import static dev.hearsay.testkit.running.RunningNodes.TIMEOUT;
+import static dev.hearsay.testkit.running.RunningNodes.awaitUntil;
+import static dev.hearsay.testkit.running.RunningNodes.internal;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
@@ -30,7 +32,6 @@ import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
 import dev.hearsay.wire.ProtobufCodec;
 import java.lang.reflect.Proxy;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -47,7 +48,6 @@ import org.junit.jupiter.api.Timeout;
 class RunningNodeTest {
 
   private static final OrgId ORG = new OrgId("Org1MSP");
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final KeylessAuthority authority = new KeylessAuthority("running");
   private final MemoryNetwork network = new MemoryNetwork(Delivery.immediate());
@@ -86,7 +86,7 @@ class RunningNodeTest {
 
     bob.close();
 
-    await().atMost(TIMEOUT).until(() -> alice.peers().isEmpty());
+    awaitUntil(() -> alice.peers().isEmpty());
     assertThat(alice.view().dead()).hasSize(1);
   }
 
@@ -103,8 +103,8 @@ class RunningNodeTest {
     CompletionStage<Void> asked = alice.suspectPeers(known -> true);
 
     asked.toCompletableFuture().join();
-    await().atMost(TIMEOUT).until(() -> alice.peers().isEmpty());
-    await().atMost(TIMEOUT).until(() -> !alice.isInMyOrg(revoked.pkiId()));
+    awaitUntil(() -> alice.peers().isEmpty());
+    awaitUntil(() -> !alice.isInMyOrg(revoked.pkiId()));
   }
 
   @Test
@@ -177,7 +177,7 @@ class RunningNodeTest {
   void commandsFailAfterABugEndedTheNode() {
     RunningNode carol = start("carol", throwingWhenItDials(new IllegalStateException("planted")));
     var _ = carol.connect(new Seed.Bootstrap(internal("alice")));
-    await().atMost(TIMEOUT).until(() -> carol.termination().toCompletableFuture().isDone());
+    awaitUntil(() -> carol.termination().toCompletableFuture().isDone());
 
     List<CompletionStage<?>> late =
         List.of(
@@ -220,7 +220,7 @@ class RunningNodeTest {
     assertThat(answer.getCount()).isPositive();
 
     answer.countDown();
-    await().atMost(TIMEOUT).until(() -> alice.peers().size() == 1);
+    awaitUntil(() -> alice.peers().size() == 1);
     carol.close();
   }
 
@@ -258,7 +258,7 @@ class RunningNodeTest {
 
   private void connectAll() {
     bob.connect(new Seed.Bootstrap(internal("alice"))).toCompletableFuture().join();
-    await().atMost(TIMEOUT).until(() -> alice.peers().size() == 1 && bob.peers().size() == 1);
+    awaitUntil(() -> alice.peers().size() == 1 && bob.peers().size() == 1);
   }
 
   private RunningNode start(String name) {
@@ -285,9 +285,5 @@ class RunningNodeTest {
             certificates -> {},
             metrics),
         runtime);
-  }
-
-  private static Endpoint internal(String name) {
-    return Endpoint.of(name + ".internal", 7051);
   }
 }

@@ -17,6 +17,7 @@ import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.discovery.SelfDescription;
+import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
@@ -24,6 +25,7 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.TagRules;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
 import dev.hearsay.testkit.crypto.KeylessCrypto;
@@ -38,6 +40,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 
@@ -103,6 +106,12 @@ final class RunningNodes implements AutoCloseable {
     return Objects.requireNonNull(events.get(node));
   }
 
+  long rejections(RunningNode node, Rejection reason) {
+    return eventsOf(node).events(GossipEvent.Rejected.class).stream()
+        .filter(event -> event.reason() == reason)
+        .count();
+  }
+
   KeylessCrypto cryptoOf(RunningNode node) {
     return Objects.requireNonNull(cryptos.get(node));
   }
@@ -120,7 +129,7 @@ final class RunningNodes implements AutoCloseable {
   void connectAll() {
     Endpoint first = internal(nodes.keySet().iterator().next());
     nodes.values().stream().skip(1).forEach(node -> done(node.connect(new Seed.Bootstrap(first))));
-    await().atMost(TIMEOUT).until(() -> nodes.values().stream().allMatch(this::seesAllOthers));
+    awaitUntil(() -> nodes.values().stream().allMatch(this::seesAllOthers));
   }
 
   private boolean seesAllOthers(GossipService node) {
@@ -131,9 +140,7 @@ final class RunningNodes implements AutoCloseable {
   void joinChannel() {
     connectAll();
     nodes.values().forEach(node -> done(node.joinChan(config(1))));
-    await()
-        .atMost(TIMEOUT)
-        .until(() -> nodes.values().stream().allMatch(this::seesAllOthersInChannel));
+    awaitUntil(() -> nodes.values().stream().allMatch(this::seesAllOthersInChannel));
   }
 
   private boolean seesAllOthersInChannel(GossipService node) {
@@ -178,6 +185,10 @@ final class RunningNodes implements AutoCloseable {
 
   static GossipMessage ofChannel(Content content) {
     return new GossipMessage(0, CHANNEL, TagRules.tagFor(content), content);
+  }
+
+  static void awaitUntil(Callable<Boolean> condition) {
+    await().atMost(TIMEOUT).until(condition);
   }
 
   /** Waits for a stage, and returns its result or throws its failure. */

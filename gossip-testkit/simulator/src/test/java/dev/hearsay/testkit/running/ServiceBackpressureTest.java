@@ -4,11 +4,11 @@ package dev.hearsay.testkit.running;
 import static dev.hearsay.testkit.running.RunningNodes.CHANNEL;
 import static dev.hearsay.testkit.running.RunningNodes.TIMEOUT;
 import static dev.hearsay.testkit.running.RunningNodes.addressOf;
+import static dev.hearsay.testkit.running.RunningNodes.awaitUntil;
 import static dev.hearsay.testkit.running.RunningNodes.done;
 import static dev.hearsay.testkit.running.RunningNodes.ofChannel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Load;
@@ -28,7 +28,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,12 +48,7 @@ class ServiceBackpressureTest {
           });
   private static final int BLOCKS = 40;
 
-  private final RunningNodes nodes = new RunningNodes();
-
-  @AfterEach
-  void close() {
-    nodes.close();
-  }
+  @AutoClose private final RunningNodes nodes = new RunningNodes();
 
   @Test
   void slowSubscriberDelaysItsChannelAndGetsEveryBlock() throws InterruptedException {
@@ -86,11 +81,9 @@ class ServiceBackpressureTest {
   private void publishToSlowSubscriber(RunningNode publisher, RunningNode subscriber) {
     int enough = SMALL.items() + 1;
     publish(publisher, 1, enough);
-    await()
-        .atMost(TIMEOUT)
-        .until(() -> nodes.eventsOf(subscriber).count(GossipEvent.BlockDelivered.class) == enough);
+    awaitUntil(() -> nodes.eventsOf(subscriber).count(GossipEvent.BlockDelivered.class) == enough);
     publish(publisher, enough + 1, BLOCKS);
-    await().atMost(TIMEOUT).until(() -> rejections(subscriber, Rejection.SUBSCRIBER_FULL) > 0);
+    awaitUntil(() -> nodes.rejections(subscriber, Rejection.SUBSCRIBER_FULL) > 0);
   }
 
   private void publish(RunningNode publisher, long first, long last) {
@@ -131,7 +124,7 @@ class ServiceBackpressureTest {
     }
 
     // one peer may use half of the four places
-    await().atMost(TIMEOUT).until(() -> rejections(bob, Rejection.SUBSCRIBER_FULL) == 8);
+    awaitUntil(() -> nodes.rejections(bob, Rejection.SUBSCRIBER_FULL) == 8);
     nobodyReads.close();
     assertThat(bob.peersOfChannel(CHANNEL)).hasSize(1);
   }
@@ -180,11 +173,5 @@ class ServiceBackpressureTest {
 
   private static Iterable<Long> upTo(int count) {
     return LongStream.rangeClosed(1, count).boxed().toList();
-  }
-
-  private long rejections(RunningNode node, Rejection reason) {
-    return nodes.eventsOf(node).events(GossipEvent.Rejected.class).stream()
-        .filter(event -> event.reason() == reason)
-        .count();
   }
 }

@@ -4,12 +4,12 @@ package dev.hearsay.testkit.running;
 import static dev.hearsay.testkit.running.RunningNodes.CHANNEL;
 import static dev.hearsay.testkit.running.RunningNodes.TIMEOUT;
 import static dev.hearsay.testkit.running.RunningNodes.UNKNOWN;
+import static dev.hearsay.testkit.running.RunningNodes.awaitUntil;
 import static dev.hearsay.testkit.running.RunningNodes.config;
 import static dev.hearsay.testkit.running.RunningNodes.done;
 import static dev.hearsay.testkit.running.RunningNodes.ofChannel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.MessageFilter;
@@ -36,7 +36,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,14 +46,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(300)
 class ServiceChannelsTest {
 
-  private final RunningNodes nodes = new RunningNodes();
+  @AutoClose private final RunningNodes nodes = new RunningNodes();
   private final RunningNode alice = nodes.start("alice");
   private final RunningNode bob = nodes.start("bob");
-
-  @AfterEach
-  void close() {
-    nodes.close();
-  }
 
   @Test
   void membersOfAChannelSeeEachOthersStateInfo() {
@@ -62,8 +57,8 @@ class ServiceChannelsTest {
     done(bob.updateLedgerHeight(7, CHANNEL));
     done(bob.updateChaincodes(List.of(chaincode("cars")), CHANNEL));
 
-    await().atMost(TIMEOUT).until(() -> bobSeenByAlice().properties().ledgerHeight() == 7);
-    await().atMost(TIMEOUT).until(() -> !bobSeenByAlice().properties().chaincodes().isEmpty());
+    awaitUntil(() -> bobSeenByAlice().properties().ledgerHeight() == 7);
+    awaitUntil(() -> !bobSeenByAlice().properties().chaincodes().isEmpty());
     assertThat(bobSeenByAlice().member().pkiId()).isEqualTo(bob.selfMembershipInfo().pkiId());
   }
 
@@ -73,7 +68,7 @@ class ServiceChannelsTest {
 
     done(alice.joinChan(config(1)));
 
-    await().atMost(TIMEOUT).until(() -> alice.selfChannelInfo(CHANNEL).isPresent());
+    awaitUntil(() -> alice.selfChannelInfo(CHANNEL).isPresent());
   }
 
   @Test
@@ -85,19 +80,19 @@ class ServiceChannelsTest {
     assertThat(bob.selfChannelInfo(CHANNEL)).isEmpty();
     assertThatThrownBy(() -> bob.peersOfChannel(CHANNEL))
         .isInstanceOf(UnknownChannelException.class);
-    await().atMost(TIMEOUT).until(() -> alice.peersOfChannel(CHANNEL).isEmpty());
+    awaitUntil(() -> alice.peersOfChannel(CHANNEL).isEmpty());
   }
 
   @Test
   void nodeThatLeftAChannelCanJoinAgain() {
     nodes.joinChannel();
     done(bob.leaveChan(CHANNEL));
-    await().atMost(TIMEOUT).until(() -> alice.peersOfChannel(CHANNEL).isEmpty());
+    awaitUntil(() -> alice.peersOfChannel(CHANNEL).isEmpty());
 
     done(bob.joinChan(config(2)));
 
-    await().atMost(TIMEOUT).until(() -> alice.peersOfChannel(CHANNEL).size() == 1);
-    await().atMost(TIMEOUT).until(() -> bob.peersOfChannel(CHANNEL).size() == 1);
+    awaitUntil(() -> alice.peersOfChannel(CHANNEL).size() == 1);
+    awaitUntil(() -> bob.peersOfChannel(CHANNEL).size() == 1);
   }
 
   @Test

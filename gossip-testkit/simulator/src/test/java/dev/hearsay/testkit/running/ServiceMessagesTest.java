@@ -4,11 +4,11 @@ package dev.hearsay.testkit.running;
 import static dev.hearsay.testkit.running.RunningNodes.CHANNEL;
 import static dev.hearsay.testkit.running.RunningNodes.TIMEOUT;
 import static dev.hearsay.testkit.running.RunningNodes.addressOf;
+import static dev.hearsay.testkit.running.RunningNodes.awaitUntil;
 import static dev.hearsay.testkit.running.RunningNodes.done;
 import static dev.hearsay.testkit.running.RunningNodes.ofChannel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.node.AckReport;
 import dev.hearsay.application.node.ChannelMessage;
@@ -36,7 +36,7 @@ import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -52,18 +52,13 @@ class ServiceMessagesTest {
       new Content.PrivateDataMessage(
           new Content.PrivatePayload("c", "ns", "tx", Bytes.utf8("secret"), 1, Bytes.EMPTY));
 
-  private final RunningNodes nodes = new RunningNodes();
+  @AutoClose private final RunningNodes nodes = new RunningNodes();
   private final RunningNode alice = nodes.start("alice");
   private final RunningNode bob = nodes.start("bob");
 
   @BeforeEach
   void connectAll() {
     nodes.joinChannel();
-  }
-
-  @AfterEach
-  void close() {
-    nodes.close();
   }
 
   // ---- gossip
@@ -171,7 +166,7 @@ class ServiceMessagesTest {
   void messageWithoutASubscriberIsCounted() {
     done(alice.send(ofChannel(PRIVATE_DATA), addressOf(bob)));
 
-    await().atMost(TIMEOUT).until(() -> rejections(bob, Rejection.NO_SUBSCRIBER) == 1);
+    awaitUntil(() -> nodes.rejections(bob, Rejection.NO_SUBSCRIBER) == 1);
   }
 
   @Test
@@ -218,7 +213,7 @@ class ServiceMessagesTest {
     assertThatThrownBy(() -> done(alice.sendByCriteria(ofChannel(PRIVATE_DATA), tooManyPeers)))
         .isInstanceOf(NotEnoughPeersException.class)
         .hasMessageContaining("1 peers");
-    assertThat(rejections(bob, Rejection.NO_SUBSCRIBER)).isZero();
+    assertThat(nodes.rejections(bob, Rejection.NO_SUBSCRIBER)).isZero();
   }
 
   @Test
@@ -258,7 +253,7 @@ class ServiceMessagesTest {
       done(alice.gossip(nodes.block(2)));
 
       assertThat(consumed.poll(20, TimeUnit.SECONDS)).isEqualTo(nodes.block(2).content());
-      await().atMost(TIMEOUT).until(() -> failures(bob) == 1);
+      awaitUntil(() -> failures(bob) == 1);
     }
   }
 
@@ -282,12 +277,6 @@ class ServiceMessagesTest {
 
   private static SendCriteria criteria(int minAck) {
     return SendCriteria.of(TIMEOUT, minAck, 3).in(CHANNEL);
-  }
-
-  private long rejections(RunningNode node, Rejection reason) {
-    return nodes.eventsOf(node).events(GossipEvent.Rejected.class).stream()
-        .filter(event -> event.reason() == reason)
-        .count();
   }
 
   private long failures(RunningNode node) {

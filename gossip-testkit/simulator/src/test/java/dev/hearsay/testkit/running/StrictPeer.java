@@ -16,7 +16,6 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Tag;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The ledger of a Fabric peer without state transfer: it refuses blocks that are 20 above its
@@ -27,7 +26,6 @@ final class StrictPeer {
   private static final int WINDOW = 20;
   private static final int COMMITTED_AT_ONCE = 10;
 
-  private final ReentrantLock lock = new ReentrantLock();
   private final TreeMap<Long, Bytes> waiting = new TreeMap<>();
   private long height = 1;
   private int refused;
@@ -40,56 +38,36 @@ final class StrictPeer {
     var ignored = node.updateLedgerHeight(height, CHANNEL);
   }
 
-  long height() {
-    lock.lock();
-    try {
-      return height;
-    } finally {
-      lock.unlock();
+  synchronized long height() {
+    return height;
+  }
+
+  synchronized int refused() {
+    return refused;
+  }
+
+  private synchronized void receive(ChannelMessage message) {
+    Payload payload = ((DataMessage) message.content()).payload();
+    if (payload.number() - height >= WINDOW) {
+      refused++;
+    } else {
+      waiting.put(payload.number(), payload.block());
     }
   }
 
-  int refused() {
-    lock.lock();
-    try {
-      return refused;
-    } finally {
-      lock.unlock();
+  private synchronized void answer(IncomingMessage request) {
+    for (int i = 0; i < COMMITTED_AT_ONCE && waiting.remove(height) != null; i++) {
+      height++;
     }
-  }
-
-  private void receive(ChannelMessage message) {
-    lock.lock();
-    try {
-      Payload payload = ((DataMessage) message.content()).payload();
-      if (payload.number() - height >= WINDOW) {
-        refused++;
-      } else {
-        waiting.put(payload.number(), payload.block());
-      }
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private void answer(IncomingMessage request) {
-    lock.lock();
-    try {
-      for (int i = 0; i < COMMITTED_AT_ONCE && waiting.remove(height) != null; i++) {
-        height++;
-      }
-      long asked = ((RemoteStateRequest) request.content()).first();
-      List<Payload> blocks =
-          asked < height ? List.of(new Payload(asked, Bytes.utf8("block"), List.of())) : List.of();
-      var ignored =
-          request.respond(
-              new GossipMessage(
-                  request.received().signed().message().nonce(),
-                  CHANNEL,
-                  Tag.CHAN_OR_ORG,
-                  new RemoteStateResponse(blocks)));
-    } finally {
-      lock.unlock();
-    }
+    long asked = ((RemoteStateRequest) request.content()).first();
+    List<Payload> blocks =
+        asked < height ? List.of(new Payload(asked, Bytes.utf8("block"), List.of())) : List.of();
+    var ignored =
+        request.respond(
+            new GossipMessage(
+                request.received().signed().message().nonce(),
+                CHANNEL,
+                Tag.CHAN_OR_ORG,
+                new RemoteStateResponse(blocks)));
   }
 }
