@@ -70,6 +70,7 @@ class DisseminationStrategyContractTest {
     PUSHES_ALTHOUGH_IT_IS_OFF(
         DisseminationStrategyContract::nothingIsPushedIfTheSettingsSwitchItOff);
 
+    @SuppressWarnings("ImmutableEnumChecker") // The method references have no state.
     private final Consumer<DisseminationStrategyContract> test;
 
     Bug(Consumer<DisseminationStrategyContract> test) {

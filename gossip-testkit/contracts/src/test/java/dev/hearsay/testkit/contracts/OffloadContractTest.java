@@ -34,6 +34,7 @@ class OffloadContractTest {
     HIDES_EXCEPTIONS(OffloadContract::anExceptionOfAJobIsReportedAndGivesNoAnswer),
     ANSWERS_AFTER_AN_EXCEPTION(OffloadContract::anExceptionOfAJobIsReportedAndGivesNoAnswer);
 
+    @SuppressWarnings("ImmutableEnumChecker") // The method references have no state.
     private final Consumer<OffloadContract> test;
 
     Bug(Consumer<OffloadContract> test) {

@@ -35,6 +35,7 @@ class RandomnessContractTest {
     CHOOSES_AT_LEAST_ONE(RandomnessContract::atMostAllCandidatesAreChosenAndNoneForACountBelowOne),
     CHOOSES_THE_FIRST_CANDIDATES(RandomnessContract::everyCandidateIsEquallyLikelyInEveryPlace);
 
+    @SuppressWarnings("ImmutableEnumChecker") // The method references have no state.
     private final Consumer<RandomnessContract> test;
 
     Bug(Consumer<RandomnessContract> test) {
@@ -95,7 +96,7 @@ class RandomnessContractTest {
         return switch (bug) {
           case COUNTS_FROM_ONE -> 1 + random.nextInt(bound);
           case ACCEPTS_ANY_BOUND -> random.nextInt(Math.max(1, bound));
-          case PREFERS_SMALL_NUMBERS -> Math.min(random.nextInt(bound), random.nextInt(bound));
+          case PREFERS_SMALL_NUMBERS -> random.ints(2, 0, bound).min().orElseThrow();
           case null, default -> random.nextInt(bound);
         };
       }

@@ -32,6 +32,7 @@ class SchedulerContractTest {
     OVERFLOWS_ON_LONG_DELAYS(SchedulerContract::aDelayOfZeroOrLessIsOverAtOnceWhateverElseIsSet),
     WAITS_FOR_EARLIER_TIMERS(SchedulerContract::aDelayOfZeroOrLessIsOverAtOnceWhateverElseIsSet);
 
+    @SuppressWarnings("ImmutableEnumChecker") // The method references have no state.
     private final Consumer<SchedulerContract> test;
 
     Bug(Consumer<SchedulerContract> test) {

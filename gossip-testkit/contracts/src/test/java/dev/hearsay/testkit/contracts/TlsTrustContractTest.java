@@ -32,6 +32,7 @@ class TlsTrustContractTest {
     SKIPS_UNREADABLE_CERTIFICATES(TlsTrustContract::oneCertificateThatCannotBeReadReplacesNothing),
     REPLACES_WHILE_READING(TlsTrustContract::oneCertificateThatCannotBeReadReplacesNothing);
 
+    @SuppressWarnings("ImmutableEnumChecker") // The method references have no state.
     private final Consumer<TlsTrustContract> test;
 
     Bug(Consumer<TlsTrustContract> test) {

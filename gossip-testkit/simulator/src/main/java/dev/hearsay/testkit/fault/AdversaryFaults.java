@@ -98,15 +98,13 @@ final class AdversaryFaults {
     SimulatedNode target = context.target(fault);
     Randomness randomness = context.randomness(fault);
 
-    Runnable end =
-        target.discardOutbound(envelope -> {
-          boolean discarded =
-              isForOthers(target, context.simulation().decode(envelope).content())
-                  && randomness.nextInt(Fault.FULL_STRENGTH) < fault.strength();
-          context.count(fault.kind(), discarded ? 1 : 0);
-          return discarded;
-        });
-    return end::run;
+    return target.discardOutbound(envelope -> {
+      boolean discarded =
+          isForOthers(target, context.simulation().decode(envelope).content())
+              && randomness.nextInt(Fault.FULL_STRENGTH) < fault.strength();
+      context.count(fault.kind(), discarded ? 1 : 0);
+      return discarded;
+    });
   }
 
   /**

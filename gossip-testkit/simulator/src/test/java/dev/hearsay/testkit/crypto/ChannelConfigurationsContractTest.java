@@ -42,6 +42,7 @@ final class ChannelConfigurationsContractTest {
         ChannelConfigurationsContract::anUnusableConfigurationIsRefusedAndTheFormerOneStays),
     IGNORES_OTHER_THREADS(ChannelConfigurationsContract::channelsMayBeAcceptedByManyThreads);
 
+    @SuppressWarnings("ImmutableEnumChecker") // The method references have no state.
     private final Consumer<ChannelConfigurationsContract> test;
 
     Bug(Consumer<ChannelConfigurationsContract> test) {

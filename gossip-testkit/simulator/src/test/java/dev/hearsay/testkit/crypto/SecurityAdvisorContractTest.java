@@ -24,6 +24,7 @@ final class SecurityAdvisorContractTest {
     ANSWERS_FOR_MALFORMED_IDENTITIES(
         SecurityAdvisorContract::thereIsNoAnswerForStrangersAndNonsense);
 
+    @SuppressWarnings("ImmutableEnumChecker") // The method references have no state.
     private final Consumer<SecurityAdvisorContract> test;
 
     Bug(Consumer<SecurityAdvisorContract> test) {
