@@ -4,7 +4,6 @@ package dev.hearsay.testkit.invariant;
 import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.testkit.simulation.SentMessage;
@@ -25,12 +24,11 @@ import java.util.SequencedMap;
  * recorded any message of that kind from the same author, as is the case when the author is an
  * adversary.
  */
-final class OnlyVerifiedIsRelayed implements Invariant {
+final class OnlyVerifiedIsRelayed extends ReportingInvariant {
 
   static final int REMEMBERED = 512;
 
   private final Simulation simulation;
-  private final ViolationReporter reporter;
   private final Map<PkiId, SentStatements> alive = new HashMap<>();
   private final Map<PkiId, SentStatements> stateInfos = new HashMap<>();
 
@@ -52,13 +50,8 @@ final class OnlyVerifiedIsRelayed implements Invariant {
   }
 
   OnlyVerifiedIsRelayed(Simulation simulation, ViolationReporter reporter) {
+    super("only verified messages are forwarded", reporter);
     this.simulation = simulation;
-    this.reporter = reporter;
-  }
-
-  @Override
-  public String name() {
-    return "only verified messages are forwarded";
   }
 
   @Override
@@ -83,12 +76,7 @@ final class OnlyVerifiedIsRelayed implements Invariant {
   }
 
   private void checkAll(SentMessage sent, List<Envelope> elements) {
-    for (Envelope element : elements) {
-      if (simulation.codec().decode(element)
-          instanceof Decoded.Value<SignedMessage>(SignedMessage message)) {
-        check(sent, message);
-      }
-    }
+    elements.forEach(element -> check(sent, simulation.decode(element)));
   }
 
   private void check(
@@ -103,12 +91,7 @@ final class OnlyVerifiedIsRelayed implements Invariant {
     }
     SentStatements ofAuthor = statements.get(author);
     if (ofAuthor != null && !ofAuthor.mayContain(statement, time)) {
-      String from = sent.sender().name();
-      reporter.report(
-          this,
-          from + " sent " + sent.receiver() + " a message that " + author + " never sent",
-          from,
-          sent.receiver());
+      report(sent, "a message that " + author + " never sent");
     }
   }
 }

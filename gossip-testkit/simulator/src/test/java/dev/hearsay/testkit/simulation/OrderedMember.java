@@ -57,7 +57,7 @@ final class OrderedMember implements CommitTarget, SimulationListener {
 
   private void follow() {
     SimulatedLoop loop = new SimulatedLoop(simulation, node, "commits", 100);
-    SimulatedGossip gossip = new SimulatedGossip(simulation.codec(), node, CHANNEL, loop);
+    SimulatedGossip gossip = new SimulatedGossip(simulation, node, CHANNEL, loop);
     Follower follower = new Follower(this, gossip, loop, failure -> assertThat(failure).isEmpty());
     process = new NodeProcess(gossip, follower);
     follower.start();
@@ -80,15 +80,6 @@ final class OrderedMember implements CommitTarget, SimulationListener {
 
   List<Bytes> ledger() {
     return ledger;
-  }
-
-  /** The height of another member as this one knows it; 0 if it does not. */
-  long heightOf(OrderedMember other) {
-    return node.view().channels().stream()
-        .flatMap(view -> view.peers().stream())
-        .filter(peer -> peer.member().pkiId().equals(other.node.pkiId()))
-        .mapToLong(peer -> peer.properties().ledgerHeight())
-        .sum();
   }
 
   boolean isLeading() {
