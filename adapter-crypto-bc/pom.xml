@@ -25,6 +25,10 @@
       <artifactId>gossip-proto</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-pki</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>
     </dependency>
@@ -88,6 +92,7 @@
                     <include>org.jspecify:jspecify</include>
                     <include>dev.hearsay:gossip-domain</include>
                     <include>dev.hearsay:gossip-proto</include>
+                    <include>dev.hearsay:gossip-pki</include>
                     <include>org.bouncycastle:*</include>
                     <include>software.amazon.cryptools:*</include>
                     <include>org.snakeyaml:snakeyaml-engine</include>

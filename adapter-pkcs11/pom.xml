@@ -25,6 +25,10 @@
       <artifactId>gossip-proto</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-pki</artifactId>
+    </dependency>
+    <dependency>
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna</artifactId>
     </dependency>
@@ -80,6 +84,7 @@
                     <include>org.jspecify:jspecify</include>
                     <include>dev.hearsay:gossip-domain</include>
                     <include>dev.hearsay:gossip-proto</include>
+                    <include>dev.hearsay:gossip-pki</include>
                     <include>net.java.dev.jna:jna</include>
                   </includes>
                 </bannedDependencies>

@@ -27,6 +27,10 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-pki</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
       <artifactId>adapter-socket</artifactId>
     </dependency>
     <dependency>
@@ -103,6 +107,7 @@
                   <includes>
                     <include>org.jspecify:jspecify</include>
                     <include>dev.hearsay:gossip-domain</include>
+                    <include>dev.hearsay:gossip-pki</include>
                     <include>dev.hearsay:adapter-socket</include>
                     <include>io.netty:*</include>
                   </includes>

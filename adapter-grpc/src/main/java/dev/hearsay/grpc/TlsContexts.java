@@ -82,9 +82,10 @@ record TlsContexts(
         settings.client().equals(settings.server())
             ? server
             : TlsFileReader.certifiedKey(settings.client().certificate(), settings.client().key());
-    List<X509Certificate> roots = certificates(settings.roots());
+    List<X509Certificate> roots = TlsFileReader.certificates(settings.roots());
     ReplaceableTrustManager trustInServers = new ReplaceableTrustManager(List.of(), roots);
-    List<X509Certificate> clientRoots = certificates(clientRoots(settings.clientAuth()));
+    List<X509Certificate> clientRoots =
+        TlsFileReader.certificates(clientRoots(settings.clientAuth()));
     ReplaceableTrustManager trustInClients = new ReplaceableTrustManager(clientRoots, roots);
     TlsLibrary library = new TlsLibrary();
     library.onOwnCertificate(server.chain().getFirst());
@@ -133,10 +134,6 @@ record TlsContexts(
     library.onAuthorities(authorities);
     trustInClients.replace(authorities);
     return trustInServers.replace(authorities);
-  }
-
-  private static List<X509Certificate> certificates(List<Path> files) {
-    return files.stream().flatMap(file -> TlsFileReader.certificates(file).stream()).toList();
   }
 
   private static List<Path> clientRoots(TransportSecurity.ClientAuth clientAuth) {

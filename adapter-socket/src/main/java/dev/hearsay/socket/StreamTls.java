@@ -56,8 +56,7 @@ final class StreamTls implements TlsTrust {
     this.versions = versions.toArray(String[]::new);
     this.configured =
         files.roots().stream().map(file -> TlsFileReader.content(file, "certificate")).toList();
-    trust(
-        files.roots().stream().flatMap(file -> TlsFileReader.certificates(file).stream()).toList());
+    trust(TlsFileReader.certificates(files.roots()));
   }
 
   private static KeyManager keyManager(Path certificate, Path key) {

@@ -23,9 +23,8 @@ import dev.hearsay.wire.common.LastConfig;
 import dev.hearsay.wire.common.Metadata;
 import dev.hearsay.wire.common.MetadataSignature;
 import dev.hearsay.wire.common.OrdererBlockMetadata;
+import dev.hearsay.wire.der.BoundedFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -124,15 +123,13 @@ public final class BlockMaker {
   }
 
   private static BlockHeadline read(Path file, HashFunction function) {
-    // Limit the number of bytes read, because reading a file takes twice its size in memory, and
-    // because a device such as /dev/zero never ends.
+    // Reading a file takes twice its size in memory.
     int limit = (int) Math.min(2L * MAX_PAYLOAD_BYTES, Runtime.getRuntime().maxMemory() / 4);
-    try (InputStream in = Files.newInputStream(file)) {
-      byte[] content = in.readNBytes(limit + 1);
-      if (content.length > limit) {
-        throw unusable(file, "larger than " + (limit >> 20) + " MiB");
-      }
-      return BlockHeadline.of(Bytes.wrap(content), function)
+    try {
+      Bytes content =
+          BoundedFile.read(file, limit)
+              .orElseThrow(() -> unusable(file, "larger than " + (limit >> 20) + " MiB"));
+      return BlockHeadline.of(content, function)
           .orElseThrow(() -> unusable(file, "not a block, or a damaged one"));
     } catch (IOException e) {
       throw unusable(file, "cannot be read (" + e.getClass().getSimpleName() + ")");

@@ -5,10 +5,10 @@ import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.base.LogText;
 import dev.hearsay.crypto.x509.RevocationList;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.wire.der.BoundedFile;
 import dev.hearsay.wire.der.PemBlock;
 import dev.hearsay.wire.der.PemFile;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -281,20 +281,19 @@ record MspFiles(Path folder) {
   }
 
   private static MspPart read(Path file) {
-    // Limit the bytes read instead of checking the file size, because pipes and devices have no
-    // size.
-    try (InputStream in = Files.newInputStream(file)) {
-      byte[] content = in.readNBytes(MAX_BYTES + 1);
-      if (content.length > MAX_BYTES) {
-        throw new CryptoConfigurationException(
-            file.toString(),
-            "is larger than " + MAX_BYTES + " bytes",
-            "check that it is the right file");
-      }
-      return new MspPart(file.toString(), Bytes.wrap(content));
+    try {
+      Bytes content = BoundedFile.read(file, MAX_BYTES).orElseThrow(() -> tooLarge(file));
+      return new MspPart(file.toString(), content);
     } catch (IOException e) {
       throw unreadable(file, e);
     }
+  }
+
+  private static CryptoConfigurationException tooLarge(Path file) {
+    return new CryptoConfigurationException(
+        file.toString(),
+        "is larger than " + MAX_BYTES + " bytes",
+        "check that it is the right file");
   }
 
   private static CryptoConfigurationException unreadable(Path file, IOException e) {

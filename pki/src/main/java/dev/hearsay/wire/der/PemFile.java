@@ -4,9 +4,7 @@ package dev.hearsay.wire.der;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,8 +28,8 @@ public final class PemFile {
 
   /** Returns up to 16 MiB of a file's content, or empty bytes if the file cannot be read. */
   public static Bytes read(Path file) {
-    try (InputStream content = Files.newInputStream(file)) {
-      return Bytes.wrap(content.readNBytes(MAX_BYTES));
+    try {
+      return BoundedFile.prefix(file, MAX_BYTES);
     } catch (IOException unreadable) {
       return Bytes.EMPTY;
     }

@@ -10,6 +10,7 @@
  *   <li>{@code PemBlock} handles the text format. It parses PEM the way Fabric does, for data on
  *       which peers must agree: identities and the certificates that define whom a node trusts.
  *   <li>{@code PemFile} reads all other files, in any common form.
+ *   <li>{@code BoundedFile} reads a file with a size limit.
  *   <li>{@code Pkcs8} converts private keys to the format that Java reads.
  * </ul>
  */

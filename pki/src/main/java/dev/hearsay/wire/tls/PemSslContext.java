@@ -31,8 +31,7 @@ public final class PemSslContext {
    */
   public static SSLContext of(Path certificate, Path key, List<Path> roots) {
     TlsFileReader.CertifiedKey pair = TlsFileReader.certifiedKey(certificate, key);
-    List<X509Certificate> trusted =
-        roots.stream().flatMap(file -> TlsFileReader.certificates(file).stream()).toList();
+    List<X509Certificate> trusted = TlsFileReader.certificates(roots);
     try {
       KeyStore keys = KeyStore.getInstance("PKCS12");
       keys.load(null, null);

@@ -3,6 +3,7 @@ package dev.hearsay.wire.tls;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.CommException;
+import dev.hearsay.wire.der.BoundedFile;
 import dev.hearsay.wire.der.Der;
 import dev.hearsay.wire.der.DerLimit;
 import dev.hearsay.wire.der.PemBlock;
@@ -10,8 +11,6 @@ import dev.hearsay.wire.der.PemFile;
 import dev.hearsay.wire.der.Pkcs8;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -102,6 +101,11 @@ public final class TlsFileReader {
         "use a P-256, P-384, or RSA certificate for TLS, regardless of the key type used for"
             + " identities",
         null);
+  }
+
+  /** Reads all certificates in several files, each of which must contain at least one. */
+  public static List<X509Certificate> certificates(List<Path> files) {
+    return files.stream().flatMap(file -> certificates(file).stream()).toList();
   }
 
   /** Reads all certificates in a file, which must contain at least one. */
@@ -226,13 +230,9 @@ public final class TlsFileReader {
 
   /** Reads a file of at most 4 MiB that is expected to contain the given kind of data. */
   public static Bytes content(Path file, String kind) {
-    try (InputStream in = Files.newInputStream(file)) {
-      // Limit the bytes read, because devices and pipes do not report a size.
-      byte[] content = in.readNBytes(MAX_FILE_BYTES + 1);
-      if (content.length > MAX_FILE_BYTES) {
-        throw unusable(file, "is larger than 4 MiB", "provide a PEM file", null);
-      }
-      return Bytes.wrap(content);
+    try {
+      return BoundedFile.read(file, MAX_FILE_BYTES)
+          .orElseThrow(() -> unusable(file, "is larger than 4 MiB", "provide a PEM file", null));
     } catch (NoSuchFileException e) {
       throw unusable(file, "does not exist", "create the " + kind + " or correct the path", e);
     } catch (IOException e) {
