@@ -5,11 +5,11 @@ import io.grpc.Grpc;
 import io.grpc.HandlerRegistry;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Future;
@@ -67,8 +67,7 @@ final class ClientServices extends HandlerRegistry {
         : null;
   }
 
-  private ServerCall.Listener<InputStream> refuseAfterPause(
-      ServerCall<InputStream, InputStream> call) {
+  private ServerCall.Listener<byte[]> refuseAfterPause(ServerCall<byte[], byte[]> call) {
     onDeliver.accept(TlsBinding.host(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)));
     Future<?> refusal = scheduler.apply(DELIVER_PAUSE, () -> call.close(REFUSAL, new Metadata()));
     return new ServerCall.Listener<>() {
@@ -79,27 +78,8 @@ final class ClientServices extends HandlerRegistry {
     };
   }
 
-  private static ServerMethodDefinition<InputStream, InputStream> define(
-      String method, ServerCallHandler<InputStream, InputStream> handler) {
-    Unparsed unparsed = new Unparsed();
-    return ServerMethodDefinition.create(
-        MethodDescriptor.newBuilder(unparsed, unparsed)
-            .setType(MethodDescriptor.MethodType.UNKNOWN)
-            .setFullMethodName(method)
-            .build(),
-        handler);
-  }
-
-  /** A placeholder, because gRPC requires a marshaller even if no message is read or written. */
-  private static final class Unparsed implements MethodDescriptor.Marshaller<InputStream> {
-    @Override
-    public InputStream stream(InputStream message) {
-      return message;
-    }
-
-    @Override
-    public InputStream parse(InputStream message) {
-      return message;
-    }
+  private static ServerMethodDefinition<byte[], byte[]> define(
+      String method, ServerCallHandler<byte[], byte[]> handler) {
+    return ServerMethodDefinition.create(RawMethods.of(method, MethodType.UNKNOWN), handler);
   }
 }

@@ -6,11 +6,14 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
+import dev.hearsay.wire.DeliverCodec;
 import dev.hearsay.wire.DeliverCodec.Response;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
 import java.util.Objects;
@@ -29,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * SynchronizationContext}.
  */
 final class DeliverCall {
+
+  private static final MethodDescriptor<byte[], byte[]> DELIVER =
+      RawMethods.of("orderer.AtomicBroadcast/Deliver", MethodType.BIDI_STREAMING);
 
   /** A listener for delivery events. Its methods are never called concurrently. */
   interface Events {
@@ -174,18 +180,17 @@ final class DeliverCall {
   }
 
   /** The connection and its single call. */
-  private final class Connection extends ClientCall.Listener<Decoded<Response>> {
+  private final class Connection extends ClientCall.Listener<byte[]> {
 
     private final ManagedChannel channel;
-    private final ClientCall<Bytes, Decoded<Response>> call;
+    private final ClientCall<byte[], byte[]> call;
     private final Future<?> timeout;
     private boolean established;
 
     Connection(ManagedChannel channel) {
       this.channel = channel;
       this.call =
-          channel.newCall(
-              DeliverMethod.DELIVER, ProgressMeter.addTo(CallOptions.DEFAULT, this::onProgress));
+          channel.newCall(DELIVER, ProgressMeter.addTo(CallOptions.DEFAULT, this::onProgress));
       this.timeout =
           channels
               .transports()
@@ -195,7 +200,7 @@ final class DeliverCall {
     void open(Bytes signed) {
       call.start(this, new Metadata());
       call.request(1);
-      call.sendMessage(signed);
+      call.sendMessage(signed.toArray());
     }
 
     private void onTimeout() {
@@ -220,8 +225,8 @@ final class DeliverCall {
     }
 
     @Override
-    public void onMessage(Decoded<Response> response) {
-      context.execute(() -> onResponse(response));
+    public void onMessage(byte[] response) {
+      context.execute(() -> onResponse(DeliverCodec.decode(response)));
     }
 
     @Override

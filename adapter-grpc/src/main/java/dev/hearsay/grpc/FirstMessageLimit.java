@@ -14,7 +14,7 @@ import io.grpc.StatusRuntimeException;
  * gRPC closes the stream with that status. An oversized message is therefore cut off while it is
  * still arriving. Only one thread calls this class at a time.
  */
-final class FirstMessageLimit {
+final class FirstMessageLimit extends ClientStreamTracer {
 
   private final int maxBytes;
   private volatile boolean first = true;
@@ -34,13 +34,14 @@ final class FirstMessageLimit {
       @Override
       public ClientStreamTracer newClientStreamTracer(
           ClientStreamTracer.StreamInfo info, Metadata headers) {
-        return new ResponseTracer(maxBytes);
+        return new FirstMessageLimit(maxBytes);
       }
     };
   }
 
   /** Called when the message with the given zero-based number begins. */
-  void onMessage(int number) {
+  @Override
+  public void inboundMessage(int number) {
     first = number == 0;
   }
 
@@ -49,7 +50,8 @@ final class FirstMessageLimit {
    *
    * @throws StatusRuntimeException if the first message exceeds the limit
    */
-  void onWireBytes(long bytes) {
+  @Override
+  public void inboundWireSize(long bytes) {
     if (first) {
       wireBytes += bytes;
       check(wireBytes);
@@ -61,7 +63,8 @@ final class FirstMessageLimit {
    *
    * @throws StatusRuntimeException if the first message exceeds the limit
    */
-  void onUncompressedBytes(long bytes) {
+  @Override
+  public void inboundUncompressedSize(long bytes) {
     if (first) {
       uncompressedBytes += bytes;
       check(uncompressedBytes);
@@ -73,30 +76,6 @@ final class FirstMessageLimit {
       throw Status.RESOURCE_EXHAUSTED
           .withDescription("first message exceeds maximum size " + maxBytes)
           .asRuntimeException();
-    }
-  }
-
-  private static final class ResponseTracer extends ClientStreamTracer {
-
-    private final FirstMessageLimit limit;
-
-    ResponseTracer(int maxBytes) {
-      this.limit = new FirstMessageLimit(maxBytes);
-    }
-
-    @Override
-    public void inboundMessage(int number) {
-      limit.onMessage(number);
-    }
-
-    @Override
-    public void inboundWireSize(long bytes) {
-      limit.onWireBytes(bytes);
-    }
-
-    @Override
-    public void inboundUncompressedSize(long bytes) {
-      limit.onUncompressedBytes(bytes);
     }
   }
 }

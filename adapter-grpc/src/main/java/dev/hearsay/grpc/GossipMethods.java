@@ -36,16 +36,6 @@ final class GossipMethods {
 
   private GossipMethods() {}
 
-  /** Reads a received message into a single array of exactly the right size. */
-  static byte[] read(InputStream stream) throws IOException {
-    if (!(stream instanceof KnownLength)) {
-      return stream.readAllBytes();
-    }
-    byte[] bytes = new byte[stream.available()];
-    stream.readNBytes(bytes, 0, bytes.length);
-    return bytes;
-  }
-
   /** A marshaller that ignores the bytes of a received message. */
   private enum EmptyMarshaller implements MethodDescriptor.Marshaller<Empty> {
     INSTANCE;
@@ -70,19 +60,16 @@ final class GossipMethods {
 
     @Override
     public InputStream stream(StreamMessage message) {
-      return switch (message) {
-        case StreamMessage.Valid(Envelope envelope) -> new EnvelopeInputStream(envelope);
-        case StreamMessage.Malformed ignored ->
-            throw new IllegalArgumentException("cannot send " + message);
-        case StreamMessage.Oversized ignored ->
-            throw new IllegalArgumentException("cannot send " + message);
-      };
+      if (message instanceof StreamMessage.Valid(Envelope envelope)) {
+        return new EnvelopeInputStream(envelope);
+      }
+      throw new IllegalArgumentException("cannot send " + message);
     }
 
     @Override
     public StreamMessage parse(InputStream stream) {
       try {
-        return switch (EnvelopeCodec.parse(read(stream))) {
+        return switch (EnvelopeCodec.parse(RawMethods.read(stream))) {
           case Decoded.Value<Envelope>(Envelope envelope) -> new StreamMessage.Valid(envelope);
           case Decoded.Failed<Envelope> failed -> new StreamMessage.Malformed(failed.detail());
         };

@@ -53,19 +53,19 @@ final class GossipStreamTracer extends ServerStreamTracer {
 
   @Override
   public void inboundMessage(int number) {
-    limit.onMessage(number);
+    limit.inboundMessage(number);
     meter.inboundMessage(number);
   }
 
   @Override
   public void inboundWireSize(long bytes) {
-    limit.onWireBytes(bytes);
+    limit.inboundWireSize(bytes);
     meter.inboundWireSize(bytes);
   }
 
   @Override
   public void inboundUncompressedSize(long bytes) {
-    limit.onUncompressedBytes(bytes);
+    limit.inboundUncompressedSize(bytes);
   }
 
   @Override

@@ -63,13 +63,12 @@ final class GrpcServer {
     ConnectionLimiter limiter = new ConnectionLimiter(settings.limits().counts(), rejections);
     ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     Server server =
-        builder
+        service
+            .addTo(builder)
             .channelFactory(() -> new ServerSocket(limiter, connections, transports))
             .bossEventLoopGroup(transports.eventLoops())
             .workerEventLoopGroup(transports.eventLoops())
             .directExecutor()
-            .addStreamTracerFactory(service.streamEndings())
-            .addService(service)
             .fallbackHandlerRegistry(clients)
             .build();
     try {

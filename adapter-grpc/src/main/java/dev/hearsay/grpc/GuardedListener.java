@@ -14,8 +14,11 @@ import org.jspecify.annotations.Nullable;
 final class GuardedListener<L> {
 
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
-  private @Nullable L listener;
-  private boolean closed;
+
+  /** The listener, or null before the start and after the close. */
+  private volatile @Nullable L listener;
+
+  private volatile boolean closed;
 
   /**
    * Starts passing calls to {@code newListener}.
@@ -36,21 +39,11 @@ final class GuardedListener<L> {
   }
 
   boolean isOpen() {
-    lock.readLock().lock();
-    try {
-      return listener != null && !closed;
-    } finally {
-      lock.readLock().unlock();
-    }
+    return listener != null;
   }
 
   boolean isClosed() {
-    lock.readLock().lock();
-    try {
-      return closed;
-    } finally {
-      lock.readLock().unlock();
-    }
+    return closed;
   }
 
   /** Applies {@code call} to the listener if this wrapper is open, and does nothing otherwise. */
@@ -58,7 +51,7 @@ final class GuardedListener<L> {
     lock.readLock().lock();
     try {
       L current = listener;
-      if (current != null && !closed) {
+      if (current != null) {
         call.accept(current);
       }
     } finally {
@@ -80,6 +73,7 @@ final class GuardedListener<L> {
     try {
       boolean first = !closed;
       closed = true;
+      listener = null;
       return first;
     } finally {
       lock.writeLock().unlock();

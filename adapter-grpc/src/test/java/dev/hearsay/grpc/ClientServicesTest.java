@@ -59,8 +59,7 @@ class ClientServicesTest {
     cleanups.add(channel::shutdownNow);
     ClientCall<byte[], byte[]> call =
         channel.newCall(
-            RawGrpcPeer.method(method, MethodDescriptor.MethodType.BIDI_STREAMING),
-            CallOptions.DEFAULT);
+            RawMethods.of(method, MethodDescriptor.MethodType.BIDI_STREAMING), CallOptions.DEFAULT);
     CompletableFuture<Status> result = new CompletableFuture<>();
     call.start(
         new ClientCall.Listener<>() {

@@ -14,9 +14,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,22 +25,13 @@ import java.util.List;
 final class RawGrpcPeer implements AutoCloseable {
 
   private static final MethodDescriptor<byte[], byte[]> STREAM =
-      method(GossipMethods.STREAM.getFullMethodName(), MethodDescriptor.MethodType.BIDI_STREAMING);
+      RawMethods.of(
+          GossipMethods.STREAM.getFullMethodName(), MethodDescriptor.MethodType.BIDI_STREAMING);
   private static final MethodDescriptor<byte[], byte[]> PING =
-      method(GossipMethods.PING.getFullMethodName(), MethodDescriptor.MethodType.UNARY);
+      RawMethods.of(GossipMethods.PING.getFullMethodName(), MethodDescriptor.MethodType.UNARY);
 
   private final List<ManagedChannel> channels = new ArrayList<>();
   private final List<Server> servers = new ArrayList<>();
-
-  /** Describes a method whose messages are raw bytes. */
-  static MethodDescriptor<byte[], byte[]> method(String name, MethodDescriptor.MethodType type) {
-    return MethodDescriptor.<byte[], byte[]>newBuilder()
-        .setType(type)
-        .setFullMethodName(name)
-        .setRequestMarshaller(new RawMarshaller())
-        .setResponseMarshaller(new RawMarshaller())
-        .build();
-  }
 
   /** Opens a stream to a node without TLS. */
   ClientCall<byte[], byte[]> stream(Endpoint endpoint) {
@@ -124,21 +113,5 @@ final class RawGrpcPeer implements AutoCloseable {
   public void close() {
     channels.forEach(ManagedChannel::shutdownNow);
     servers.forEach(Server::shutdownNow);
-  }
-
-  private static final class RawMarshaller implements MethodDescriptor.Marshaller<byte[]> {
-    @Override
-    public InputStream stream(byte[] value) {
-      return new ByteArrayInputStream(value);
-    }
-
-    @Override
-    public byte[] parse(InputStream stream) {
-      try {
-        return stream.readAllBytes();
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
   }
 }
