@@ -2,6 +2,7 @@
 package dev.hearsay.crypto;
 
 import dev.hearsay.crypto.block.BlockHashes;
+import dev.hearsay.crypto.block.FabricBlockVerifier;
 import dev.hearsay.crypto.msp.Member;
 import dev.hearsay.crypto.msp.MspValidation;
 import dev.hearsay.crypto.msp.ParsedIdentity;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * A crypto service that validates identities and verifies signatures and blocks against the MSPs in
@@ -149,30 +151,34 @@ public final class BcMessageCryptoService implements MessageCryptoService {
 
   @Override
   public BlockVerdict verifyBlock(ChannelId channel, long claimedNumber, Bytes block) {
-    return atBlock(channel, claimedNumber)
-        .map(msps -> msps.verifyBlock(claimedNumber, block))
-        .orElseGet(() -> new BlockVerdict.Refused("channel " + channel + " is not known"));
+    return verdict(channel, claimedNumber, blocks -> blocks.verify(claimedNumber, block));
   }
 
   @Override
   public BlockVerdict verifyContent(ChannelId channel, long claimedNumber, Bytes block) {
-    return atBlock(channel, claimedNumber)
-        .map(msps -> msps.verifyContent(claimedNumber, block))
+    return verdict(channel, claimedNumber, blocks -> blocks.verifyContent(claimedNumber, block));
+  }
+
+  private BlockVerdict verdict(
+      ChannelId channel, long number, Function<FabricBlockVerifier, BlockVerdict> check) {
+    return verifierAt(channel, number)
+        .map(check)
         .orElseGet(() -> new BlockVerdict.Refused("channel " + channel + " is not known"));
   }
 
-  /** Returns the channel configuration to use for verifying the given block. */
-  private Optional<ChannelMspManager> atBlock(ChannelId channel, long number) {
+  /** Returns the verifier of the channel configuration that applies to the given block. */
+  private Optional<FabricBlockVerifier> verifierAt(ChannelId channel, long number) {
     return Optional.ofNullable(past.get(channel))
         .filter(earlier -> !BlockNumbers.isBelow(earlier.last(), number))
         .map(Past::msps)
-        .or(() -> trust.channel(channel));
+        .or(() -> trust.channel(channel))
+        .map(ChannelMspManager::blocks);
   }
 
   @Override
   public long verifiableFrom(ChannelId channel, long claimedNumber, Bytes block) {
-    return atBlock(channel, claimedNumber)
-        .map(msps -> msps.verifiableFrom(claimedNumber, block))
+    return verifierAt(channel, claimedNumber)
+        .map(blocks -> blocks.verifiableFrom(claimedNumber, block))
         .orElse(0L);
   }
 
@@ -193,15 +199,13 @@ public final class BcMessageCryptoService implements MessageCryptoService {
 
   @Override
   public Optional<BlockVerifier> verifierOf(ChannelConfig config) {
-    ChannelMspManager msps = trust.managerOf(config);
-    return Optional.of((channel, number, block) -> msps.verifyBlock(number, block));
+    FabricBlockVerifier blocks = trust.managerOf(config).blocks();
+    return Optional.of((channel, number, block) -> blocks.verify(number, block));
   }
 
   @Override
   public BlockVerdict verifyHeader(ChannelId channel, long claimedNumber, Bytes header) {
-    return atBlock(channel, claimedNumber)
-        .map(msps -> msps.verifyHeader(claimedNumber, header))
-        .orElseGet(() -> new BlockVerdict.Refused("channel " + channel + " is not known"));
+    return verdict(channel, claimedNumber, blocks -> blocks.verifyHeader(claimedNumber, header));
   }
 
   /**
@@ -213,7 +217,8 @@ public final class BcMessageCryptoService implements MessageCryptoService {
   public static BlockVerdict verifyBlock(
       ChannelConfig config, long claimedNumber, Bytes block, SignatureProvider provider) {
     return ChannelMspManager.of(config, provider, MAX_CACHED_SIGNERS)
-        .verifyBlock(claimedNumber, block);
+        .blocks()
+        .verify(claimedNumber, block);
   }
 
   @Override

@@ -21,7 +21,6 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.policy.Principal;
 import dev.hearsay.domain.policy.Signers;
-import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import dev.hearsay.wire.HashFunction;
 import java.util.ArrayList;
@@ -139,20 +138,8 @@ final class ChannelMspManager {
     return ParsedIdentity.parse(identity).flatMap(msps::member);
   }
 
-  BlockVerdict verifyBlock(long claimedNumber, Bytes block) {
-    return blocks.verify(claimedNumber, block);
-  }
-
-  long verifiableFrom(long claimedNumber, Bytes block) {
-    return blocks.verifiableFrom(claimedNumber, block);
-  }
-
-  BlockVerdict verifyHeader(long claimedNumber, Bytes header) {
-    return blocks.verifyHeader(claimedNumber, header);
-  }
-
-  BlockVerdict verifyContent(long claimedNumber, Bytes block) {
-    return blocks.verifyContent(claimedNumber, block);
+  FabricBlockVerifier blocks() {
+    return blocks;
   }
 
   private final class BlockSigningPolicy implements FabricBlockVerifier.SigningPolicy {

@@ -47,7 +47,7 @@ final class BftBlocksTest {
     Metadata metadata =
         metadata().toBuilder().clearSignatures().addAllSignatures(signatures).build();
     changed.getMetadataBuilder().setMetadata(0, metadata.toByteString());
-    return channel.verifyBlock(1, Bytes.wrap(changed.build().toByteArray()));
+    return channel.blocks().verify(1, Bytes.wrap(changed.build().toByteArray()));
   }
 
   private Metadata metadata() throws IOException {
@@ -63,8 +63,8 @@ final class BftBlocksTest {
 
   @Test
   void blockSignedByAQuorumIsValid() {
-    assertThat(channel.verifyBlock(1, block)).isInstanceOf(BlockVerdict.Valid.class);
-    assertThat(channel.verifyBlock(2, block)).isInstanceOf(BlockVerdict.Refused.class);
+    assertThat(channel.blocks().verify(1, block)).isInstanceOf(BlockVerdict.Valid.class);
+    assertThat(channel.blocks().verify(2, block)).isInstanceOf(BlockVerdict.Refused.class);
   }
 
   @Test

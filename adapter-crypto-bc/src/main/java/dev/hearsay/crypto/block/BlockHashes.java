@@ -38,19 +38,6 @@ public final class BlockHashes {
   }
 
   /**
-   * Returns the hash of a block header in a Fabric network. The next block stores this value in its
-   * previous-hash field.
-   */
-  public static Bytes headerHash(long number, Bytes previousHash, Bytes dataHash) {
-    return HashFunction.SHA256.hash(headerBytes(number, previousHash, dataHash));
-  }
-
-  /** Returns the hashes that link a block to its neighbors in a Fabric network. */
-  public static BlockLink linkOf(Bytes serialized) {
-    return linkOf(serialized, HashFunction.SHA256);
-  }
-
-  /**
    * Returns the hashes that link a block to its neighbors, or {@link BlockLink#UNKNOWN} if the
    * block is malformed.
    */

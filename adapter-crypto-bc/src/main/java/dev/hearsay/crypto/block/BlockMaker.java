@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto.block;
 
+import static dev.hearsay.wire.ZeroCopy.toByteString;
+
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.crypto.signature.ProviderPreference;
@@ -11,13 +12,12 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.wire.HashFunction;
-import dev.hearsay.wire.SignedEnvelopes;
+import dev.hearsay.wire.Transaction;
 import dev.hearsay.wire.TransactionPayloads;
 import dev.hearsay.wire.common.Block;
 import dev.hearsay.wire.common.BlockData;
 import dev.hearsay.wire.common.BlockHeader;
 import dev.hearsay.wire.common.BlockMetadata;
-import dev.hearsay.wire.common.ChannelHeader;
 import dev.hearsay.wire.common.ConfigEnvelope;
 import dev.hearsay.wire.common.LastConfig;
 import dev.hearsay.wire.common.Metadata;
@@ -47,9 +47,6 @@ public final class BlockMaker {
   public static final int MAX_PAYLOAD_BYTES = 64 << 20;
 
   private static final long FIRST = 1;
-  private static final int CONFIG = 1;
-  private static final int TRANSACTION = 3;
-  private static final int NONCE_BYTES = 24;
 
   /**
    * The remaining metadata entries of a block: last configuration, transaction filter, orderer, and
@@ -89,7 +86,7 @@ public final class BlockMaker {
   }
 
   private BlockMaker(ChannelId channel, Signer orderer, HashFunction hash, RandomGenerator random) {
-    this.channel = string(channel.name());
+    this.channel = toByteString(channel.name());
     this.orderer = orderer;
     this.hash = hash;
     this.random = random;
@@ -164,7 +161,9 @@ public final class BlockMaker {
    */
   public MadeBlock next(int payloadBytes) {
     requireSize(payloadBytes);
-    return create(transaction(TRANSACTION, random(payloadBytes)));
+    byte[] payload = new byte[payloadBytes];
+    random.nextBytes(payload);
+    return next(Bytes.wrap(payload));
   }
 
   private static void requireSize(int payloadBytes) {
@@ -182,8 +181,7 @@ public final class BlockMaker {
    *     TransactionPayloads} to read it back
    */
   public MadeBlock next(Bytes payload) {
-    requireSize(payload.length());
-    return create(transaction(TRANSACTION, string(payload)));
+    return create(transaction(payload));
   }
 
   /** Creates the next block like {@link #next(Bytes)}, with UTF-8 text as the payload. */
@@ -199,7 +197,7 @@ public final class BlockMaker {
    */
   public Bytes transaction(Bytes payload) {
     requireSize(payload.length());
-    return bytes(transaction(TRANSACTION, string(payload)));
+    return transaction(Transaction.ENDORSER_TRANSACTION, toByteString(payload));
   }
 
   /**
@@ -209,7 +207,7 @@ public final class BlockMaker {
    */
   public MadeBlock configuring(Bytes transaction) {
     lastConfiguration = nextNumber;
-    return create(string(transaction));
+    return create(transaction);
   }
 
   /**
@@ -220,77 +218,50 @@ public final class BlockMaker {
    *     ConfigUpdateMaker}
    */
   public MadeBlock configuring(ConfigEnvelope configuration) {
-    return configuring(bytes(transaction(CONFIG, configuration.toByteString())));
+    return configuring(transaction(Transaction.CONFIG, configuration.toByteString()));
   }
 
-  private MadeBlock create(ByteString transaction) {
-    BlockHeader header = header(hash.hash(bytes(transaction)));
-    Bytes headerBytes = BlockHashes.headerBytes(header.getNumber(), previousHash, dataHash(header));
+  private MadeBlock create(Bytes transaction) {
+    BlockHeader header =
+        BlockHeader.newBuilder()
+            .setNumber(nextNumber)
+            .setPreviousHash(toByteString(previousHash))
+            .setDataHash(toByteString(hash.hash(transaction)))
+            .build();
+    Bytes headerBytes = BlockHashes.headerBytes(header);
     Block block =
         Block.newBuilder()
             .setHeader(header)
-            .setData(BlockData.newBuilder().addData(transaction))
+            .setData(BlockData.newBuilder().addData(toByteString(transaction)))
             .setMetadata(metadata(headerBytes))
             .build();
     previousHash = hash.hash(headerBytes);
     return new MadeBlock(nextNumber++, Bytes.wrap(block.toByteArray()));
   }
 
-  private BlockHeader header(Bytes dataHash) {
-    return BlockHeader.newBuilder()
-        .setNumber(nextNumber)
-        .setPreviousHash(string(previousHash))
-        .setDataHash(string(dataHash))
-        .build();
-  }
-
-  private static Bytes dataHash(BlockHeader header) {
-    return bytes(header.getDataHash());
-  }
-
-  private ByteString transaction(int type, ByteString content) {
-    ChannelHeader header =
-        ChannelHeader.newBuilder().setType(type).setChannelIdBytes(channel).build();
-    return SignedEnvelopes.create(header, signatureHeader(), content, orderer.key()).toByteString();
+  private Bytes transaction(int type, ByteString data) {
+    return Bytes.wrap(orderer.transaction(type, channel, data, random).toByteArray());
   }
 
   private BlockMetadata metadata(Bytes headerBytes) {
-    ByteString signatureHeader = signatureHeader();
+    ByteString signatureHeader = orderer.newHeader(random);
     ByteString value =
         OrdererBlockMetadata.newBuilder()
             .setLastConfig(LastConfig.newBuilder().setIndex(lastConfiguration))
             .build()
             .toByteString();
-    Bytes signed = bytes(value.concat(signatureHeader).concat(string(headerBytes)));
+    ByteString signed = value.concat(signatureHeader).concat(toByteString(headerBytes));
     Metadata signatures =
         Metadata.newBuilder()
             .setValue(value)
             .addSignatures(
                 MetadataSignature.newBuilder()
                     .setSignatureHeader(signatureHeader)
-                    .setSignature(string(orderer.key().apply(signed))))
+                    .setSignature(orderer.sign(signed)))
             .build();
     return BlockMetadata.newBuilder()
         .addMetadata(signatures.toByteString())
         .addAllMetadata(OTHER_METADATA)
         .build();
-  }
-
-  private ByteString signatureHeader() {
-    return SignedEnvelopes.signatureHeader(orderer.identity(), bytes(random(NONCE_BYTES)));
-  }
-
-  private ByteString random(int count) {
-    byte[] filled = new byte[count];
-    random.nextBytes(filled);
-    return UnsafeByteOperations.unsafeWrap(filled);
-  }
-
-  private static Bytes bytes(ByteString wire) {
-    return Bytes.wrap(wire.toByteArray());
-  }
-
-  private static ByteString string(Bytes bytes) {
-    return UnsafeByteOperations.unsafeWrap(bytes.asByteBuffer());
   }
 }

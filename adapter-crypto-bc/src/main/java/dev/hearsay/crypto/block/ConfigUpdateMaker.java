@@ -5,9 +5,7 @@ import com.google.protobuf.ByteString;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.wire.SignedEnvelopes;
-import dev.hearsay.wire.ZeroCopy;
-import dev.hearsay.wire.common.ChannelHeader;
+import dev.hearsay.wire.Transaction;
 import dev.hearsay.wire.common.ConfigGroup;
 import dev.hearsay.wire.common.ConfigSignature;
 import dev.hearsay.wire.common.ConfigUpdate;
@@ -25,9 +23,6 @@ import java.util.random.RandomGenerator;
  * configuration block. Not thread-safe.
  */
 public final class ConfigUpdateMaker {
-
-  private static final int CONFIG_UPDATE = 2;
-  private static final int NONCE_BYTES = 24;
 
   private final List<Signer> administrators;
   private final RandomGenerator random;
@@ -78,28 +73,19 @@ public final class ConfigUpdateMaker {
         ConfigUpdateEnvelope.newBuilder().setConfigUpdate(update.toByteString());
     administrators.forEach(
         administrator -> signed.addSignatures(signature(administrator, signed.getConfigUpdate())));
-    ChannelHeader channel =
-        ChannelHeader.newBuilder()
-            .setType(CONFIG_UPDATE)
-            .setChannelId(update.getChannelId())
-            .build();
-    Signer sender = administrators.getFirst();
-    return SignedEnvelopes.create(
-        channel, header(sender), signed.build().toByteString(), sender.key());
+    Signer submitter = administrators.getFirst();
+    return submitter.transaction(
+        Transaction.CONFIG_UPDATE,
+        update.getChannelIdBytes(),
+        signed.build().toByteString(),
+        random);
   }
 
   private ConfigSignature signature(Signer administrator, ByteString update) {
-    ByteString header = header(administrator);
-    Bytes signed = ZeroCopy.toBytes(header.concat(update));
+    ByteString header = administrator.newHeader(random);
     return ConfigSignature.newBuilder()
         .setSignatureHeader(header)
-        .setSignature(ZeroCopy.toByteString(administrator.key().apply(signed)))
+        .setSignature(administrator.sign(header.concat(update)))
         .build();
-  }
-
-  private ByteString header(Signer signer) {
-    byte[] nonce = new byte[NONCE_BYTES];
-    random.nextBytes(nonce);
-    return SignedEnvelopes.signatureHeader(signer.identity(), Bytes.wrap(nonce));
   }
 }

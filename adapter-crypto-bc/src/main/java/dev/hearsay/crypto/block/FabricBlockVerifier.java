@@ -67,11 +67,6 @@ public final class FabricBlockVerifier {
   private final SigningPolicy policy;
   private final HashFunction hash;
 
-  /** Creates a verifier for the blocks of a Fabric network, which are hashed with SHA-256. */
-  public FabricBlockVerifier(ChannelId channel, SigningPolicy policy) {
-    this(channel, policy, HashFunction.SHA256);
-  }
-
   /**
    * Creates a verifier for the blocks of {@code channel}, which must be signed as {@code policy}
    * requires.
@@ -161,7 +156,12 @@ public final class FabricBlockVerifier {
 
   private BlockVerdict verify(
       long claimedNumber, Bytes serialized, Function<Block, Optional<String>> checkOfData) {
-    return verdict(serialized, block -> problem(claimedNumber, serialized, block, checkOfData));
+    return verdict(
+        serialized,
+        block -> {
+          Optional<String> problem = problemWithContent(claimedNumber, block, checkOfData);
+          return problem.isPresent() ? problem : problemWithSigners(serialized, block);
+        });
   }
 
   /** A check that returns a block's problem, or empty if there is none. */
@@ -181,18 +181,6 @@ public final class FabricBlockVerifier {
     } catch (InvalidProtocolBufferException malformed) {
       return new BlockVerdict.Refused("the block or one of its signatures is malformed");
     }
-  }
-
-  private Optional<String> problem(
-      long claimedNumber,
-      Bytes serialized,
-      Block block,
-      Function<Block, Optional<String>> checkOfData)
-      throws InvalidProtocolBufferException {
-    Optional<String> problemWithContent = problemWithContent(claimedNumber, block, checkOfData);
-    return problemWithContent.isPresent()
-        ? problemWithContent
-        : problemWithSigners(serialized, block);
   }
 
   /**

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.crypto.fixture.FabricCryptoVectors;
 import dev.hearsay.crypto.fixture.FabricCryptoVectors.Entry;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.wire.HashFunction;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +36,7 @@ final class BlockHashesTest {
 
   @Test
   void headerHashHasTheExpectedValue() {
-    assertThat(BlockHashes.headerHash(1, Bytes.wrap(new byte[32]), DATA_HASH).toHex())
+    assertThat(headerHash(1, Bytes.wrap(new byte[32]), DATA_HASH).toHex())
         .isEqualTo("45147d678db0804f4e1746fa609bdb67b70fc3921122c4ada63040b741276be1");
   }
 
@@ -47,8 +48,11 @@ final class BlockHashesTest {
       Bytes data = block.hex("data_hash_hex");
       assertThat(BlockHashes.headerBytes(number, previous, data))
           .isEqualTo(block.base64("header_bytes_asn1"));
-      assertThat(BlockHashes.headerHash(number, previous, data))
-          .isEqualTo(block.hex("header_hash_hex"));
+      assertThat(headerHash(number, previous, data)).isEqualTo(block.hex("header_hash_hex"));
     }
+  }
+
+  private static Bytes headerHash(long number, Bytes previousHash, Bytes dataHash) {
+    return HashFunction.SHA256.hash(BlockHashes.headerBytes(number, previousHash, dataHash));
   }
 }

@@ -10,6 +10,7 @@ import dev.hearsay.crypto.msp.Role;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
+import dev.hearsay.wire.HashFunction;
 import java.util.SplittableRandom;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
@@ -98,8 +99,8 @@ final class BlockHeadlineTest {
     assertThat(BlockHeadline.of(other, link))
         .contains(new BlockHeadline(CHANNEL, 1, link.hash(), 1, 1, 0));
     assertThat(BlockHeadline.of(Bytes.utf8("Dear diary"), link)).isEmpty();
-    assertThat(BlockHeadline.of(block.serialized(), BlockHashes.linkOf(block.serialized())))
-        .contains(headline(block));
+    BlockLink computed = BlockHashes.linkOf(block.serialized(), HashFunction.SHA256);
+    assertThat(BlockHeadline.of(block.serialized(), computed)).contains(headline(block));
   }
 
   @Test

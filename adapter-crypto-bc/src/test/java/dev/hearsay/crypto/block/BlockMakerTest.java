@@ -17,7 +17,9 @@ import dev.hearsay.crypto.msp.Role;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
+import dev.hearsay.wire.HashFunction;
 import dev.hearsay.wire.TransactionPayloads;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -49,8 +51,7 @@ final class BlockMakerTest {
 
   @Test
   void createdBlocksAreValid() {
-    FabricBlockVerifier verifier =
-        new FabricBlockVerifier(CHANNEL, new SingleOrganizationPolicy(msp));
+    FabricBlockVerifier verifier = new SingleOrganizationPolicy(msp).verifier(CHANNEL);
     for (long number = 1; number <= 3; number++) {
       MadeBlock made = maker.next(1024);
       assertThat(made.number()).isEqualTo(number);
@@ -59,26 +60,11 @@ final class BlockMakerTest {
   }
 
   @Test
-  void blockOfAnotherOrganizationIsRejected() {
-    SigningIdentity otherOrderer = new TestOrg("OrdererMSP").signer("orderer0", Role.ORDERER);
-    MadeBlock made = new BlockMaker(CHANNEL, otherOrderer, new SplittableRandom(7)).next(10);
-    assertThat(
-            new FabricBlockVerifier(CHANNEL, new SingleOrganizationPolicy(msp))
-                .verify(1, made.serialized()))
-        .isInstanceOf(BlockVerdict.Refused.class);
-  }
-
-  @Test
-  void eachBlockContainsTheHashOfThePreviousHeader() throws InvalidProtocolBufferException {
-    Block first = fabrics(maker.next(1));
-    Block second = fabrics(maker.next(1));
-    Bytes hash =
-        BlockHashes.headerHash(
-            1,
-            Bytes.wrap(first.getHeader().getPreviousHash().toByteArray()),
-            Bytes.wrap(first.getHeader().getDataHash().toByteArray()));
-    assertThat(second.getHeader().getPreviousHash().toByteArray()).isEqualTo(hash.toArray());
-    assertThat(first.getHeader().getPreviousHash().toByteArray()).isEqualTo(new byte[32]);
+  void eachBlockContainsTheHashOfThePreviousHeader() {
+    BlockLink first = BlockHashes.linkOf(maker.next(1).serialized(), HashFunction.SHA256);
+    BlockLink second = BlockHashes.linkOf(maker.next(1).serialized(), HashFunction.SHA256);
+    assertThat(second.previousHash()).isEqualTo(first.hash());
+    assertThat(first.previousHash().toArray()).isEqualTo(new byte[32]);
   }
 
   @Test
@@ -123,7 +109,8 @@ final class BlockMakerTest {
 
     assertThat(next.number()).isEqualTo(8);
     BlockHeadline before = BlockHeadline.of(Bytes.wrap(Files.readAllBytes(last))).orElseThrow();
-    assertThat(BlockHashes.linkOf(next.serialized()).previousHash()).isEqualTo(before.hash());
+    assertThat(BlockHashes.linkOf(next.serialized(), HashFunction.SHA256).previousHash())
+        .isEqualTo(before.hash());
     assertThat(BlockHeadline.of(next.serialized()).orElseThrow().lastConfiguration()).isEqualTo(3);
     assertThatThrownBy(() -> BlockMaker.open("OrdererMSP", orderer, folder.resolve("no.block")))
         .isInstanceOf(CryptoConfigurationException.class)

@@ -33,8 +33,7 @@ final class FabricBlockVerifierTest {
   private final Msp msp = orderers.msp();
   private final SigningIdentity orderer = orderers.signer("orderer0", Role.ORDERER);
   private final SigningIdentity peer = new TestOrg("Org1MSP").signer("peer0", Role.PEER);
-  private final FabricBlockVerifier verifier =
-      new FabricBlockVerifier(CHANNEL, new SingleOrganizationPolicy(msp));
+  private final FabricBlockVerifier verifier = new SingleOrganizationPolicy(msp).verifier(CHANNEL);
 
   private static Block.Builder block(ByteString... transactions) {
     return TestBlocks.unsigned(NUMBER, List.of(transactions));

@@ -5,12 +5,18 @@ import dev.hearsay.crypto.msp.Member;
 import dev.hearsay.crypto.msp.Msp;
 import dev.hearsay.crypto.msp.MspValidation;
 import dev.hearsay.crypto.msp.ParsedIdentity;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PeerIdentity;
+import dev.hearsay.wire.HashFunction;
 import java.util.List;
 import java.util.Optional;
 
 /** Requires the signature of any member of one organization. */
 record SingleOrganizationPolicy(Msp msp) implements FabricBlockVerifier.SigningPolicy {
+
+  FabricBlockVerifier verifier(ChannelId channel) {
+    return new FabricBlockVerifier(channel, this, HashFunction.SHA256);
+  }
 
   @Override
   public MspValidation validate(PeerIdentity identity) {
