@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Sha256;
 import dev.hearsay.domain.port.TransientStore.Purge;
@@ -69,21 +68,13 @@ public final class FabricWriteSets implements WriteSets {
   public List<Purge> purges(Bytes block) {
     Map<Collection, Map<Bytes, Long>> purges = new LinkedHashMap<>();
     long position = 0;
-    for (Bytes transaction : transactions(block)) {
+    for (Bytes transaction : SerializedBlocks.transactionsOrNone(block)) {
       addPurges(results(transaction), position++, purges);
     }
     List<Purge> found = new ArrayList<>();
     purges.forEach((collection, keys) ->
         found.add(new Purge(collection.namespace().toUtf8(), collection.name().toUtf8(), keys)));
     return found;
-  }
-
-  private static List<Bytes> transactions(Bytes block) {
-    try {
-      return SerializedBlocks.transactions(block);
-    } catch (InvalidProtocolBufferException malformed) {
-      return List.of();
-    }
   }
 
   /**

@@ -6,7 +6,7 @@ import dev.hearsay.domain.id.Bytes;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.Provider;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A hash function over concatenated byte strings. Fabric uses SHA-256 for PKI-IDs and blocks, but
@@ -19,11 +19,14 @@ public final class HashFunction {
   public static final HashFunction SHA256 = of("SHA-256");
 
   private final String name;
-  private final Supplier<MessageDigest> digests;
+  private final String algorithm;
+  private final @Nullable Provider library;
 
-  private HashFunction(String algorithm, Supplier<MessageDigest> digests) {
+  private HashFunction(String algorithm, @Nullable Provider library) {
     this.name = algorithm.replace("SHA-", "SHA").replace('-', '_');
-    this.digests = digests;
+    this.algorithm = algorithm;
+    this.library = library;
+    var ignored = newDigest(); // Throws if the function does not exist.
   }
 
   /**
@@ -34,34 +37,23 @@ public final class HashFunction {
    * @throws IllegalArgumentException if there is no function with this name
    */
   public static HashFunction of(String algorithm) {
-    return tested(
-        algorithm,
-        () -> {
-          try {
-            return MessageDigest.getInstance(algorithm);
-          } catch (NoSuchAlgorithmException e) {
-            throw new IllegalArgumentException("Java has no hash function '" + algorithm + "'", e);
-          }
-        });
+    return new HashFunction(algorithm, null);
   }
 
   /** Returns a hash function from the given security provider. */
   public static HashFunction of(String algorithm, Provider library) {
-    return tested(
-        algorithm,
-        () -> {
-          try {
-            return MessageDigest.getInstance(algorithm, library);
-          } catch (NoSuchAlgorithmException e) {
-            throw new IllegalArgumentException(
-                library.getName() + " has no hash function '" + algorithm + "'", e);
-          }
-        });
+    return new HashFunction(algorithm, library);
   }
 
-  private static HashFunction tested(String algorithm, Supplier<MessageDigest> digests) {
-    var ignored = digests.get();
-    return new HashFunction(algorithm, digests);
+  private MessageDigest newDigest() {
+    try {
+      return library == null
+          ? MessageDigest.getInstance(algorithm)
+          : MessageDigest.getInstance(algorithm, library);
+    } catch (NoSuchAlgorithmException e) {
+      String owner = library == null ? "Java" : library.getName();
+      throw new IllegalArgumentException(owner + " has no hash function '" + algorithm + "'", e);
+    }
   }
 
   /** Returns the name in the form used in channel configurations, such as {@code SHA3_256}. */
@@ -71,7 +63,7 @@ public final class HashFunction {
 
   /** Returns the hash of the concatenation of {@code parts}. */
   public Bytes hash(Bytes... parts) {
-    MessageDigest digest = digests.get();
+    MessageDigest digest = newDigest();
     for (Bytes part : parts) {
       var ignored = part.read((array, offset, length) -> update(digest, array, offset, length));
     }

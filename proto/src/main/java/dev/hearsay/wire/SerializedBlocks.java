@@ -48,6 +48,15 @@ public final class SerializedBlocks {
     return ZeroCopy.toBytes(parse(serialized).getData().getDataList());
   }
 
+  /** Works like {@link #transactions}, but returns an empty list if the bytes are not a block. */
+  public static List<Bytes> transactionsOrNone(Bytes serialized) {
+    try {
+      return transactions(serialized);
+    } catch (InvalidProtocolBufferException malformed) {
+      return List.of();
+    }
+  }
+
   /**
    * Returns the first transaction of a non-empty block, or empty if that transaction is malformed.
    */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import java.util.List;
@@ -20,11 +19,7 @@ public final class TransactionIds {
    * empty string. The list is empty if the bytes are not a block.
    */
   public static List<String> in(Bytes block) {
-    try {
-      return SerializedBlocks.transactions(block).stream().map(TransactionIds::idOf).toList();
-    } catch (InvalidProtocolBufferException malformed) {
-      return List.of();
-    }
+    return SerializedBlocks.transactionsOrNone(block).stream().map(TransactionIds::idOf).toList();
   }
 
   private static String idOf(Bytes envelope) {

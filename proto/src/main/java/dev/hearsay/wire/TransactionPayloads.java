@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import java.util.List;
@@ -17,13 +16,9 @@ public final class TransactionPayloads {
    * bytes. The list is empty if the bytes are not a block.
    */
   public static List<Bytes> in(Bytes block) {
-    try {
-      return SerializedBlocks.transactions(block).stream()
-          .map(TransactionPayloads::dataOf)
-          .toList();
-    } catch (InvalidProtocolBufferException malformed) {
-      return List.of();
-    }
+    return SerializedBlocks.transactionsOrNone(block).stream()
+        .map(TransactionPayloads::dataOf)
+        .toList();
   }
 
   private static Bytes dataOf(Bytes envelope) {

@@ -10,6 +10,7 @@ import static dev.hearsay.wire.common.MSPRole.MSPRoleType.PEER;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Timestamp;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
@@ -208,7 +209,9 @@ public final class GenesisBlocks {
   private static ConfigGroup member(Organization member) {
     String org = member.org().mspId();
     MSPConfig msp = msp(member);
-    boolean roles = enforcesRoles(member, msp);
+    FabricMSPConfig content =
+        parseMsp(member, FabricMSPConfig.getDefaultInstance(), ZeroCopy.toBytes(msp.getConfig()));
+    boolean roles = content.getFabricNodeOus().getEnable();
     Group group =
         new Group()
             .value("MSP", msp)
@@ -279,28 +282,16 @@ public final class GenesisBlocks {
   }
 
   private static MSPConfig msp(Organization organization) {
-    try {
-      return BoundedParser.parseAlone(MSPConfig.getDefaultInstance(), organization.msp());
-    } catch (InvalidProtocolBufferException malformed) {
-      throw malformedMsp(organization, malformed);
-    }
+    return parseMsp(organization, MSPConfig.getDefaultInstance(), organization.msp());
   }
 
-  private static boolean enforcesRoles(Organization organization, MSPConfig msp) {
+  private static <M extends Message> M parseMsp(Organization organization, M type, Bytes bytes) {
     try {
-      return BoundedParser.parseAlone(
-              FabricMSPConfig.getDefaultInstance(), ZeroCopy.toBytes(msp.getConfig()))
-          .getFabricNodeOus()
-          .getEnable();
+      return BoundedParser.parseAlone(type, bytes);
     } catch (InvalidProtocolBufferException malformed) {
-      throw malformedMsp(organization, malformed);
+      throw new UnusableConfigException(
+          organization.org() + " has a malformed MSP configuration", malformed);
     }
-  }
-
-  private static UnusableConfigException malformedMsp(
-      Organization organization, InvalidProtocolBufferException malformed) {
-    return new UnusableConfigException(
-        organization.org() + " has a malformed MSP configuration", malformed);
   }
 
   /** A builder for a group whose administrators may change everything in it. */
