@@ -73,10 +73,10 @@ public final class Msp {
     this.level = level;
     var signatures = new CertificateSignatureVerifier(provider);
     var revocations = MspAuthorities.Revocations.parse(configuration.revocations(), signatures);
-    this.authorities = MspAuthorities.of(configuration.authorities(), revocations, signatures);
+    this.authorities = MspAuthorities.of(configuration.authorities(), revocations);
     var ignored =
         MspAuthorities.of(
-            configuration.tlsAuthorities(), revocations, signatures); // Only validates the TLS CAs.
+            configuration.tlsAuthorities(), revocations); // Only validates the TLS CAs.
     this.identityHash = identityHash(configuration.hashes().identity(), where);
     this.units = OrganizationalUnitRules.of(configuration.units(), authorities, identityHash);
     this.hashFamily = hashFamily(configuration.hashes().signatureFamily(), where);

@@ -29,12 +29,9 @@ final class MspAuthorities {
   private final Revocations revocations;
 
   private MspAuthorities(
-      List<Certificate> roots,
-      List<Certificate> intermediates,
-      Revocations revocations,
-      CertificateSignatureVerifier signatures) {
+      List<Certificate> roots, List<Certificate> intermediates, Revocations revocations) {
     this.certificates = Stream.concat(roots.stream(), intermediates.stream()).toList();
-    this.chains = new ChainVerifier(roots, intermediates, signatures);
+    this.chains = new ChainVerifier(roots, intermediates, revocations.signatures());
     this.withIntermediates = new HashSet<>();
     this.revocations = revocations;
     for (Certificate intermediate : intermediates) {
@@ -49,18 +46,17 @@ final class MspAuthorities {
    *
    * @throws CryptoConfigurationException if one of them is not a valid CA
    */
-  static MspAuthorities of(
-      Authorities configured, Revocations revocations, CertificateSignatureVerifier signatures) {
+  static MspAuthorities of(Authorities configured, Revocations revocations) {
     List<Authority> roots = configured.roots().stream().map(Authority::parse).toList();
     List<Authority> intermediates =
         configured.intermediates().stream().map(Authority::parse).toList();
     ChainVerifier chains =
-        new ChainVerifier(certificates(roots), certificates(intermediates), signatures);
+        new ChainVerifier(
+            certificates(roots), certificates(intermediates), revocations.signatures());
     return new MspAuthorities(
-        checked(roots, chains, revocations, signatures),
-        checked(intermediates, chains, revocations, signatures),
-        revocations,
-        signatures);
+        checked(roots, chains, revocations),
+        checked(intermediates, chains, revocations),
+        revocations);
   }
 
   /** A CA certificate and the place where it was configured. */
@@ -90,17 +86,14 @@ final class MspAuthorities {
   }
 
   private static List<Certificate> checked(
-      List<Authority> authorities,
-      ChainVerifier chains,
-      Revocations revocations,
-      CertificateSignatureVerifier signatures) {
+      List<Authority> authorities, ChainVerifier chains, Revocations revocations) {
     List<Certificate> checked = new ArrayList<>();
     for (Authority authority : authorities) {
       Certificate certificate = authority.certificate();
       if (!certificate.isCa()) {
         throw authority.unusable("it is not a CA certificate");
       }
-      signatures.requireSupported(authority.origin(), certificate);
+      revocations.signatures().requireSupported(authority.origin(), certificate);
       if (certificate.subjectKeyIdentifier().isEmpty()) {
         throw authority.unusable("it has no subject key identifier");
       }

@@ -21,21 +21,15 @@ public sealed interface MspValidation {
    */
   record Rejected(Step step, Rejection reason, String detail) implements MspValidation {
 
-    /** Returns the rejection for an identity that cannot be parsed. */
-    public static Rejected malformed() {
-      return new Rejected(Step.DESERIALIZATION, Rejection.INVALID_IDENTITY, "malformed identity");
-    }
-
     /** Returns the rejection for an identity that is malformed or too large. */
     public static Rejected unparsable(PeerIdentity identity) {
-      if (!ParsedIdentity.isTooLarge(identity)) {
-        return malformed();
-      }
       String detail =
-          "the identity has "
-              + identity.serialized().length()
-              + " bytes; the limit is "
-              + PeerIdentity.MAX_BYTES;
+          ParsedIdentity.isTooLarge(identity)
+              ? "the identity has "
+                  + identity.serialized().length()
+                  + " bytes; the limit is "
+                  + PeerIdentity.MAX_BYTES
+              : "malformed identity";
       return new Rejected(Step.DESERIALIZATION, Rejection.INVALID_IDENTITY, detail);
     }
 

@@ -28,12 +28,10 @@ public enum Curve {
 
   private final String oid;
   private final BigInteger order;
-  private final BigInteger halfOrder;
 
   Curve(String oid) {
     this.oid = oid;
     this.order = parameters().getN();
-    this.halfOrder = order.shiftRight(1);
   }
 
   /**
@@ -79,10 +77,5 @@ public enum Curve {
   /** Returns the order n of the curve. */
   public BigInteger order() {
     return order;
-  }
-
-  /** Returns whether a signature's S value is low, meaning at most n/2. */
-  public boolean isLow(BigInteger s) {
-    return s.compareTo(halfOrder) <= 0;
   }
 }

@@ -86,10 +86,10 @@ record CustomAlgorithm(
 
   private static SignatureForm form(SignatureAlgorithm algorithm, KeyPair pair, Bytes signature) {
     if (!(pair.getPublic() instanceof ECKey key) || EcdsaSignature.parse(signature).isEmpty()) {
-      return new SignatureForm.Raw();
+      return SignatureForm.RAW;
     }
     return algorithm.hasLowS()
         ? new SignatureForm.LowS(key.getParams().getOrder())
-        : new SignatureForm.Numbers();
+        : SignatureForm.NUMBERS;
   }
 }

@@ -42,13 +42,13 @@ public record EcdsaSignature(BigInteger r, BigInteger s) {
     return Bytes.wrap(Der.constructed(Der.SEQUENCE, List.of(Der.integer(r), Der.integer(s))));
   }
 
-  /** Returns the equivalent low-S signature. */
-  public EcdsaSignature low(Curve curve) {
-    return low(curve.order());
+  /** Returns whether S is low, meaning at most half of the curve's order. */
+  public boolean isLow(BigInteger order) {
+    return s.compareTo(order.shiftRight(1)) <= 0;
   }
 
   /** Returns the equivalent low-S signature for a curve of the given order. */
-  EcdsaSignature low(BigInteger order) {
-    return s.compareTo(order.shiftRight(1)) <= 0 ? this : new EcdsaSignature(r, order.subtract(s));
+  public EcdsaSignature low(BigInteger order) {
+    return isLow(order) ? this : new EcdsaSignature(r, order.subtract(s));
   }
 }

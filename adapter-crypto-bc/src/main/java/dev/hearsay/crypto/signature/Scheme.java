@@ -33,8 +33,6 @@ public enum Scheme {
   /** Ed25519, applied directly to the message without prehashing. */
   ED25519;
 
-  private static final int ED25519_BYTES = 64;
-
   private static final Map<Scheme, SignatureAlgorithm> ALGORITHMS =
       Arrays.stream(values()).collect(Collectors.toMap(scheme -> scheme, Scheme::describe));
 
@@ -77,8 +75,6 @@ public enum Scheme {
 
   /** Returns the form that signatures of this scheme must have. */
   SignatureForm form() {
-    return curve == null
-        ? new SignatureForm.Length(ED25519_BYTES)
-        : new SignatureForm.LowS(curve.order());
+    return curve == null ? SignatureForm.ED25519 : new SignatureForm.LowS(curve.order());
   }
 }

@@ -10,7 +10,20 @@ import java.util.Optional;
  * The only encoding in which a signature is accepted. Allowing several encodings would let a third
  * party change a signature without invalidating it. Immutable.
  */
-sealed interface SignatureForm {
+@FunctionalInterface
+interface SignatureForm {
+
+  /**
+   * The form of an opaque signature. The library itself accepts only one encoding of such a
+   * signature.
+   */
+  SignatureForm RAW = signature -> true;
+
+  /** Two integers in canonical DER. */
+  SignatureForm NUMBERS = signature -> EcdsaSignature.parse(signature).isPresent();
+
+  /** An Ed25519 signature, which has a fixed length. */
+  SignatureForm ED25519 = signature -> signature.length() == 64;
 
   /** Returns whether a received signature has this form. */
   boolean isMetBy(Bytes signature);
@@ -28,33 +41,6 @@ sealed interface SignatureForm {
   }
 
   /**
-   * The form of an opaque signature. The library itself accepts only one encoding of such a
-   * signature.
-   */
-  record Raw() implements SignatureForm {
-    @Override
-    public boolean isMetBy(Bytes signature) {
-      return true;
-    }
-  }
-
-  /** A fixed-length signature, as used by Ed25519. */
-  record Length(int bytes) implements SignatureForm {
-    @Override
-    public boolean isMetBy(Bytes signature) {
-      return signature.length() == bytes;
-    }
-  }
-
-  /** Two integers in canonical DER. */
-  record Numbers() implements SignatureForm {
-    @Override
-    public boolean isMetBy(Bytes signature) {
-      return EcdsaSignature.parse(signature).isPresent();
-    }
-  }
-
-  /**
    * Two integers in canonical DER, where the second (S) is low.
    *
    * @param order the order of the curve
@@ -62,14 +48,12 @@ sealed interface SignatureForm {
   record LowS(BigInteger order) implements SignatureForm {
     @Override
     public boolean isMetBy(Bytes signature) {
-      return EcdsaSignature.parse(signature)
-          .filter(parsed -> parsed.equals(parsed.low(order)))
-          .isPresent();
+      return EcdsaSignature.parse(signature).filter(parsed -> parsed.isLow(order)).isPresent();
     }
 
     @Override
     public SignatureForm ofAuthorities() {
-      return new Numbers();
+      return NUMBERS;
     }
 
     @Override

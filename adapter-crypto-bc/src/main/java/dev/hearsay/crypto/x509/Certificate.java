@@ -259,8 +259,8 @@ public final class Certificate {
       return this;
     }
     return EcdsaSignature.parse(signature)
-        .filter(parsed -> !curve.get().isLow(parsed.s()))
-        .map(parsed -> parsed.low(curve.get()).encode())
+        .filter(parsed -> !parsed.isLow(curve.get().order()))
+        .map(parsed -> parsed.low(curve.get().order()).encode())
         .flatMap(this::withSignature)
         .orElse(this);
   }

@@ -34,19 +34,6 @@ public final class RevocationList {
   private final AlgorithmIdentifier algorithm;
   private final Bytes signature;
 
-  private RevocationList(
-      @Nullable Bytes authorityKeyId,
-      Set<BigInteger> serials,
-      Bytes signed,
-      AlgorithmIdentifier algorithm,
-      Bytes signature) {
-    this.authorityKeyId = authorityKeyId;
-    this.serials = serials;
-    this.signed = signed;
-    this.algorithm = algorithm;
-    this.signature = signature;
-  }
-
   /**
    * Parses a PEM- or DER-encoded CRL, or returns empty if it is malformed. The CRL can have any
    * number of entries, but everything other than the entries must be within the {@link DerLimit}.
@@ -56,7 +43,7 @@ public final class RevocationList {
     try {
       List<Bytes> parts = Der.fields(der, Der.SEQUENCE);
       return parts.size() == 3
-          ? Optional.of(parse(parts.get(0), parts.get(1), parts.get(2)))
+          ? Optional.of(new RevocationList(parts.get(0), parts.get(1), parts.get(2)))
           : Optional.empty();
     } catch (IOException | RuntimeException malformed) {
       return Optional.empty();
@@ -67,8 +54,7 @@ public final class RevocationList {
    * Parses a CRL. Its entries are parsed by hand, because Bouncy Castle would need too much memory
    * for them. Bouncy Castle parses everything else.
    */
-  private static RevocationList parse(Bytes signed, Bytes algorithm, Bytes signature)
-      throws IOException {
+  private RevocationList(Bytes signed, Bytes algorithm, Bytes signature) throws IOException {
     Set<BigInteger> serials = Set.of();
     List<byte[]> otherFields = new ArrayList<>();
     boolean followsTime = false;
@@ -95,12 +81,11 @@ public final class RevocationList {
       throw new IOException("entries in an unexpected place, where they would revoke nothing");
     }
     Certificate.requireSmall(list.getSignatureAlgorithm());
-    return new RevocationList(
-        authorityKeyId(list.getTBSCertList().getExtensions()),
-        serials,
-        signed,
-        list.getSignatureAlgorithm(),
-        Bytes.wrap(list.getSignature().getOctets()));
+    this.authorityKeyId = authorityKeyId(list.getTBSCertList().getExtensions());
+    this.serials = serials;
+    this.signed = signed;
+    this.algorithm = list.getSignatureAlgorithm();
+    this.signature = Bytes.wrap(list.getSignature().getOctets());
   }
 
   /**

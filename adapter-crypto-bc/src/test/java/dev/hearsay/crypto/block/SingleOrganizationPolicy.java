@@ -23,7 +23,7 @@ record SingleOrganizationPolicy(Msp msp) implements FabricBlockVerifier.SigningP
     return ParsedIdentity.parse(identity)
         .filter(parsed -> parsed.org().equals(msp.org()))
         .map(msp::validate)
-        .orElseGet(MspValidation.Rejected::malformed);
+        .orElseGet(() -> MspValidation.Rejected.unparsable(identity));
   }
 
   @Override

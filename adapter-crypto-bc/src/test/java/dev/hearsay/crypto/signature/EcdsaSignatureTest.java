@@ -30,12 +30,13 @@ final class EcdsaSignatureTest {
   @ParameterizedTest
   @EnumSource(Curve.class)
   void halfTheOrderIsTheLargestLowS(Curve curve) {
-    BigInteger half = curve.order().shiftRight(1);
-    assertThat(curve.isLow(half)).isTrue();
-    assertThat(curve.isLow(half.add(BigInteger.ONE))).isFalse();
-    EcdsaSignature high = new EcdsaSignature(BigInteger.TWO, half.add(BigInteger.ONE));
-    assertThat(high.low(curve)).isEqualTo(new EcdsaSignature(BigInteger.TWO, half));
-    assertThat(high.low(curve).low(curve)).isEqualTo(high.low(curve));
+    BigInteger order = curve.order();
+    EcdsaSignature low = new EcdsaSignature(BigInteger.TWO, order.shiftRight(1));
+    EcdsaSignature high = new EcdsaSignature(low.r(), low.s().add(BigInteger.ONE));
+    assertThat(low.isLow(order)).isTrue();
+    assertThat(high.isLow(order)).isFalse();
+    assertThat(high.low(order)).isEqualTo(low);
+    assertThat(low.low(order)).isEqualTo(low);
   }
 
   @ParameterizedTest

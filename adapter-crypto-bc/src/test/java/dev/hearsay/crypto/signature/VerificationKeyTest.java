@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.crypto.fixture.Providers;
 import dev.hearsay.domain.id.Bytes;
-import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -33,7 +32,7 @@ final class VerificationKeyTest {
     EcdsaSignature high = new EcdsaSignature(low.r(), curve.order().subtract(low.s()));
     assertThat(key.verify(low.encode(), MESSAGE)).isTrue();
     assertThat(key.verify(high.encode(), MESSAGE)).isFalse();
-    assertThat(key.verify(high.low(curve).encode(), MESSAGE)).isTrue();
+    assertThat(key.verify(high.low(curve.order()).encode(), MESSAGE)).isTrue();
   }
 
   @ParameterizedTest
@@ -57,8 +56,8 @@ final class VerificationKeyTest {
                 HashFamily.SHA2)
             .orElseThrow();
     for (int i = 0; i < 20; i++) {
-      BigInteger s = EcdsaSignature.parse(key.sign(Bytes.utf8("" + i))).orElseThrow().s();
-      assertThat(curve.isLow(s)).isTrue();
+      EcdsaSignature signature = EcdsaSignature.parse(key.sign(Bytes.utf8("" + i))).orElseThrow();
+      assertThat(signature.isLow(curve.order())).isTrue();
     }
   }
 
