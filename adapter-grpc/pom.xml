@@ -57,6 +57,14 @@
       <artifactId>fabric-protos</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- The test CA -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-pki</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

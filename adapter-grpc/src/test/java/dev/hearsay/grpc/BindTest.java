@@ -6,21 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.CommException;
-import dev.hearsay.testkit.contracts.CommReport;
 import dev.hearsay.testkit.contracts.CommStation;
 import io.grpc.netty.shaded.io.netty.util.internal.InternalThreadLocalMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** A node whose server is opened before the node is started. */
 class BindTest {
 
-  private final TestNodes nodes = new TestNodes();
-
-  @AfterEach
-  void close() {
-    nodes.close();
-  }
+  @AutoClose private final TestNodes nodes = new TestNodes();
 
   private static GrpcSettings on(int port) {
     return GrpcSettings.defaults(
@@ -34,17 +28,11 @@ class BindTest {
     int port = TestNodes.grpc(node).bind();
 
     assertThat(port).isPositive().isEqualTo(TestNodes.grpc(node).port());
-    assertThat(isAnswered(port, 1)).isFalse();
+    assertThat(nodes.isAnswered(Endpoint.of(TestNodes.HOST, port))).isFalse();
     node.start();
     assertThat(node.endpoint().port()).isEqualTo(port);
     assertThat(TestNodes.grpc(node).bind()).isEqualTo(port);
-    assertThat(isAnswered(port, 2)).isTrue();
-  }
-
-  private boolean isAnswered(int port, long token) {
-    CommStation client = nodes.startedPlaintext();
-    client.comm().ping(token, Endpoint.of(TestNodes.HOST, port));
-    return client.recorder().await(CommReport.Pinged.class, report -> true).answered();
+    assertThat(nodes.isAnswered(Endpoint.of(TestNodes.HOST, port))).isTrue();
   }
 
   @Test

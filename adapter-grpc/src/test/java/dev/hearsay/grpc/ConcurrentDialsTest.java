@@ -13,7 +13,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,12 +23,7 @@ class ConcurrentDialsTest {
 
   private static final Endpoint NOBODY = Endpoint.of(TestNodes.HOST, 1);
 
-  private final TestNodes nodes = new TestNodes(new GrpcTransports(2, 1));
-
-  @AfterEach
-  void closeAll() {
-    nodes.close();
-  }
+  @AutoClose private final TestNodes nodes = new TestNodes(new GrpcTransports(2, 1));
 
   @Test
   void everyDialAndPingEndsAndFreesItsSlot() {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
-import dev.hearsay.testkit.contracts.CommReport;
 import dev.hearsay.testkit.contracts.CommStation;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
@@ -65,11 +64,11 @@ class EmbeddedServiceTest {
 
   @Test
   void pingIsAnsweredOnlyWhileTheNodeRuns() {
-    assertThat(ping(1)).isFalse();
+    assertThat(nodes.isAnswered(endpoint)).isFalse();
     node.start();
-    assertThat(ping(2)).isTrue();
+    assertThat(nodes.isAnswered(endpoint)).isTrue();
     node.comm().close();
-    assertThat(ping(3)).isFalse();
+    assertThat(nodes.isAnswered(endpoint)).isFalse();
   }
 
   @Test
@@ -93,11 +92,5 @@ class EmbeddedServiceTest {
     assertThatThrownBy(() -> TestNodes.grpc(node).port())
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("application's server");
-  }
-
-  private boolean ping(long token) {
-    CommStation client = nodes.startedPlaintext();
-    client.comm().ping(token, endpoint);
-    return client.recorder().await(CommReport.Pinged.class, report -> true).answered();
   }
 }

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
-import dev.hearsay.domain.port.LinkEnd;
-import dev.hearsay.testkit.contracts.CommReport;
 import dev.hearsay.testkit.contracts.CommStation;
+import dev.hearsay.wire.tls.TestAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,7 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +38,7 @@ class EndpointResolverTest {
           "peer0.1org", List.of(TestNodes.HOST),
           "two.addresses", List.of(SILENT, TestNodes.HOST));
 
+  @AutoClose
   private final TestNodes nodes =
       new TestNodes(
           new GrpcTransports(
@@ -52,49 +52,29 @@ class EndpointResolverTest {
     return found.toArray(InetAddress[]::new);
   }
 
-  @AfterEach
-  void closeAll() {
-    nodes.close();
-  }
-
-  @Test
-  void hostNameWithAnUnderscoreIsDialled() {
-    CommStation server = nodes.startedPlaintext();
-    CommStation client = nodes.startedPlaintext();
-
-    client.comm().dial(LINK, at("peer0_org1", server));
-
-    client.recorder().awaitUp(LINK);
-  }
-
   @Test
   void certificatesAreCheckedForEveryHostNameThatGoAccepts(@TempDir Path folder) {
     TestAuthority authority = new TestAuthority(folder, "authority");
-    CommStation server = secured(authority, "peer0_org1", "peer0.1org", "*.example.com");
-    CommStation other = secured(authority, "peer1_org1", "peer1.1org", "*.example.org");
-    CommStation client = secured(authority);
+    CommStation server = nodes.secured(authority, "peer0_org1", "peer0.1org", "*.example.com");
+    CommStation other = nodes.secured(authority, "peer1_org1", "peer1.1org", "*.example.org");
+    CommStation client = nodes.secured(authority);
 
     List<String> hosts = List.of("peer0_org1", "peer0.1org", "peer0_org1.example.com");
     for (int i = 0; i < hosts.size(); i++) {
       client.comm().dial(LinkId.outbound(i), at(hosts.get(i), server));
       client.recorder().awaitUp(LinkId.outbound(i));
 
-      LinkId wrong = LinkId.outbound(10 + i);
-      client.comm().dial(wrong, at(hosts.get(i), other));
-      CommReport.Down down = client.recorder().awaitDown(wrong);
-      assertThat(down.cause()).isEqualTo(LinkEnd.DIAL_FAILED);
-      assertThat(down.detail()).contains(hosts.get(i) + " found");
+      assertThat(nodes.failedDial(client, at(hosts.get(i), other)))
+          .contains(hosts.get(i) + " found");
     }
   }
 
   @Test
   void certificateOfAnUnknownAuthorityIsRejectedForAHostNameWithAnUnderscore(@TempDir Path folder) {
-    CommStation server = secured(new TestAuthority(folder, "theirs"), "peer0_org1");
-    CommStation client = secured(new TestAuthority(folder, "ours"));
+    CommStation server = nodes.secured(new TestAuthority(folder, "theirs"), "peer0_org1");
+    CommStation client = nodes.secured(new TestAuthority(folder, "ours"));
 
-    client.comm().dial(LINK, at("peer0_org1", server));
-
-    assertThat(client.recorder().awaitDown(LINK).detail())
+    assertThat(nodes.failedDial(client, at("peer0_org1", server)))
         .contains("not issued by a CA that this node trusts");
   }
 
@@ -117,9 +97,7 @@ class EndpointResolverTest {
   void reasonIsReportedIfNoAddressAcceptsTheConnection() {
     CommStation client = nodes.startedPlaintext();
 
-    client.comm().dial(LINK, Endpoint.of("two.addresses", 1));
-
-    assertThat(client.recorder().awaitDown(LINK).detail()).contains("refused");
+    assertThat(nodes.failedDial(client, Endpoint.of("two.addresses", 1))).contains("refused");
   }
 
   @ParameterizedTest
@@ -127,14 +105,7 @@ class EndpointResolverTest {
   void endpointThatNoHostCanHaveIsReported(String endpoint) {
     CommStation client = nodes.startedPlaintext();
 
-    client.comm().dial(LINK, new Endpoint(endpoint));
-
-    assertThat(client.recorder().awaitDown(LINK).cause()).isEqualTo(LinkEnd.DIAL_FAILED);
-  }
-
-  private CommStation secured(TestAuthority authority, String... hosts) {
-    return nodes.started(
-        TestNodes.settings(TestNodes.tls(authority.issue("node", hosts), authority.root())));
+    nodes.failedDial(client, new Endpoint(endpoint));
   }
 
   private static Endpoint at(String host, CommStation server) {

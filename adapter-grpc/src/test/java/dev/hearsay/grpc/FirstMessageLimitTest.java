@@ -148,9 +148,7 @@ class FirstMessageLimitTest {
             },
             RawGrpcPeer::silent);
 
-    node.comm().ping(1, endpoint);
-
-    assertThat(node.recorder().await(CommReport.Pinged.class, report -> true).answered()).isFalse();
+    assertThat(TestNodes.isAnswered(node, endpoint)).isFalse();
   }
 
   @Test

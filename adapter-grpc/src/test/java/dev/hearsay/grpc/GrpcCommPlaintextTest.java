@@ -2,12 +2,7 @@
 package dev.hearsay.grpc;
 
 /** The contract without TLS. */
-class GrpcCommPlaintextTest extends GrpcCommContract {
-
-  @Override
-  TransportSecurity security(String name) {
-    return new TransportSecurity.Plaintext();
-  }
+class GrpcCommPlaintextTest extends GrpcCommTest {
 
   @Override
   protected boolean secured() {

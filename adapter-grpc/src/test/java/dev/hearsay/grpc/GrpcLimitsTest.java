@@ -11,7 +11,7 @@ import dev.hearsay.testkit.contracts.CommStation;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -25,15 +25,11 @@ class GrpcLimitsTest {
   private static final int FRAMING = 5;
 
   /** With a clock that stands still: receive windows grow whenever the receiver lets them. */
+  @AutoClose
   private final TestNodes nodes =
       new TestNodes(
           new GrpcTransports(
               2, 10, InetAddress::getAllByName, new ReceiveWindowTuner(Long.MAX_VALUE, () -> 0)));
-
-  @AfterEach
-  void closeAll() {
-    nodes.close();
-  }
 
   @Test
   void messageOfTheLargestSizeArrives() {

@@ -141,11 +141,7 @@ class GrpcMisbehavingPeerTest {
         List.of(
             "nobody.invalid:7051", "under_score:1", "a/b:7051", "%41:7051", "@:7051", "[::x]:1");
 
-    for (int i = 0; i < texts.size(); i++) {
-      LinkId link = LinkId.outbound(i);
-      node.comm().dial(link, new Endpoint(texts.get(i)));
-      assertThat(node.recorder().awaitDown(link).cause()).isEqualTo(LinkEnd.DIAL_FAILED);
-    }
+    texts.forEach(text -> nodes.failedDial(node, new Endpoint(text)));
   }
 
   @Test
@@ -159,11 +155,8 @@ class GrpcMisbehavingPeerTest {
             Duration.ofSeconds(15));
     CommStation node = nodes.startedPlaintext(settings -> settings.withTimeouts(impatient));
 
-    node.comm().dial(LINK, rawPeer.serve(RawGrpcPeer::silent, RawGrpcPeer::silent));
-
-    CommReport.Down down = node.recorder().awaitDown(LINK);
-    assertThat(down.cause()).isEqualTo(LinkEnd.DIAL_FAILED);
-    assertThat(down.detail()).contains("DEADLINE_EXCEEDED");
+    assertThat(nodes.failedDial(node, rawPeer.serve(RawGrpcPeer::silent, RawGrpcPeer::silent)))
+        .contains("DEADLINE_EXCEEDED");
   }
 
   @Test
@@ -178,10 +171,8 @@ class GrpcMisbehavingPeerTest {
     CommStation node = nodes.startedPlaintext(settings -> settings.withTimeouts(impatient));
 
     try (ServerSocket silent = new ServerSocket(0)) {
-      node.comm().dial(LINK, Endpoint.of(TestNodes.HOST, silent.getLocalPort()));
-      CommReport.Down down = node.recorder().awaitDown(LINK);
-      assertThat(down.cause()).isEqualTo(LinkEnd.DIAL_FAILED);
-      assertThat(down.detail()).contains("no connection within 100 ms");
+      assertThat(nodes.failedDial(node, Endpoint.of(TestNodes.HOST, silent.getLocalPort())))
+          .contains("no connection within 100 ms");
     }
   }
 
@@ -333,10 +324,7 @@ class GrpcMisbehavingPeerTest {
   }
 
   private void assertServes(CommStation node) {
-    CommStation client = nodes.startedPlaintext();
-    client.comm().ping(1, node.endpoint());
-    assertThat(client.recorder().await(CommReport.Pinged.class, report -> true).answered())
-        .isTrue();
+    assertThat(nodes.isAnswered(node.endpoint())).isTrue();
   }
 
   private static Socket connect(CommStation node) throws IOException {

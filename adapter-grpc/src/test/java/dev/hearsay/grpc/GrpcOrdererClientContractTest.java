@@ -11,11 +11,12 @@ import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererListener;
 import dev.hearsay.testkit.contracts.OrdererClientContract;
 import dev.hearsay.testkit.contracts.OrdererStation;
+import dev.hearsay.wire.tls.TestAuthority;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,12 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 class GrpcOrdererClientContractTest extends OrdererClientContract {
 
   @TempDir private static Path folder;
-  private final TestOrderers orderers = new TestOrderers(new TestAuthority(folder, "authority"));
 
-  @AfterEach
-  void stopOrderers() {
-    orderers.close();
-  }
+  @AutoClose
+  private final TestOrderers orderers = new TestOrderers(new TestAuthority(folder, "authority"));
 
   @Override
   protected OrdererClient newClient() {

@@ -14,6 +14,8 @@ import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.SigningException;
 import dev.hearsay.testkit.contracts.OrdererRecorder;
 import dev.hearsay.testkit.contracts.OrdererRecorder.Ended;
+import dev.hearsay.wire.tls.KeyType;
+import dev.hearsay.wire.tls.TestAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -23,7 +25,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,13 +40,8 @@ class GrpcOrdererClientTest {
   @TempDir private static Path folder;
 
   private final TestAuthority authority = new TestAuthority(folder, "authority");
-  private final TestOrderers orderers = new TestOrderers(authority);
+  @AutoClose private final TestOrderers orderers = new TestOrderers(authority);
   private final OrdererRecorder recorder = new OrdererRecorder();
-
-  @AfterEach
-  void close() {
-    orderers.close();
-  }
 
   private Ended endOf(GrpcOrdererClient client, Orderer orderer) {
     client.start(recorder);

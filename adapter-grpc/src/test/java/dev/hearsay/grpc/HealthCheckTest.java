@@ -2,6 +2,7 @@
 package dev.hearsay.grpc;
 
 import static dev.hearsay.grpc.TestNodes.HOST;
+import static dev.hearsay.grpc.TestNodes.awaitRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Endpoint;
@@ -9,7 +10,6 @@ import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.grpc.TransportSecurity.ClientAuth;
-import dev.hearsay.grpc.TransportSecurity.KeyFiles;
 import dev.hearsay.grpc.TransportSecurity.TlsVersion;
 import dev.hearsay.socket.StreamComm;
 import dev.hearsay.socket.StreamSettings;
@@ -18,6 +18,7 @@ import dev.hearsay.testkit.contracts.CommReport;
 import dev.hearsay.testkit.contracts.CommStation;
 import dev.hearsay.testkit.contracts.EnvelopeOnlyCodec;
 import dev.hearsay.testkit.contracts.TlsAuthority;
+import dev.hearsay.wire.tls.TestAuthority.Issued;
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -163,10 +164,6 @@ class HealthCheckTest {
     }
   }
 
-  private static CommReport.Refused awaitRefused(CommStation node) {
-    return node.recorder().await(CommReport.Refused.class, _ -> true);
-  }
-
   private CommStation start(String transport, @Nullable TlsCredentials files) {
     if (transport.equals("tcp")) {
       StreamComm comm =
@@ -182,14 +179,11 @@ class HealthCheckTest {
     }
     ClientAuth clients =
         transport.equals("grpc") ? new ClientAuth.Required(List.of()) : new ClientAuth.HashOnly();
-    return files == null
-        ? nodes.startedPlaintext()
-        : nodes.started(TestNodes.settings(tls(files, clients)));
+    return files == null ? nodes.startedPlaintext() : nodes.started(tls(files, clients));
   }
 
   private static TransportSecurity tls(TlsCredentials files, ClientAuth clients) {
-    KeyFiles keys = new KeyFiles(files.certificate(), files.key());
-    return new TransportSecurity.MutualTls(
-        keys, keys, files.roots(), clients, List.of(TlsVersion.values()));
+    return TestNodes.tls(
+        new Issued(files.certificate(), files.key()), files.roots(), clients, TlsVersion.values());
   }
 }

@@ -11,19 +11,22 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
-import dev.hearsay.testkit.contracts.CommReport;
 import dev.hearsay.testkit.contracts.CommStation;
 import dev.hearsay.testkit.contracts.OrdererRecorder;
 import dev.hearsay.testkit.contracts.OrdererRecorder.Ended;
+import dev.hearsay.wire.tls.TestAuthority;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Environment variables as Go programs read them. */
@@ -33,42 +36,29 @@ class HttpsProxyTest {
 
   // ---- peers
 
-  @Test
-  void peerBehindAProxyIsReachedByTheNameThatTheProxyKnows() throws IOException {
-    try (ConnectProxy proxy = new ConnectProxy("200 OK");
-        TestNodes nodes = new TestNodes()) {
-      GrpcSettings settings = TestNodes.settings(new TransportSecurity.Plaintext());
-      int port = nodes.started(settings).endpoint().port();
-      CommStation client = nodes.node(settings, "http://me@" + proxy.endpoint()).start();
-
-      client.comm().ping(1, Endpoint.of("peer.example", port));
-
-      assertThat(client.recorder().await(CommReport.Pinged.class, report -> true).answered())
-          .isTrue();
-      assertThat(proxy.requests())
-          .singleElement()
-          .asString()
-          .startsWith("CONNECT peer.example:" + port);
-    }
+  static Stream<Arguments> credentials() {
+    return Stream.of(
+        Arguments.of("me", "me:"),
+        Arguments.of("me:" + "a+%2F".repeat(3_000), "me:" + "a+/".repeat(3_000)));
   }
 
-  @Test
-  void longPasswordReachesTheProxyIntact() throws IOException {
+  @ParameterizedTest(name = "{index}")
+  @MethodSource("credentials")
+  void peerBehindAProxyIsReachedByTheNameThatTheProxyKnows(String inUrl, String sent)
+      throws IOException {
     try (ConnectProxy proxy = new ConnectProxy("200 OK");
         TestNodes nodes = new TestNodes()) {
       GrpcSettings settings = TestNodes.settings(new TransportSecurity.Plaintext());
       int port = nodes.started(settings).endpoint().port();
-      String url = "http://me:" + "a+%2F".repeat(3_000) + "@" + proxy.endpoint();
+      String url = "http://" + inUrl + "@" + proxy.endpoint();
       CommStation client = nodes.node(settings, url).start();
 
-      client.comm().ping(1, Endpoint.of("peer.example", port));
-
-      assertThat(client.recorder().await(CommReport.Pinged.class, report -> true).answered())
-          .isTrue();
-      byte[] credentials = ("me:" + "a+/".repeat(3_000)).getBytes(StandardCharsets.US_ASCII);
+      assertThat(TestNodes.isAnswered(client, Endpoint.of("peer.example", port))).isTrue();
+      byte[] credentials = sent.getBytes(StandardCharsets.US_ASCII);
       assertThat(proxy.requests())
           .singleElement()
           .asString()
+          .startsWith("CONNECT peer.example:" + port)
           .contains("Basic " + Base64.getEncoder().encodeToString(credentials) + "\r\n");
     }
   }

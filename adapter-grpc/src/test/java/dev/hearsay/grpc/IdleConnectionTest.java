@@ -7,6 +7,7 @@ import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.testkit.contracts.CommReport;
 import dev.hearsay.testkit.contracts.CommStation;
+import dev.hearsay.wire.tls.TestAuthority;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
@@ -20,7 +21,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,12 +34,7 @@ class IdleConnectionTest {
   private static final GrpcTimeouts SOON =
       new GrpcTimeouts(LONG, LONG, LONG, Duration.ofMillis(500), LONG);
 
-  private final TestNodes nodes = new TestNodes();
-
-  @AfterEach
-  void closeAll() {
-    nodes.close();
-  }
+  @AutoClose private final TestNodes nodes = new TestNodes();
 
   @Test
   void connectionWithoutStreamIsClosed(@TempDir Path folder)

@@ -1,24 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
+import static dev.hearsay.grpc.TestNodes.awaitRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.CommException;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.LinkInfo;
+import dev.hearsay.grpc.TransportSecurity.ClientAuth;
+import dev.hearsay.grpc.TransportSecurity.TlsVersion;
 import dev.hearsay.testkit.contracts.CommReport;
 import dev.hearsay.testkit.contracts.CommStation;
+import dev.hearsay.wire.tls.TestAuthority;
+import dev.hearsay.wire.tls.TestAuthority.Issued;
 import dev.hearsay.wire.tls.TlsFileReader;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,8 +42,8 @@ class MutualTlsTest {
   private static TestAuthority ours;
   private static TestAuthority theirs;
 
-  private final TestNodes nodes = new TestNodes();
-  private final RawGrpcPeer rawPeer = new RawGrpcPeer();
+  @AutoClose private final TestNodes nodes = new TestNodes();
+  @AutoClose private final RawGrpcPeer rawPeer = new RawGrpcPeer();
 
   @BeforeAll
   static void createAuthorities(@TempDir Path folder) {
@@ -42,39 +51,12 @@ class MutualTlsTest {
     theirs = new TestAuthority(folder, "theirs");
   }
 
-  @AfterEach
-  void closeAll() {
-    rawPeer.close();
-    nodes.close();
-  }
-
-  @Test
-  void bothSidesReportTheHashesOfBothCertificates() {
-    TransportSecurity.KeyFiles serverFiles = ours.issue("server", TestNodes.HOST);
-    TransportSecurity.KeyFiles clientFiles = ours.issue("client");
-    CommStation server = nodes.started(TestNodes.settings(twoRoles(serverFiles, clientFiles)));
-    CommStation client = nodes.started(TestNodes.settings(twoRoles(serverFiles, clientFiles)));
-
-    client.comm().dial(LINK, server.endpoint());
-
-    LinkInfo atClient = client.recorder().awaitUp(LINK).info();
-    LinkInfo atServer = server.recorder().awaitInbound().info();
-    assertThat(atClient.ownTlsHash()).isEqualTo(hash(clientFiles));
-    assertThat(atClient.remoteTlsHash()).isEqualTo(hash(serverFiles));
-    assertThat(atServer.ownTlsHash()).isEqualTo(hash(serverFiles));
-    assertThat(atServer.remoteTlsHash()).isEqualTo(hash(clientFiles));
-  }
-
-  private static Bytes hash(TransportSecurity.KeyFiles files) {
-    return TlsBinding.hash(TlsFileReader.certificates(files.certificate()).getFirst());
-  }
-
   @Test
   void clientWithoutCertificateHasAnEmptyHash() throws SSLException {
     CommStation node = started(ours, ours);
 
     rawPeer.stream(
-        NettyChannelBuilder.forAddress(TestNodes.HOST, node.endpoint().port())
+        channelTo(node)
             .sslContext(GrpcSslContexts.forClient().trustManager(ours.root().toFile()).build())
             .build());
 
@@ -96,15 +78,12 @@ class MutualTlsTest {
 
   @Test
   void clientOfAnUnknownAuthorityIsRejectedIfClientsAreVerified() {
-    CommStation node = nodes.started(TestNodes.settings(verifyingClients(List.of())));
+    CommStation node = verifyingClients();
     CommStation client = started(theirs, ours);
 
-    client.comm().dial(LINK, node.endpoint());
-
-    CommReport.Down down = client.recorder().awaitDown(LINK);
-    assertThat(down.cause()).isEqualTo(LinkEnd.DIAL_FAILED);
-    assertThat(down.detail()).contains("does not accept this node's TLS certificate");
-    CommReport.Refused refused = node.recorder().await(CommReport.Refused.class, report -> true);
+    assertThat(nodes.failedDial(client, node.endpoint()))
+        .contains("does not accept this node's TLS certificate");
+    CommReport.Refused refused = awaitRefused(node);
     assertThat(refused.reason()).isEqualTo(Rejection.TLS_HANDSHAKE_FAILED);
     assertThat(refused.remoteHost()).isEqualTo(TestNodes.HOST);
     assertThat(refused.detail()).contains("not issued by a CA that this node trusts");
@@ -113,12 +92,12 @@ class MutualTlsTest {
 
   @ParameterizedTest
   @EnumSource
-  void clientWithoutCertificateIsRejectedIfClientsAreVerified(TransportSecurity.TlsVersion version)
+  void clientWithoutCertificateIsRejectedIfClientsAreVerified(TlsVersion version)
       throws SSLException {
-    CommStation node = nodes.started(TestNodes.settings(verifyingClients(List.of())));
+    CommStation node = verifyingClients();
 
     rawPeer.stream(
-        NettyChannelBuilder.forAddress(TestNodes.HOST, node.endpoint().port())
+        channelTo(node)
             .sslContext(
                 GrpcSslContexts.forClient()
                     .trustManager(ours.root().toFile())
@@ -126,20 +105,19 @@ class MutualTlsTest {
                     .build())
             .build());
 
-    CommReport.Refused refused = node.recorder().await(CommReport.Refused.class, report -> true);
+    CommReport.Refused refused = awaitRefused(node);
     assertThat(refused.reason()).isEqualTo(Rejection.NO_TLS_CERTIFICATE);
     assertThat(refused.remoteHost()).isEqualTo(TestNodes.HOST);
   }
 
   @Test
   void clientRootsAreTrustedForClientsOnly() {
-    CommStation node = nodes.started(TestNodes.settings(verifyingClients(List.of(theirs.root()))));
+    CommStation node = verifyingClients(theirs.root());
     CommStation client = started(theirs, ours);
 
     client.connect(1, node);
-    node.comm().dial(LINK, client.endpoint());
 
-    assertThat(node.recorder().awaitDown(LINK).cause()).isEqualTo(LinkEnd.DIAL_FAILED);
+    assertThat(nodes.failedDial(node, client.endpoint())).contains("not issued by a CA");
   }
 
   @Test
@@ -147,28 +125,9 @@ class MutualTlsTest {
     CommStation node = started(theirs, ours);
     CommStation client = started(ours, ours);
 
-    client.comm().dial(LINK, node.endpoint());
-
-    CommReport.Down down = client.recorder().awaitDown(LINK);
-    assertThat(down.cause()).isEqualTo(LinkEnd.DIAL_FAILED);
-    assertThat(down.detail())
+    assertThat(nodes.failedDial(client, node.endpoint()))
         .contains("not issued by a CA that this node trusts")
         .doesNotContain("\n");
-  }
-
-  @Test
-  void dialToAServerWithACertificateForAnotherHostFails() {
-    CommStation node =
-        nodes.started(
-            TestNodes.settings(
-                TestNodes.tls(ours.issue("node", "peer0.org1.example"), ours.root())));
-    CommStation client = started(ours, ours);
-
-    client.comm().dial(LINK, node.endpoint());
-
-    CommReport.Down down = client.recorder().awaitDown(LINK);
-    assertThat(down.cause()).isEqualTo(LinkEnd.DIAL_FAILED);
-    assertThat(down.detail()).contains(TestNodes.HOST);
   }
 
   @Test
@@ -176,13 +135,10 @@ class MutualTlsTest {
     CommStation secure = started(ours, ours);
     CommStation plain = nodes.startedPlaintext();
 
-    secure.comm().dial(LINK, plain.endpoint());
-    plain.comm().dial(LINK, secure.endpoint());
+    nodes.failedDial(secure, plain.endpoint());
+    nodes.failedDial(plain, secure.endpoint());
 
-    assertThat(secure.recorder().awaitDown(LINK).cause()).isEqualTo(LinkEnd.DIAL_FAILED);
-    assertThat(plain.recorder().awaitDown(LINK).cause()).isEqualTo(LinkEnd.DIAL_FAILED);
-    assertThat(secure.recorder().await(CommReport.Refused.class, report -> true).reason())
-        .isEqualTo(Rejection.TLS_HANDSHAKE_FAILED);
+    assertThat(awaitRefused(secure).reason()).isEqualTo(Rejection.TLS_HANDSHAKE_FAILED);
   }
 
   @Test
@@ -195,9 +151,7 @@ class MutualTlsTest {
     CommReport.Down down = client.recorder().awaitDown(LINK);
     assertThat(down.cause()).isEqualTo(LinkEnd.FAILED);
     assertThat(down.detail()).isEqualTo("the TLS certificate is no longer trusted");
-    client.comm().dial(LinkId.outbound(2), node.endpoint());
-    assertThat(client.recorder().awaitDown(LinkId.outbound(2)).cause())
-        .isEqualTo(LinkEnd.DIAL_FAILED);
+    nodes.failedDial(client, node.endpoint());
 
     trust(client, ours);
     client.connect(3, node);
@@ -219,7 +173,7 @@ class MutualTlsTest {
 
   @Test
   void verifiedClientOfARemovedAuthorityIsDisconnected() {
-    CommStation node = nodes.started(TestNodes.settings(verifyingClients(List.of())));
+    CommStation node = verifyingClients();
     CommStation staying = started(ours, ours);
     CommStation removed = started(theirs, ours);
     trust(node, ours, theirs);
@@ -245,45 +199,8 @@ class MutualTlsTest {
     assertThat(node.recorder().reports(CommReport.Down.class)).isEmpty();
   }
 
-  @Test
-  void replacedAuthoritiesApplyToClientsToo() {
-    CommStation node = nodes.started(TestNodes.settings(verifyingClients(List.of())));
-    CommStation client = started(theirs, ours);
-
-    TestNodes.grpc(node)
-        .replaceTrusted(List.of(Bytes.utf8(ours.rootPem()), Bytes.utf8(theirs.rootPem())));
-
-    client.connect(1, node);
-  }
-
-  @Test
-  void dialFailsWithoutTrustedAuthority() {
-    CommStation node = started(ours, ours);
-    CommStation client = started(ours, ours);
-
-    TestNodes.grpc(client).replaceTrusted(List.of());
-    client.comm().dial(LINK, node.endpoint());
-
-    assertThat(client.recorder().awaitDown(LINK).cause()).isEqualTo(LinkEnd.DIAL_FAILED);
-  }
-
-  @Test
-  void invalidAuthoritiesReplaceNothing() {
-    CommStation node = started(ours, ours);
-    CommStation client = started(ours, ours);
-
-    assertThatThrownBy(() ->
-            TestNodes.grpc(client)
-                .replaceTrusted(
-                    List.of(Bytes.utf8(theirs.rootPem()), Bytes.utf8("no certificate"))))
-        .isInstanceOf(IllegalArgumentException.class);
-
-    client.connect(1, node);
-  }
-
   private CommStation started(TestAuthority issuer, TestAuthority trusted) {
-    return nodes.started(
-        TestNodes.settings(TestNodes.tls(issuer.issue("node", TestNodes.HOST), trusted.root())));
+    return nodes.started(TestNodes.tls(issuer.issue("node", TestNodes.HOST), trusted.root()));
   }
 
   private static void trust(CommStation station, TestAuthority... authorities) {
@@ -291,23 +208,42 @@ class MutualTlsTest {
         .replaceTrusted(Stream.of(authorities).map(each -> Bytes.utf8(each.rootPem())).toList());
   }
 
-  private static TransportSecurity verifyingClients(List<Path> clientRoots) {
-    TransportSecurity.KeyFiles files = ours.issue("strict", TestNodes.HOST);
-    return new TransportSecurity.MutualTls(
-        files,
-        files,
-        List.of(ours.root()),
-        new TransportSecurity.ClientAuth.Required(clientRoots),
-        List.of(TransportSecurity.TlsVersion.values()));
+  private CommStation verifyingClients(Path... clientRoots) {
+    Issued files = ours.issue("strict", TestNodes.HOST);
+    ClientAuth clients = new ClientAuth.Required(List.of(clientRoots));
+    return nodes.started(TestNodes.tls(files, List.of(ours.root()), clients, TlsVersion.values()));
   }
 
-  private static TransportSecurity twoRoles(
-      TransportSecurity.KeyFiles server, TransportSecurity.KeyFiles client) {
-    return new TransportSecurity.MutualTls(
-        server,
-        client,
-        List.of(ours.root()),
-        new TransportSecurity.ClientAuth.HashOnly(),
-        List.of(TransportSecurity.TlsVersion.values()));
+  @ParameterizedTest
+  @EnumSource(names = {"OPENSSL", "JDK"})
+  void bothTlsLibrariesCheckAHostNameWithAnUnderscore(SslProvider provider) throws SSLException {
+    CommStation right = nodes.secured(ours, "peer0_org1.example.com");
+    CommStation wrong = nodes.secured(ours, "peer1_org1.example.com");
+    SslContext tls =
+        GrpcSslContexts.configure(SslContextBuilder.forClient(), provider)
+            .trustManager(
+                new ReplaceableTrustManager(List.of(), TlsFileReader.certificates(ours.root())))
+            .build();
+
+    rawPeer.stream(
+        channelTo(right).overrideAuthority("peer0_org1.example.com").sslContext(tls).build());
+    rawPeer.stream(
+        channelTo(wrong).overrideAuthority("peer0_org1.example.com").sslContext(tls).build());
+
+    right.recorder().awaitInbound();
+    assertThat(awaitRefused(wrong).reason()).isEqualTo(Rejection.TLS_HANDSHAKE_FAILED);
+  }
+
+  @Test
+  void unusableFileIsReportedWhenTheTransportIsCreated(@TempDir Path folder) {
+    Path missing = folder.resolve("missing.pem");
+
+    assertThatThrownBy(() -> nodes.started(TestNodes.tls(ours.issue("node"), missing)))
+        .isInstanceOf(CommException.class)
+        .hasMessageContaining(missing + " does not exist");
+  }
+
+  private static NettyChannelBuilder channelTo(CommStation node) {
+    return NettyChannelBuilder.forAddress(TestNodes.HOST, node.endpoint().port());
   }
 }

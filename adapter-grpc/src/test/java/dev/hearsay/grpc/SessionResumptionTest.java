@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.grpc.TransportSecurity.TlsVersion;
 import dev.hearsay.testkit.contracts.CommStation;
 import dev.hearsay.wire.tls.SingleKeyManager;
+import dev.hearsay.wire.tls.TestAuthority;
+import dev.hearsay.wire.tls.TestAuthority.Issued;
 import dev.hearsay.wire.tls.TlsFileReader;
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
@@ -18,7 +21,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -33,15 +36,10 @@ class SessionResumptionTest {
   private static final String[] JDK = {"ecdsa_secp256r1_sha256", "ed25519"};
 
   @TempDir Path folder;
-  private final TestNodes nodes = new TestNodes();
-
-  @AfterEach
-  void closeAll() {
-    nodes.close();
-  }
+  @AutoClose private final TestNodes nodes = new TestNodes();
 
   static Stream<Arguments> clients() {
-    return Stream.of(TransportSecurity.TlsVersion.values())
+    return Stream.of(TlsVersion.values())
         .flatMap(version ->
             Stream.of(BORING_SSL, JDK)
                 .map(algorithms -> Arguments.of(version, List.of(algorithms))));
@@ -50,11 +48,13 @@ class SessionResumptionTest {
   @ParameterizedTest
   @MethodSource("clients")
   void clientOfARemovedAuthorityIsRejectedThoughItKeptItsSession(
-      TransportSecurity.TlsVersion version, List<String> algorithms)
-      throws IOException, GeneralSecurityException {
+      TlsVersion version, List<String> algorithms) throws IOException, GeneralSecurityException {
     TestAuthority kept = new TestAuthority(folder, "kept");
     TestAuthority removed = new TestAuthority(folder, "removed");
-    CommStation node = nodes.started(verifyingClients(kept, removed));
+    CommStation node =
+        nodes.started(
+            TestNodes.verifyingClients(
+                kept.issue("node", TestNodes.HOST), kept.root(), removed.root()));
     SSLContext client = client(removed.issue("client"));
     SSLParameters parameters = client.getDefaultSSLParameters();
     parameters.setProtocols(new String[] {version.protocol()});
@@ -68,20 +68,8 @@ class SessionResumptionTest {
         .isInstanceOf(IOException.class);
   }
 
-  private static GrpcSettings verifyingClients(TestAuthority one, TestAuthority other) {
-    TransportSecurity.KeyFiles files = one.issue("node", TestNodes.HOST);
-    return TestNodes.settings(
-        new TransportSecurity.MutualTls(
-            files,
-            files,
-            List.of(one.root(), other.root()),
-            new TransportSecurity.ClientAuth.Required(List.of()),
-            List.of(TransportSecurity.TlsVersion.values())));
-  }
-
   /** A client that keeps its sessions. */
-  private static SSLContext client(TransportSecurity.KeyFiles files)
-      throws GeneralSecurityException {
+  private static SSLContext client(Issued files) throws GeneralSecurityException {
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(
         new KeyManager[] {

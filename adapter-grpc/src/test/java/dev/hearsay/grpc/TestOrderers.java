@@ -3,6 +3,8 @@ package dev.hearsay.grpc;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PeerIdentity;
+import dev.hearsay.wire.tls.TestAuthority;
+import dev.hearsay.wire.tls.TestAuthority.Issued;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -35,14 +37,8 @@ final class TestOrderers implements AutoCloseable {
   }
 
   /** Starts an orderer with this certificate, which requires certificates of the authority. */
-  TestOrderer start(TransportSecurity.KeyFiles files) {
-    TransportSecurity.MutualTls tls =
-        new TransportSecurity.MutualTls(
-            files,
-            files,
-            List.of(authority.root()),
-            new TransportSecurity.ClientAuth.Required(List.of()),
-            List.of(TransportSecurity.TlsVersion.values()));
+  TestOrderer start(Issued files) {
+    TransportSecurity.MutualTls tls = TestNodes.verifyingClients(files, authority.root());
     TestOrderer orderer = new TestOrderer(CHANNEL, TlsContexts.load(tls).server(), tlsRoots());
     started.add(orderer);
     return orderer;

@@ -4,11 +4,13 @@ package dev.hearsay.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.testkit.contracts.CommStation;
+import dev.hearsay.wire.tls.KeyType;
+import dev.hearsay.wire.tls.TestAuthority;
+import dev.hearsay.wire.tls.TestAuthority.Issued;
 import java.nio.file.Path;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,12 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class TlsKeyTypesTest {
 
   @TempDir Path folder;
-  private final TestNodes nodes = new TestNodes();
-
-  @AfterEach
-  void closeAll() {
-    nodes.close();
-  }
+  @AutoClose private final TestNodes nodes = new TestNodes();
 
   @ParameterizedTest
   @EnumSource
@@ -32,26 +29,17 @@ class TlsKeyTypesTest {
     TestAuthority authority = new TestAuthority(folder, "authority", authorityType);
     Map<KeyType, TransportSecurity> certificates = new EnumMap<>(KeyType.class);
     for (KeyType type : KeyType.values()) {
-      certificates.put(type, verifying(authority, type));
+      Issued files = authority.issue(type, type.name(), TestNodes.HOST);
+      certificates.put(type, TestNodes.verifyingClients(files, authority.root()));
     }
     certificates.forEach((serverType, serverTls) -> {
-      CommStation server = nodes.started(TestNodes.settings(serverTls));
+      CommStation server = nodes.started(serverTls);
       certificates.forEach((clientType, clientTls) -> {
         // a new one each time, since a client remembers which TLS library it needed
-        CommStation client = nodes.started(TestNodes.settings(clientTls));
+        CommStation client = nodes.started(clientTls);
         client.connect(1, server);
       });
       assertThat(server.recorder().awaitInbound()).as("%s", serverType).isNotNull();
     });
-  }
-
-  private static TransportSecurity verifying(TestAuthority authority, KeyType type) {
-    TransportSecurity.KeyFiles files = authority.issue(type, type.name(), TestNodes.HOST);
-    return new TransportSecurity.MutualTls(
-        files,
-        files,
-        List.of(authority.root()),
-        new TransportSecurity.ClientAuth.Required(List.of()),
-        List.of(TransportSecurity.TlsVersion.values()));
   }
 }

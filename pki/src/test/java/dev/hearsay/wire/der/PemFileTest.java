@@ -30,6 +30,10 @@ final class PemFileTest {
       strings = {
         CERTIFICATE,
         "-----BEGIN CERTIFICATE-----\r\nAQID\r\n-----END CERTIFICATE-----\r\n",
+        "-----BEGIN CERTIFICATE-----\r\nAQID  \n-----END CERTIFICATE-----  \n",
+        "\"-----BEGIN CERTIFICATE----- AQID -----END CERTIFICATE-----\"",
+        "for you: -----BEGIN CERTIFICATE-----\nAQID\n-----END CERTIFICATE----- bye",
+        "Node:\n\u00ef\u00bb\u00bf" + CERTIFICATE,
         "-----BEGIN CERTIFICATE-----\rAQID\r-----END CERTIFICATE-----",
         "-----BEGIN CERTIFICATE-----\n\nAQ\n\nID\n\n-----END CERTIFICATE-----\n",
         "-----BEGIN CERTIFICATE-----AQID-----END CERTIFICATE-----",
@@ -43,6 +47,13 @@ final class PemFileTest {
       })
   void blockIsFoundHoweverItIsSaved(String text) {
     assertThat(blocks(text)).containsExactly(DECODED);
+  }
+
+  @Test
+  void paddingIsOptional() {
+    assertThat(blocks(CERTIFICATE.replace("AQID", "AQ")))
+        .extracting(PemBlock::content)
+        .containsExactly(Bytes.hex("01"));
   }
 
   @Test

@@ -13,10 +13,14 @@ import dev.hearsay.testkit.contracts.TransportContract;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 
-/** Runs the complete transport contract over TLS 1.3. */
-class GrpcCommTls13Test extends TransportContract implements TransportProvider {
+/** Runs the transport contract over TLS 1.3. */
+class GrpcCommTest extends TransportContract implements TransportProvider {
 
   @AutoClose private final GrpcTransports transports = new GrpcTransports(2);
+
+  TlsVersion version() {
+    return TlsVersion.V1_3;
+  }
 
   @Override
   protected TransportProvider provider() {
@@ -28,18 +32,21 @@ class GrpcCommTls13Test extends TransportContract implements TransportProvider {
     return "grpc";
   }
 
+  private TransportSecurity tls(TlsCredentials files) {
+    return new MutualTls(
+        new KeyFiles(files.certificate(), files.key()),
+        new KeyFiles(files.clientCertificate(), files.clientKey()),
+        files.roots(),
+        new ClientAuth.HashOnly(),
+        List.of(version()));
+  }
+
   @Override
   public TransportAdapter create(ConfiguredNode node) {
-    TlsCredentials files = node.tls().orElseThrow();
-    MutualTls tls =
-        new MutualTls(
-            new KeyFiles(files.certificate(), files.key()),
-            new KeyFiles(files.clientCertificate(), files.clientKey()),
-            files.roots(),
-            new ClientAuth.HashOnly(),
-            List.of(TlsVersion.V1_3));
+    TransportSecurity security =
+        node.tls().map(this::tls).orElseGet(TransportSecurity.Plaintext::new);
     GrpcSettings settings =
-        GrpcSettings.defaults(new Listen.OwnServer(node.listenHost(), node.listenPort()), tls)
+        GrpcSettings.defaults(new Listen.OwnServer(node.listenHost(), node.listenPort()), security)
             .withTimeouts(TestNodes.LONG_TIMEOUTS)
             .withLimits(GrpcLimits.DEFAULTS.withReceive(node.maxMessageBytes()));
     GrpcComm comm = new GrpcComm(settings, transports);
@@ -56,5 +63,10 @@ class GrpcCommTls13Test extends TransportContract implements TransportProvider {
   @Override
   protected boolean tellsTheDialledSideWhy() {
     return false;
+  }
+
+  @Override
+  protected boolean reportsProgress() {
+    return true;
   }
 }

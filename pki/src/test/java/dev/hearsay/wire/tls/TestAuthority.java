@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.grpc;
+package dev.hearsay.wire.tls;
 
 import dev.hearsay.domain.id.Bytes;
 import java.io.IOException;
@@ -23,6 +23,7 @@ import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
@@ -32,18 +33,21 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** A certificate authority that writes issued certificates and keys to PEM files. */
-final class TestAuthority {
+public final class TestAuthority {
 
   /** No extension that limits the use of a certificate. */
-  static final Extensions ANYTHING = builder -> {};
+  private static final Extensions ANYTHING = builder -> {};
 
   private static final Duration VALID = Duration.ofDays(1);
   private static final int FIRST_SERIAL = 0;
 
   /** Adds extensions to a certificate. */
-  interface Extensions {
+  public interface Extensions {
     void addTo(X509v3CertificateBuilder builder) throws IOException;
   }
+
+  /** The PEM files of an issued certificate and of its private key. */
+  public record Issued(Path certificate, Path key) {}
 
   private final Path folder;
   private final KeyType type;
@@ -53,12 +57,12 @@ final class TestAuthority {
   private final AtomicInteger issued;
 
   /** An authority called {@code name} that writes into {@code folder}. */
-  TestAuthority(Path folder, String name) {
+  public TestAuthority(Path folder, String name) {
     this(folder, name, KeyType.P256);
   }
 
   /** An authority with a key of {@code type}. */
-  TestAuthority(Path folder, String name, KeyType type) {
+  public TestAuthority(Path folder, String name, KeyType type) {
     this(folder, new X500Name("CN=" + name), type, type.newPair(), FIRST_SERIAL);
   }
 
@@ -77,7 +81,7 @@ final class TestAuthority {
   }
 
   /** The PEM file of its own certificate. */
-  Path root() {
+  public Path root() {
     return write(name.toString() + ".pem", certificate);
   }
 
@@ -97,7 +101,7 @@ final class TestAuthority {
   }
 
   /** Its own certificate as PEM text. */
-  String rootPem() {
+  public String rootPem() {
     return pem(certificate);
   }
 
@@ -111,24 +115,23 @@ final class TestAuthority {
   }
 
   /** Issues a certificate for {@code hosts}, with a new P-256 key. */
-  TransportSecurity.KeyFiles issue(String subject, String... hosts) {
+  public Issued issue(String subject, String... hosts) {
     return issue(KeyType.P256, subject, hosts);
   }
 
   /** Issues a certificate for {@code hosts}, with a new key of {@code subjectType}. */
-  TransportSecurity.KeyFiles issue(KeyType subjectType, String subject, String... hosts) {
+  public Issued issue(KeyType subjectType, String subject, String... hosts) {
     return issue(subjectType, subject, ANYTHING, hosts);
   }
 
   /** Issues a certificate with {@code extensions} for {@code hosts}. */
-  TransportSecurity.KeyFiles issue(
-      KeyType subjectType, String subject, Extensions extensions, String... hosts) {
+  public Issued issue(KeyType subjectType, String subject, Extensions extensions, String... hosts) {
     KeyPair subjectKeys = subjectType.newPair();
     X509Certificate leaf =
         sign(new X500Name("CN=" + subject), subjectKeys, false, extensions, hosts);
     String file = name + "-" + subject + "-" + issued.incrementAndGet();
     try {
-      return new TransportSecurity.KeyFiles(
+      return new Issued(
           write(file + ".crt", leaf),
           write(file + ".key", new JcaPKCS8Generator(subjectKeys.getPrivate(), null)));
     } catch (IOException e) {
@@ -192,5 +195,10 @@ final class TestAuthority {
       throw new UncheckedIOException(e);
     }
     return text.toString();
+  }
+
+  /** Returns a key usage extension with the given {@link KeyUsage} bits. */
+  public static Extensions keyUsage(int bits) {
+    return builder -> builder.addExtension(Extension.keyUsage, true, new KeyUsage(bits));
   }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.grpc;
+package dev.hearsay.wire.tls;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,14 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.CommException;
-import dev.hearsay.wire.tls.TlsFileReader;
+import dev.hearsay.wire.tls.TestAuthority.Issued;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.util.List;
 import org.assertj.core.api.AbstractThrowableAssert;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,19 +22,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Each error in a TLS file is reported in one line, with the file and how to correct it. */
 class TlsFileReaderTest {
 
-  @TempDir Path folder;
-  private TestAuthority authority;
+  private final Path folder;
+  private final TestAuthority authority;
+  private final Issued files;
 
-  @BeforeEach
-  void createAuthority() {
-    authority = new TestAuthority(folder, "authority");
+  TlsFileReaderTest(@TempDir Path folder) {
+    this.folder = folder;
+    this.authority = new TestAuthority(folder, "authority");
+    this.files = authority.issue("node");
   }
 
   @Test
   void missingCertificateIsReported() {
     Path missing = folder.resolve("missing.crt");
 
-    assertRejected(new TransportSecurity.KeyFiles(missing, authority.issue("a").key()))
+    assertRejected(missing, files.key())
         .hasMessageContaining(missing.toString())
         .hasMessageContaining("does not exist")
         .hasMessageContaining("correct the path");
@@ -45,42 +46,25 @@ class TlsFileReaderTest {
   void missingKeyIsReported() {
     Path missing = folder.resolve("missing.key");
 
-    assertRejected(new TransportSecurity.KeyFiles(authority.issue("a").certificate(), missing))
+    assertRejected(files.certificate(), missing)
         .hasMessageContaining(missing.toString())
         .hasMessageContaining("does not exist");
   }
 
   @Test
   void keyOfAnotherCertificateIsReportedWithBothFiles() {
-    TransportSecurity.KeyFiles one = authority.issue("one");
-    TransportSecurity.KeyFiles other = authority.issue("other");
 
-    assertRejected(new TransportSecurity.KeyFiles(one.certificate(), other.key()))
-        .hasMessageContaining(one.certificate().toString())
+    Issued other = authority.issue("other");
+
+    assertRejected(files.certificate(), other.key())
+        .hasMessageContaining(files.certificate().toString())
         .hasMessageContaining(other.key().toString())
         .hasMessageContaining("does not match the certificate");
   }
 
   @Test
-  void invalidCertificateIsReported() throws IOException {
-    Path text = Files.writeString(folder.resolve("text.crt"), "hello");
-
-    assertRejected(new TransportSecurity.KeyFiles(text, authority.issue("a").key()))
-        .hasMessageContaining(text.toString())
-        .hasMessageContaining("provide PEM certificates");
-  }
-
-  @Test
-  void emptyFileIsReported() throws IOException {
-    Path empty = Files.writeString(folder.resolve("empty.crt"), "");
-
-    assertRejected(new TransportSecurity.KeyFiles(empty, authority.issue("a").key()))
-        .hasMessageContaining(empty.toString());
-  }
-
-  @Test
   void encryptedKeysAreNamedAsThat() throws IOException {
-    TransportSecurity.KeyFiles files = authority.issue("a");
+
     Path key = folder.resolve("encrypted.key");
     for (String block :
         List.of(
@@ -95,22 +79,11 @@ class TlsFileReaderTest {
             """)) {
       Files.writeString(key, block);
 
-      assertRejected(new TransportSecurity.KeyFiles(files.certificate(), key))
+      assertRejected(files.certificate(), key)
           .hasMessageContaining(key.toString())
           .hasMessageContaining("encrypted")
           .hasMessageContaining("openssl pkey");
     }
-  }
-
-  @Test
-  void invalidKeyIsReported() throws IOException {
-    Path key =
-        Files.writeString(
-            folder.resolve("broken.key"),
-            "-----BEGIN PRIVATE KEY-----\nAAA=A\n-----END PRIVATE KEY-----\n");
-
-    assertRejected(new TransportSecurity.KeyFiles(authority.issue("a").certificate(), key))
-        .hasMessageContaining(key.toString());
   }
 
   @ParameterizedTest
@@ -119,18 +92,19 @@ class TlsFileReaderTest {
     "0\u0082\u0001\u0000, contains no PEM private key: provide an unencrypted private key",
     "'-----BEGIN ANY-----\nAAAA\n-----END ANY-----\n', contains no PEM private key",
     "'-----BEGIN PRIVATE KEY-----\nAAAA\n', contains no PEM private key",
-    "'-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n', contains no valid EC"
+    "'-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n', contains no valid EC",
+    "'-----BEGIN PRIVATE KEY-----\nAAA=A\n-----END PRIVATE KEY-----\n', contains no valid EC"
   })
   void fileWithoutKeyIsReported(String content, String reason) throws IOException {
     Path key = Files.writeString(folder.resolve("node.key"), content, ISO_8859_1);
 
-    assertRejected(new TransportSecurity.KeyFiles(authority.issue("a").certificate(), key))
-        .hasMessageContaining("TLS file " + key + " " + reason);
+    assertRejected(files.certificate(), key).hasMessageContaining("TLS file " + key + " " + reason);
   }
 
   @ParameterizedTest
   @CsvSource({
     "hello, contains no certificate: provide PEM certificates",
+    "'', contains no certificate",
     "'-----BEGIN CERTIFICATE-----\nAAAA\n', contains no certificate: provide PEM certificates",
     "'-----BEGIN X509 CRL-----\nAAAA\n-----END X509 CRL-----\n', contains no certificate",
     "'-----BEGIN CERTIFICATE-----\nA*AA\n-----END CERTIFICATE-----\n', is not a PEM certificate",
@@ -139,8 +113,7 @@ class TlsFileReaderTest {
   void fileWithoutCertificateIsReported(String content, String reason) throws IOException {
     Path root = Files.writeString(folder.resolve("root.pem"), content, ISO_8859_1);
 
-    assertRejected(authority.issue("a"), root)
-        .hasMessageContaining("TLS file " + root + " " + reason);
+    assertRejected(root, files.key()).hasMessageContaining("TLS file " + root + " " + reason);
   }
 
   /** Whoever it certifies would be rejected without a reason. */
@@ -154,30 +127,18 @@ class TlsFileReaderTest {
         """;
     Path root = Files.writeString(folder.resolve("root.pem"), authority.rootPem() + damaged);
 
-    assertRejected(authority.issue("a"), root).hasMessageContaining("is not a PEM certificate");
+    assertRejected(root, files.key()).hasMessageContaining("is not a PEM certificate");
   }
 
   @Test
   void folderInsteadOfAFileIsReported() {
-    assertRejected(new TransportSecurity.KeyFiles(folder, authority.issue("a").key()))
-        .hasMessageContaining(folder.toString());
+    assertRejected(folder, files.key()).hasMessageContaining(folder.toString());
   }
 
-  @Test
-  void invalidRootIsReported() throws IOException {
-    Path root = Files.writeString(folder.resolve("root.pem"), "hello");
-
-    assertRejected(authority.issue("a"), root).hasMessageContaining(root.toString());
-  }
-
-  private static AbstractThrowableAssert<?, ?> assertRejected(
-      TransportSecurity.KeyFiles files, Path... roots) {
-    try (GrpcTransports transports = new GrpcTransports(1)) {
-      return assertThatThrownBy(
-              () -> new GrpcComm(TestNodes.settings(TestNodes.tls(files, roots)), transports))
-          .isInstanceOf(CommException.class)
-          .hasMessageNotContaining("\n");
-    }
+  private static AbstractThrowableAssert<?, ?> assertRejected(Path certificate, Path key) {
+    return assertThatThrownBy(() -> TlsFileReader.certifiedKey(certificate, key))
+        .isInstanceOf(CommException.class)
+        .hasMessageNotContaining("\n");
   }
 
   @Test

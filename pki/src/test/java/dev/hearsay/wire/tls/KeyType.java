@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.grpc;
+package dev.hearsay.wire.tls;
 
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -10,7 +10,7 @@ import java.security.spec.NamedParameterSpec;
 import java.security.spec.RSAKeyGenParameterSpec;
 
 /** The keys of certificates that Fabric accepts for TLS. */
-enum KeyType {
+public enum KeyType {
   P256("EC", "SHA256withECDSA"),
   P384("EC", "SHA384withECDSA"),
   P521("EC", "SHA512withECDSA"),
