@@ -13,6 +13,7 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.testkit.contracts.ForwardingCodec;
 import dev.hearsay.testkit.contracts.MessageCodecContract;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Each codec with a fault fails the contract. */
@@ -20,76 +21,59 @@ class CodecContractCatchesBrokenCodecsTest {
 
   @Test
   void codecThatLosesTheNonceFails() {
-    MessageCodecContract contract =
-        contractFor(
-            new Delegate() {
-              @Override
-              public Bytes encode(GossipMessage message) {
-                return super.encode(
-                    new GossipMessage(0, message.channel(), message.tag(), message.content()));
-              }
-            });
-    assertThatThrownBy(contract::aMessageOfEachContentComesBackAsItWasSaid)
-        .isInstanceOf(AssertionError.class);
+    new BrokenCodec() {
+      @Override
+      public Bytes encode(GossipMessage message) {
+        return super.encode(
+            new GossipMessage(0, message.channel(), message.tag(), message.content()));
+      }
+    }.fails(MessageCodecContract::aMessageOfEachContentComesBackAsItWasSaid);
   }
 
   @Test
   void codecThatLosesTheSecretFails() {
-    MessageCodecContract contract =
-        contractFor(
-            new Delegate() {
-              @Override
-              public Bytes encodeEnvelope(Envelope envelope) {
-                return super.encodeEnvelope(envelope.withoutSecret());
-              }
-            });
-    assertThatThrownBy(contract::anEnvelopeComesBackWithItsSignatureAndSecret)
-        .isInstanceOf(AssertionError.class);
-    assertThatThrownBy(contract::anEmptySecretIsNotTheSameAsNoSecret)
-        .isInstanceOf(AssertionError.class);
+    new BrokenCodec() {
+      @Override
+      public Bytes encodeEnvelope(Envelope envelope) {
+        return super.encodeEnvelope(envelope.withoutSecret());
+      }
+    }.fails(
+        MessageCodecContract::anEnvelopeComesBackWithItsSignatureAndSecret,
+        MessageCodecContract::anEmptySecretIsNotTheSameAsNoSecret);
   }
 
   @Test
   void codecThatLosesUnknownFieldsFails() {
-    MessageCodecContract contract =
-        contractFor(
-            new Delegate() {
-              @Override
-              public Bytes encodeEnvelope(Envelope envelope) {
-                return super.encodeEnvelope(
-                    switch (decode(envelope)) {
-                      case Decoded.Value<SignedMessage>(SignedMessage known) ->
-                          Envelope.signed(encode(known.message()), envelope.signature());
-                      case Decoded.Failed<SignedMessage> _ -> envelope;
-                    });
-              }
+    new BrokenCodec() {
+      @Override
+      public Bytes encodeEnvelope(Envelope envelope) {
+        return super.encodeEnvelope(
+            switch (decode(envelope)) {
+              case Decoded.Value<SignedMessage>(SignedMessage known) ->
+                  Envelope.signed(encode(known.message()), envelope.signature());
+              case Decoded.Failed<SignedMessage> _ -> envelope;
             });
-    assertThatThrownBy(contract::unknownFieldsSurviveInTheBytesAndDoNotDisturbTheKnownOnes)
-        .isInstanceOf(AssertionError.class);
+      }
+    }.fails(MessageCodecContract::unknownFieldsSurviveInTheBytesAndDoNotDisturbTheKnownOnes);
   }
 
   @Test
   void codecThatCopiesReceivedBytesFails() {
-    MessageCodecContract contract =
-        contractFor(
-            new Delegate() {
-              @Override
-              public Decoded<SignedMessage> decode(Envelope envelope) {
-                return super.decode(
-                    Envelope.signed(Bytes.copyOf(envelope.payload().toArray()), Bytes.EMPTY));
-              }
+    new BrokenCodec() {
+      @Override
+      public Decoded<SignedMessage> decode(Envelope envelope) {
+        return super.decode(
+            Envelope.signed(Bytes.copyOf(envelope.payload().toArray()), Bytes.EMPTY));
+      }
 
-              @Override
-              public Decoded<Envelope> decodeEnvelope(Bytes bytes) {
-                return super.decodeEnvelope(Bytes.copyOf(bytes.toArray()));
-              }
-            });
-    assertThatThrownBy(contract::aDecodedMessageStandsBesideTheEnvelopeItCameIn)
-        .isInstanceOf(AssertionError.class);
-    assertThatThrownBy(contract::theBlockOfADecodedMessageIsNoCopy)
-        .isInstanceOf(AssertionError.class);
-    assertThatThrownBy(contract::thePartsOfADecodedEnvelopeAreWindowsOnTheBytesThatArrived)
-        .isInstanceOf(AssertionError.class);
+      @Override
+      public Decoded<Envelope> decodeEnvelope(Bytes bytes) {
+        return super.decodeEnvelope(Bytes.copyOf(bytes.toArray()));
+      }
+    }.fails(
+        MessageCodecContract::aDecodedMessageStandsBesideTheEnvelopeItCameIn,
+        MessageCodecContract::theBlockOfADecodedMessageIsNoCopy,
+        MessageCodecContract::thePartsOfADecodedEnvelopeAreWindowsOnTheBytesThatArrived);
   }
 
   @Test
@@ -112,86 +96,80 @@ class CodecContractCatchesBrokenCodecsTest {
 
   @Test
   void codecThatThrowsOnMalformedBytesFails() {
-    MessageCodecContract contract =
-        contractFor(
-            new Delegate() {
-              @Override
-              public Decoded<Secret> decodeSecret(Bytes payload) {
-                return switch (super.decodeSecret(payload)) {
-                  case Decoded.Value<Secret> value -> value;
-                  case Decoded.Failed<Secret> failed ->
-                      throw new IllegalStateException(failed.detail());
-                };
-              }
-            });
-    assertThatThrownBy(contract::anyBytesGiveAValueOrANamedFailure)
-        .isInstanceOf(IllegalStateException.class);
-    assertThatThrownBy(contract::aMessageCutShortAnywhereGivesAValueOrANamedFailure)
-        .isInstanceOf(IllegalStateException.class);
-    assertThatThrownBy(contract::aMessageWithAnyBitFlippedGivesAValueOrANamedFailure)
-        .isInstanceOf(IllegalStateException.class);
+    new BrokenCodec() {
+      @Override
+      public Decoded<Secret> decodeSecret(Bytes payload) {
+        return switch (super.decodeSecret(payload)) {
+          case Decoded.Value<Secret> value -> value;
+          case Decoded.Failed<Secret> failed -> throw new IllegalStateException(failed.detail());
+        };
+      }
+    }.failsWith(
+        IllegalStateException.class,
+        MessageCodecContract::anyBytesGiveAValueOrANamedFailure,
+        MessageCodecContract::aMessageCutShortAnywhereGivesAValueOrANamedFailure,
+        MessageCodecContract::aMessageWithAnyBitFlippedGivesAValueOrANamedFailure);
   }
 
   @Test
   void codecThatLosesTheContentOfASecretFails() {
-    MessageCodecContract contract =
-        contractFor(
-            new Delegate() {
-              @Override
-              public Bytes encodeSecret(Secret secret) {
-                return Bytes.EMPTY;
-              }
-            });
-    assertThatThrownBy(contract::aSecretComesBackAsItWasTold).isInstanceOf(AssertionError.class);
+    new BrokenCodec() {
+      @Override
+      public Bytes encodeSecret(Secret secret) {
+        return Bytes.EMPTY;
+      }
+    }.fails(MessageCodecContract::aSecretComesBackAsItWasTold);
   }
 
   @Test
   void codecThatEncodesAMessageWithoutPkiIdFails() {
-    MessageCodecContract contract =
-        contractFor(
-            new Delegate() {
-              @Override
-              public Bytes encode(GossipMessage message) {
-                try {
-                  return super.encode(message);
-                } catch (IllegalArgumentException e) {
-                  return Bytes.EMPTY;
-                }
-              }
-            });
-    assertThatThrownBy(contract::aMessageWithoutThePkiIdOfItsAuthorIsNotEncoded)
-        .isInstanceOf(AssertionError.class);
+    new BrokenCodec() {
+      @Override
+      public Bytes encode(GossipMessage message) {
+        try {
+          return super.encode(message);
+        } catch (IllegalArgumentException e) {
+          return Bytes.EMPTY;
+        }
+      }
+    }.fails(MessageCodecContract::aMessageWithoutThePkiIdOfItsAuthorIsNotEncoded);
   }
 
   @Test
   void codecThatReportsAMissingPayloadAsMalformedFails() {
-    MessageCodecContract contract =
-        contractFor(
-            new Delegate() {
-              @Override
-              public Decoded<SignedMessage> decode(Envelope envelope) {
-                return envelope.payload().isEmpty()
-                    ? new Decoded.Failed<>(DecodeFailure.MALFORMED, "nothing there")
-                    : super.decode(envelope);
-              }
-            });
-    assertThatThrownBy(contract::anEnvelopeWithoutPayloadIsRefusedByName)
-        .isInstanceOf(AssertionError.class);
-  }
-
-  private static MessageCodecContract contractFor(MessageCodec codec) {
-    return new MessageCodecContract() {
+    new BrokenCodec() {
       @Override
-      protected MessageCodec codec() {
-        return codec;
+      public Decoded<SignedMessage> decode(Envelope envelope) {
+        return envelope.payload().isEmpty()
+            ? new Decoded.Failed<>(DecodeFailure.MALFORMED, "nothing there")
+            : super.decode(envelope);
       }
-    };
+    }.fails(MessageCodecContract::anEnvelopeWithoutPayloadIsRefusedByName);
   }
 
-  /** The production codec, of which tests override one method. */
-  private static class Delegate extends ForwardingCodec {
-    Delegate() {
+  /** The production codec, in which a test breaks one method. */
+  private static class BrokenCodec extends ForwardingCodec {
+    BrokenCodec() {
       super(new ProtobufCodec());
     }
+
+    void fails(ContractTest... tests) {
+      failsWith(AssertionError.class, tests);
+    }
+
+    void failsWith(Class<? extends Throwable> failure, ContractTest... tests) {
+      MessageCodecContract contract =
+          new MessageCodecContract() {
+            @Override
+            protected MessageCodec codec() {
+              return BrokenCodec.this;
+            }
+          };
+      for (ContractTest test : tests) {
+        assertThatThrownBy(() -> test.accept(contract)).isInstanceOf(failure);
+      }
+    }
   }
+
+  private interface ContractTest extends Consumer<MessageCodecContract> {}
 }

@@ -28,15 +28,6 @@ class EnvelopeCodecTest {
   }
 
   @Test
-  void encodedEnvelopeIsParsedAgain() {
-    for (long seed = 0; seed < 100; seed++) {
-      Envelope envelope = new MessageGenerator(seed).envelope();
-      assertThat(EnvelopeCodec.parse(EnvelopeCodec.toArray(envelope)))
-          .isEqualTo(new Decoded.Value<>(envelope));
-    }
-  }
-
-  @Test
   void fieldsAreWrittenInOrder() {
     Envelope envelope =
         Envelope.signed(Bytes.hex("aa"), Bytes.hex("bbbb"))

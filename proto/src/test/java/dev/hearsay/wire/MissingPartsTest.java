@@ -1,6 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire;
 
+import static dev.hearsay.domain.message.DecodeFailure.MISSING_BLOCK;
+import static dev.hearsay.domain.message.DecodeFailure.MISSING_MEMBERSHIP;
+import static dev.hearsay.domain.message.DecodeFailure.MISSING_PKI_ID;
+import static dev.hearsay.domain.message.DecodeFailure.MISSING_PRIVATE_DATA;
+import static dev.hearsay.domain.message.DecodeFailure.MISSING_PROPERTIES;
+import static dev.hearsay.domain.message.DecodeFailure.MISSING_SELF_INFORMATION;
+import static dev.hearsay.domain.message.DecodeFailure.MISSING_TIMESTAMP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -33,121 +40,67 @@ class MissingPartsTest {
   private static final Member MEMBER = Member.newBuilder().setPkiId(PKI_ID).build();
 
   @Test
-  void anAliveMessageNeedsAMembership() {
-    assertFails(
-        message().setAliveMsg(AliveMessage.newBuilder().setTimestamp(TIME)),
-        DecodeFailure.MISSING_MEMBERSHIP);
+  void aliveMessageNeedsAMembershipAPkiIdAndATimestamp() {
+    AliveMessage alive = AliveMessage.newBuilder().setMembership(MEMBER).setTimestamp(TIME).build();
+    Member anonymous = Member.newBuilder().setEndpoint("a:1").build();
+
+    assertFails(message().setAliveMsg(alive.toBuilder().clearMembership()), MISSING_MEMBERSHIP);
+    assertFails(message().setAliveMsg(alive.toBuilder().setMembership(anonymous)), MISSING_PKI_ID);
+    assertFails(message().setAliveMsg(alive.toBuilder().clearTimestamp()), MISSING_TIMESTAMP);
   }
 
   @Test
-  void anAliveMessageNeedsAPkiId() {
-    assertFails(
-        message()
-            .setAliveMsg(
-                AliveMessage.newBuilder()
-                    .setMembership(Member.newBuilder().setEndpoint("a:1"))
-                    .setTimestamp(TIME)),
-        DecodeFailure.MISSING_PKI_ID);
+  void stateInfoNeedsATimestampAPkiIdAndProperties() {
+    StateInfo info =
+        StateInfo.newBuilder()
+            .setTimestamp(TIME)
+            .setPkiId(PKI_ID)
+            .setProperties(Properties.getDefaultInstance())
+            .build();
+
+    assertFails(message().setStateInfo(info.toBuilder().clearTimestamp()), MISSING_TIMESTAMP);
+    assertFails(message().setStateInfo(info.toBuilder().clearPkiId()), MISSING_PKI_ID);
+    assertFails(message().setStateInfo(info.toBuilder().clearProperties()), MISSING_PROPERTIES);
   }
 
   @Test
-  void anAliveMessageNeedsATimestamp() {
-    assertFails(
-        message().setAliveMsg(AliveMessage.newBuilder().setMembership(MEMBER)),
-        DecodeFailure.MISSING_TIMESTAMP);
+  void leadershipMessageNeedsATimestampAndAPkiId() {
+    var leader = LeadershipMessage.newBuilder().setPkiId(PKI_ID).setTimestamp(TIME).build();
+
+    assertFails(message().setLeadershipMsg(leader.toBuilder().clearTimestamp()), MISSING_TIMESTAMP);
+    assertFails(message().setLeadershipMsg(leader.toBuilder().clearPkiId()), MISSING_PKI_ID);
   }
 
   @Test
-  void aStateInfoNeedsATimestamp() {
+  void identityAndHandshakeNeedAPkiId() {
     assertFails(
-        message()
-            .setStateInfo(
-                StateInfo.newBuilder()
-                    .setPkiId(PKI_ID)
-                    .setProperties(Properties.getDefaultInstance())),
-        DecodeFailure.MISSING_TIMESTAMP);
+        message().setPeerIdentity(PeerIdentity.newBuilder().setCert(PKI_ID)), MISSING_PKI_ID);
+    assertFails(message().setConn(ConnEstablish.newBuilder().setIdentity(PKI_ID)), MISSING_PKI_ID);
   }
 
   @Test
-  void aStateInfoNeedsAPkiId() {
-    assertFails(
-        message()
-            .setStateInfo(
-                StateInfo.newBuilder()
-                    .setTimestamp(TIME)
-                    .setProperties(Properties.getDefaultInstance())),
-        DecodeFailure.MISSING_PKI_ID);
+  void membershipRequestNeedsSelfInformation() {
+    assertFails(message().setMemReq(MembershipRequest.newBuilder()), MISSING_SELF_INFORMATION);
   }
 
   @Test
-  void aStateInfoNeedsProperties() {
-    assertFails(
-        message().setStateInfo(StateInfo.newBuilder().setTimestamp(TIME).setPkiId(PKI_ID)),
-        DecodeFailure.MISSING_PROPERTIES);
-  }
-
-  @Test
-  void aLeadershipMessageNeedsATimestamp() {
-    assertFails(
-        message().setLeadershipMsg(LeadershipMessage.newBuilder().setPkiId(PKI_ID)),
-        DecodeFailure.MISSING_TIMESTAMP);
-  }
-
-  @Test
-  void aLeadershipMessageNeedsAPkiId() {
-    assertFails(
-        message().setLeadershipMsg(LeadershipMessage.newBuilder().setTimestamp(TIME)),
-        DecodeFailure.MISSING_PKI_ID);
-  }
-
-  @Test
-  void anIdentityNeedsAPkiId() {
-    assertFails(
-        message().setPeerIdentity(PeerIdentity.newBuilder().setCert(PKI_ID)),
-        DecodeFailure.MISSING_PKI_ID);
-  }
-
-  @Test
-  void aHandshakeNeedsAPkiId() {
-    assertFails(
-        message().setConn(ConnEstablish.newBuilder().setIdentity(PKI_ID)),
-        DecodeFailure.MISSING_PKI_ID);
-  }
-
-  @Test
-  void aMembershipRequestNeedsSelfInformation() {
-    assertFails(
-        message().setMemReq(MembershipRequest.getDefaultInstance()),
-        DecodeFailure.MISSING_SELF_INFORMATION);
-  }
-
-  @Test
-  void aDataMessageNeedsAPayload() {
-    assertFails(
-        message().setDataMsg(DataMessage.getDefaultInstance()), DecodeFailure.MISSING_BLOCK);
-  }
-
-  @Test
-  void aPrivateDataMessageNeedsAPayload() {
-    assertFails(
-        message().setPrivateData(PrivateDataMessage.getDefaultInstance()),
-        DecodeFailure.MISSING_PRIVATE_DATA);
+  void dataAndPrivateDataMessagesNeedAPayload() {
+    assertFails(message().setDataMsg(DataMessage.newBuilder()), MISSING_BLOCK);
+    assertFails(message().setPrivateData(PrivateDataMessage.newBuilder()), MISSING_PRIVATE_DATA);
   }
 
   @Test
   void everyElementOfAPrivateDataResponseNeedsADigest() {
-    assertFails(
-        message()
-            .setPrivateRes(
-                RemotePvtDataResponse.newBuilder()
-                    .addElements(
-                        PvtDataElement.newBuilder().setDigest(PvtDataDigest.getDefaultInstance()))
-                    .addElements(PvtDataElement.newBuilder().addPayload(PKI_ID))),
-        DecodeFailure.MISSING_PRIVATE_DATA);
+    var response =
+        RemotePvtDataResponse.newBuilder()
+            .addElements(PvtDataElement.newBuilder().setDigest(PvtDataDigest.getDefaultInstance()))
+            .addElements(PvtDataElement.newBuilder().addPayload(PKI_ID));
+
+    assertFails(message().setPrivateRes(response), MISSING_PRIVATE_DATA);
   }
 
   @Test
-  void aMessageNeedsAContent() {
+  void messageNeedsContent() {
     assertFails(message().setNonce(1), DecodeFailure.UNKNOWN_CONTENT);
   }
 

@@ -38,14 +38,16 @@ import dev.hearsay.wire.peer.APIResource;
 import dev.hearsay.wire.peer.AnchorPeer;
 import dev.hearsay.wire.peer.AnchorPeers;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigBlocksTest {
 
+  private static final FabricGenesisBlock GENESIS = FabricGenesisBlock.open();
+  private static final ByteString MALFORMED = ByteString.fromHex("01");
+  private static final String ORG = "Application/Org1";
   private static final OrgId ORG1 = new OrgId("Org1MSP");
 
   /** The TLS root of the orderers in the block. */
@@ -102,21 +104,16 @@ class ConfigBlocksTest {
 
   @Test
   void capabilitiesDetermineTheChannelLevel() {
-    assertThat(withCapabilities("V2_0").rules().level()).isEqualTo(ChannelLevel.V1_4_3);
-    assertThat(withCapabilities("V1_4_3", "V1_1").rules().level()).isEqualTo(ChannelLevel.V1_4_3);
+    assertThat(read(capabilities("", "V2_0")).rules().level()).isEqualTo(ChannelLevel.V1_4_3);
+    assertThat(read(capabilities("", "V1_4_3", "V1_1")).rules().level())
+        .isEqualTo(ChannelLevel.V1_4_3);
   }
 
-  private static ChannelConfig withCapabilities(String... names) {
-    FabricGenesisBlock changed =
-        FabricGenesisBlock.open().value("", "Capabilities", capabilities(names));
-    return read(changed.bytes());
-  }
-
-  private static Capabilities capabilities(String... names) {
+  private static FabricGenesisBlock capabilities(String group, String... names) {
     Capabilities.Builder capabilities = Capabilities.newBuilder();
     Stream.of(names)
         .forEach(name -> capabilities.putCapabilities(name, Capability.getDefaultInstance()));
-    return capabilities.build();
+    return GENESIS.value(group, "Capabilities", capabilities.build());
   }
 
   @Test
@@ -129,9 +126,7 @@ class ConfigBlocksTest {
         .setIdentity(ByteString.copyFromUtf8("pem"));
 
     List<Consenter> consenters =
-        read(FabricGenesisBlock.open().value("Orderer", "Orderers", orderers.build()).bytes())
-            .rules()
-            .consenters();
+        read(GENESIS.value("Orderer", "Orderers", orderers.build())).rules().consenters();
 
     assertThat(consenters).singleElement().extracting(Consenter::number).isEqualTo(7);
     assertThat(consenters.getFirst().identity().serialized().toUtf8())
@@ -148,11 +143,7 @@ class ConfigBlocksTest {
     anchors.addAnchorPeers(AnchorPeer.newBuilder().setHost("low").setPort(-1));
     anchors.addAnchorPeers(AnchorPeer.newBuilder().setHost("::1").setPort(7051));
 
-    ChannelConfig config =
-        read(
-            FabricGenesisBlock.open()
-                .value("Application/Org1", "AnchorPeers", anchors.build())
-                .bytes());
+    ChannelConfig config = read(GENESIS.value(ORG, "AnchorPeers", anchors.build()));
 
     assertThat(config.applicationOrgs().getFirst().anchors())
         .containsExactly(new Endpoint("[::1]:7051"));
@@ -190,7 +181,7 @@ class ConfigBlocksTest {
   @Test
   void malformedAndRepeatedAddressesOfOrderersAreIgnored() {
     FabricGenesisBlock changed =
-        FabricGenesisBlock.open()
+        GENESIS
             .value("", "OrdererAddresses", addresses("global:7050"))
             .value(
                 "Orderer/OrdererOrg",
@@ -204,8 +195,7 @@ class ConfigBlocksTest {
 
   @Test
   void channelWithoutAddressesOfOrderersNamesNone() {
-    FabricGenesisBlock changed =
-        FabricGenesisBlock.open().withoutValue("Orderer/OrdererOrg", "Endpoints");
+    FabricGenesisBlock changed = GENESIS.withoutValue("Orderer/OrdererOrg", "Endpoints");
 
     assertThat(orderingService(changed).orderers()).isEmpty();
     assertThat(ConfigBlocks.orderingService(Bytes.EMPTY)).isEmpty();
@@ -218,7 +208,7 @@ class ConfigBlocksTest {
             .addTlsRootCerts(ByteString.copyFromUtf8(SECOND_ROOT))
             .addTlsIntermediateCerts(ByteString.copyFromUtf8(SECOND_INTERMEDIATE))
             .build();
-    return FabricGenesisBlock.open()
+    return GENESIS
         .group("Orderer", group -> group.putGroups("Second", ConfigGroup.getDefaultInstance()))
         .value(
             "Orderer/Second", "MSP", MSPConfig.newBuilder().setConfig(msp.toByteString()).build());
@@ -240,16 +230,14 @@ class ConfigBlocksTest {
   void organizationsWithoutX509MspAreIgnored() {
     MSPConfig idemix = MSPConfig.newBuilder().setType(1).build();
 
-    ChannelConfig config =
-        read(FabricGenesisBlock.open().value("Application/Org1", "MSP", idemix).bytes());
+    ChannelConfig config = read(GENESIS.value(ORG, "MSP", idemix));
 
     assertThat(config.applicationOrgs()).hasSize(1);
   }
 
   @Test
   void blockOfOtherTransactionsHasNoConfiguration() {
-    assertThat(ConfigBlocks.read(FabricGenesisBlock.open().header(h -> h.setType(3)).bytes()))
-        .isEmpty();
+    assertThat(ConfigBlocks.read(GENESIS.header(h -> h.setType(3)).bytes())).isEmpty();
     assertThat(ConfigBlocks.read(Bytes.EMPTY)).isEmpty();
   }
 
@@ -265,10 +253,9 @@ class ConfigBlocksTest {
   void unreadablePrincipalMatchesNobody() {
     ByteString odd =
         ByteString.fromHex("12021200" + "1a0412020801" + "1a0208091a021a00".substring(0, 8));
-    FabricGenesisBlock changed =
-        FabricGenesisBlock.open().policy("Application/Org1", "Odd", 1, odd);
+    FabricGenesisBlock changed = GENESIS.policy(ORG, "Odd", 1, odd);
 
-    PolicyGroup org = read(changed.bytes()).rules().policies().group("Application").group("Org1");
+    PolicyGroup org = read(changed).rules().policies().group("Application").group("Org1");
 
     assertThat(org.policies().get("Odd"))
         .isInstanceOfSatisfying(
@@ -276,208 +263,117 @@ class ConfigBlocksTest {
             policy -> assertThat(policy.principals()).contains(new Principal.Nobody()));
   }
 
-  @TestFactory
-  Stream<DynamicTest> invalidConfigurationIsRejectedWithItsReason() {
-    return Stream.of(
-        wrong(
-            "an invalid channel name",
-            "not a valid channel name",
-            g -> g.header(h -> h.setChannelId("My"))),
-        wrong("no channel group", "no channel group", g -> g.config(c -> c.clearChannelGroup())),
-        wrong("no orderers", "no group Orderer", g -> g.group("", r -> r.removeGroups("Orderer"))),
-        wrong(
-            "no application",
-            "no group Application",
-            g -> g.group("", r -> r.removeGroups("Application"))),
-        wrong(
-            "an unknown group",
-            "unknown group 'Strange'",
-            g -> g.group("", r -> r.putGroups("Strange", r.getGroupsOrThrow("Orderer")))),
-        wrong(
-            "a group in an organization",
-            "unknown group 'Below'",
-            g ->
-                g.group(
-                    "Application/Org1",
-                    o -> o.putGroups("Below", ConfigGroup.getDefaultInstance()))),
-        wrong("an unknown value", "unknown value 'X'", g -> g.rawValue("", "X", ByteString.EMPTY)),
-        wrong(
-            "an unknown application value",
-            "unknown value 'X'",
-            g -> g.rawValue("Application", "X", ByteString.EMPTY)),
-        wrong(
-            "an unknown orderer value",
-            "unknown value 'X'",
-            g -> g.rawValue("Orderer", "X", ByteString.EMPTY)),
-        wrong(
-            "an unknown organization value",
-            "unknown value 'Endpoints'",
-            g -> g.rawValue("Application/Org1", "Endpoints", ByteString.EMPTY)),
-        wrong(
-            "a malformed value",
-            "malformed value HashingAlgorithm",
-            g -> g.rawValue("", "HashingAlgorithm", ByteString.copyFromUtf8("\u0001"))),
-        wrong(
-            "an unknown hashing algorithm",
-            "unknown hashing algorithm 'MD5'",
-            g ->
-                g.value(
-                    "", "HashingAlgorithm", HashingAlgorithm.newBuilder().setName("MD5").build())),
-        wrong(
-            "block data hashed as a tree",
-            "hashed as a tree",
-            g ->
-                g.value(
-                    "",
-                    "BlockDataHashingStructure",
-                    BlockDataHashingStructure.newBuilder().setWidth(2).build())),
-        wrong(
-            "an unknown capability",
-            "unknown channel capability V9_9",
-            g -> g.value("", "Capabilities", capabilities("V9_9"))),
-        wrong(
-            "old capabilities",
-            "older than V1_4_3",
-            g -> g.value("", "Capabilities", capabilities("V1_3"))),
-        wrong(
-            "an unknown application capability",
-            "unknown application capability V9_9",
-            g -> g.value("Application", "Capabilities", capabilities("V9_9"))),
-        wrong(
-            "no orderer capabilities",
-            "its orderers have none",
-            g -> g.withoutValue("Orderer", "Capabilities")),
-        wrong(
-            "ACLs without the capability for them",
-            "ACLs",
-            g ->
-                g.value("Application", "Capabilities", capabilities("V1_1"))
-                    .value(
-                        "Application",
-                        "ACLs",
-                        ACLs.newBuilder().putAcls("x", APIResource.getDefaultInstance()).build())),
-        wrong(
-            "empty batches",
-            "BatchSize",
-            g -> g.value("Orderer", "BatchSize", BatchSize.getDefaultInstance())),
-        wrong(
-            "preferred batch size above the maximum",
-            "BatchSize",
-            g ->
-                g.value(
-                    "Orderer",
-                    "BatchSize",
-                    BatchSize.newBuilder()
-                        .setMaxMessageCount(1)
-                        .setAbsoluteMaxBytes(1)
-                        .setPreferredMaxBytes(2)
-                        .build())),
-        wrong("a batch timeout of zero", "invalid BatchTimeout '0s'", g -> batchTimeout(g, "0s")),
-        wrong(
-            "a batch timeout without a digit",
-            "invalid BatchTimeout '.s'",
-            g -> batchTimeout(g, ".s")),
-        wrong(
-            "global orderer addresses with V3_0",
-            "not allowed with V3_0",
-            g ->
-                g.value("", "Capabilities", capabilities("V3_0"))
-                    .value(
-                        "",
-                        "OrdererAddresses",
-                        OrdererAddresses.newBuilder().addAddresses("a:1").build())),
-        wrong(
-            "no endpoints with V3_0",
-            "needs Endpoints",
-            g ->
-                g.value("", "Capabilities", capabilities("V3_0"))
-                    .withoutValue("", "OrdererAddresses")
-                    .withoutValue("Orderer/OrdererOrg", "Endpoints")),
-        wrong("no MSP", "no value MSP", g -> g.withoutValue("Application/Org1", "MSP")),
-        wrong(
-            "a malformed MSP",
-            "malformed MSP",
-            g ->
-                g.value(
-                    "Application/Org1",
-                    "MSP",
-                    MSPConfig.newBuilder().setConfig(ByteString.copyFromUtf8("\u0001")).build())),
-        wrong(
-            "a nameless MSP",
-            "without a name",
-            g -> g.value("Application/Org1", "MSP", MSPConfig.getDefaultInstance())),
-        wrong(
-            "two MSPs of one name",
-            "OrdererMSP has two different MSPs",
-            g ->
-                g.value(
-                    "Application/Org1",
-                    "MSP",
-                    MSPConfig.newBuilder()
-                        .setConfig(
-                            FabricMSPConfig.newBuilder()
-                                .setName("OrdererMSP")
-                                .build()
-                                .toByteString())
-                        .build())),
-        wrong(
-            "a policy without a type",
-            "/Channel/Application/Readers has the unknown type 0",
-            g -> g.policy("Application", "Readers", 0, ByteString.EMPTY)),
-        wrong(
-            "a malformed policy",
-            "/Channel/Application/Readers",
-            g -> g.policy("Application", "Readers", 3, ByteString.copyFromUtf8("\u0001"))),
-        wrong(
-            "a policy of another version",
-            "unknown version 1",
-            g -> g.policy("Application", "Readers", 1, ByteString.fromHex("0801"))),
-        wrong(
-            "a policy without a rule",
-            "a rule is empty",
-            g -> g.policy("Application", "Readers", 1, ByteString.EMPTY)),
-        wrong(
-            "a policy without principals",
-            "principal 0 of 0",
-            g -> g.policy("Application", "Readers", 1, ByteString.fromHex("12020800"))),
-        wrong(
-            "an unknown implicit meta rule",
-            "unknown rule 9",
-            g -> g.policy("Application", "Readers", 3, ByteString.fromHex("1009"))));
+  @Test
+  void invalidStructureIsRejected() {
+    ConfigGroup empty = ConfigGroup.getDefaultInstance();
+
+    assertRejected(GENESIS.header(h -> h.setChannelId("My")), "not a valid channel name");
+    assertRejected(GENESIS.config(c -> c.clearChannelGroup()), "no channel group");
+    assertRejected(GENESIS.group("", g -> g.removeGroups("Orderer")), "no group Orderer");
+    assertRejected(GENESIS.group("", g -> g.removeGroups("Application")), "no group Application");
+    assertRejected(GENESIS.group("", g -> g.putGroups("Other", empty)), "unknown group 'Other'");
+    assertRejected(GENESIS.group(ORG, g -> g.putGroups("Below", empty)), "unknown group 'Below'");
   }
 
-  /** What Fabric's peers accept, too; otherwise the ledger would end at such a configuration. */
-  @TestFactory
-  Stream<DynamicTest> unusualConfigurationIsAccepted() {
-    return Stream.of(
-        right(
-            "consenters beside the group of the orderers",
-            g -> g.value("", "Orderers", Orderers.getDefaultInstance())),
-        right(
-            "experimental capabilities",
-            g ->
-                g.value(
-                    "Application",
-                    "Capabilities",
-                    capabilities(
-                        "V1_1_PVTDATA_EXPERIMENTAL", "V1_1_RESOURCETREE_EXPERIMENTAL", "V2_0"))),
-        right(
-            "orderers with an empty list of capabilities",
-            g -> g.value("Orderer", "Capabilities", capabilities())),
-        right("a timeout without digits before the point", g -> batchTimeout(g, ".5s")),
-        right("a timeout without digits behind the point", g -> batchTimeout(g, "1.s")),
-        right("a timeout with a sign", g -> batchTimeout(g, "+1m30s")),
-        right("a timeout with the Greek letter", g -> batchTimeout(g, "500\u03bcs")));
+  @Test
+  void unknownOrMalformedValueIsRejected() {
+    for (String group : List.of("", "Application", "Orderer")) {
+      assertRejected(GENESIS.rawValue(group, "X", ByteString.EMPTY), "unknown value 'X'");
+    }
+    assertRejected(
+        GENESIS.rawValue(ORG, "Endpoints", ByteString.EMPTY), "unknown value 'Endpoints'");
+    assertRejected(
+        GENESIS.rawValue("", "HashingAlgorithm", MALFORMED), "malformed value HashingAlgorithm");
   }
 
-  private static FabricGenesisBlock batchTimeout(FabricGenesisBlock block, String timeout) {
-    return block.value(
+  @Test
+  void unsupportedHashingIsRejected() {
+    var md5 = HashingAlgorithm.newBuilder().setName("MD5").build();
+    var tree = BlockDataHashingStructure.newBuilder().setWidth(2).build();
+
+    assertRejected(GENESIS.value("", "HashingAlgorithm", md5), "unknown hashing algorithm 'MD5'");
+    assertRejected(GENESIS.value("", "BlockDataHashingStructure", tree), "hashed as a tree");
+  }
+
+  @Test
+  void unknownOrInsufficientCapabilitiesAreRejected() {
+    ACLs acls = ACLs.newBuilder().putAcls("x", APIResource.getDefaultInstance()).build();
+
+    assertRejected(capabilities("", "V9_9"), "unknown channel capability V9_9");
+    assertRejected(capabilities("", "V1_3"), "older than V1_4_3");
+    assertRejected(capabilities("Application", "V9_9"), "unknown application capability V9_9");
+    assertRejected(GENESIS.withoutValue("Orderer", "Capabilities"), "its orderers have none");
+    assertRejected(capabilities("Application", "V1_1").value("Application", "ACLs", acls), "ACLs");
+  }
+
+  @Test
+  void invalidBatchSettingsAreRejected() {
+    BatchSize preferredAboveMaximum =
+        BatchSize.newBuilder()
+            .setMaxMessageCount(1)
+            .setAbsoluteMaxBytes(1)
+            .setPreferredMaxBytes(2)
+            .build();
+
+    assertRejected(GENESIS.rawValue("Orderer", "BatchSize", ByteString.EMPTY), "BatchSize");
+    assertRejected(GENESIS.value("Orderer", "BatchSize", preferredAboveMaximum), "BatchSize");
+    assertRejected(batchTimeout("0s"), "invalid BatchTimeout '0s'");
+    assertRejected(batchTimeout(".s"), "invalid BatchTimeout '.s'");
+  }
+
+  @Test
+  void newestChannelLevelRequiresOrdererEndpointsPerOrganization() {
+    FabricGenesisBlock v3 = capabilities("", "V3_0");
+
+    assertRejected(v3.value("", "OrdererAddresses", addresses("a:1")), "not allowed with V3_0");
+    assertRejected(
+        v3.withoutValue("", "OrdererAddresses").withoutValue("Orderer/OrdererOrg", "Endpoints"),
+        "needs Endpoints");
+  }
+
+  @Test
+  void invalidMspIsRejected() {
+    ByteString namesake = FabricMSPConfig.newBuilder().setName("OrdererMSP").build().toByteString();
+
+    assertRejected(GENESIS.withoutValue(ORG, "MSP"), "no value MSP");
+    assertRejected(msp(MALFORMED), "malformed MSP");
+    assertRejected(msp(ByteString.EMPTY), "without a name");
+    assertRejected(msp(namesake), "OrdererMSP has two different MSPs");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, '', /Channel/Application/Readers has the unknown type 0",
+    "3, 01, /Channel/Application/Readers",
+    "1, 0801, unknown version 1",
+    "1, '', a rule is empty",
+    "1, 12020800, principal 0 of 0",
+    "3, 1009, unknown rule 9"
+  })
+  void invalidPolicyIsRejected(int type, String hex, String reason) {
+    assertRejected(GENESIS.policy("Application", "Readers", type, ByteString.fromHex(hex)), reason);
+  }
+
+  /** Fabric peers accept these too. Rejecting one would stop the ledger at its block. */
+  @Test
+  void unusualConfigurationIsAccepted() {
+    read(GENESIS.value("", "Orderers", Orderers.getDefaultInstance()));
+    read(
+        capabilities(
+            "Application", "V1_1_PVTDATA_EXPERIMENTAL", "V1_1_RESOURCETREE_EXPERIMENTAL", "V2_0"));
+    read(capabilities("Orderer"));
+    for (String timeout : List.of(".5s", "1.s", "+1m30s", "500\u03bcs")) {
+      read(batchTimeout(timeout));
+    }
+  }
+
+  private static FabricGenesisBlock batchTimeout(String timeout) {
+    return GENESIS.value(
         "Orderer", "BatchTimeout", BatchTimeout.newBuilder().setTimeout(timeout).build());
   }
 
-  private static DynamicTest right(String name, UnaryOperator<FabricGenesisBlock> change) {
-    return DynamicTest.dynamicTest(
-        name, () -> assertThat(read(change.apply(FabricGenesisBlock.open()).bytes())).isNotNull());
+  private static FabricGenesisBlock msp(ByteString content) {
+    return GENESIS.value(ORG, "MSP", MSPConfig.newBuilder().setConfig(content).build());
   }
 
   /** {@code configtxgen} writes whatever follows the word ANY. */
@@ -490,17 +386,14 @@ class ConfigBlocksTest {
 
   private static void assertSubPolicy(String path, String fromGroup) {
     ByteString any = ImplicitMetaPolicy.newBuilder().setSubPolicy(path).build().toByteString();
-    ChannelConfig config =
-        read(FabricGenesisBlock.open().policy("Application", "Readers", 3, any).bytes());
+    ChannelConfig config = read(GENESIS.policy("Application", "Readers", 3, any));
 
     assertThat(config.rules().policies().group("Application").policies().get("Readers"))
         .isEqualTo(new Policy.OfGroups(fromGroup, Policy.Share.ANY));
   }
 
-  private static DynamicTest wrong(
-      String name, String message, UnaryOperator<FabricGenesisBlock> change) {
-    return DynamicTest.dynamicTest(
-        name, () -> assertRejected(change.apply(FabricGenesisBlock.open()).bytes(), message));
+  private static void assertRejected(FabricGenesisBlock block, String message) {
+    assertRejected(block.bytes(), message);
   }
 
   private static void assertRejected(Bytes block, String message) {
@@ -513,5 +406,9 @@ class ConfigBlocksTest {
 
   private static ChannelConfig read(Bytes block) {
     return ConfigBlocks.read(block).orElseThrow();
+  }
+
+  private static ChannelConfig read(FabricGenesisBlock block) {
+    return read(block.bytes());
   }
 }
