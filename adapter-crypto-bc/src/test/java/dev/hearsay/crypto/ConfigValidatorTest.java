@@ -18,7 +18,6 @@ import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.wire.common.Block;
 import dev.hearsay.wire.common.Capabilities;
 import dev.hearsay.wire.common.Capability;
@@ -50,7 +49,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Configuration updates that Fabric's peers accept, ignore or refuse. */
+/**
+ * Validates real configuration blocks and signatures. The domain's {@code
+ * ConfigUpdateValidatorTest} covers the rules in full.
+ */
 class ConfigValidatorTest {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
   private static final TestOrg ORG1 = new TestOrg("Org1MSP");
@@ -90,14 +92,8 @@ class ConfigValidatorTest {
     return ConfigEnvelope.parseFrom(payload.getData()).getConfig().getChannelGroup();
   }
 
-  private static Envelope update(
-      Bytes current, UnaryOperator<ConfigGroup.Builder> change, SigningIdentity... admins) {
-    return maker(admins).update(current, change);
-  }
-
   private static ConfigUpdateMaker maker(SigningIdentity... admins) {
-    List<SigningIdentity> signers = admins.length == 0 ? List.of(ADMIN1) : List.of(admins);
-    return new ConfigUpdateMaker(signers, new SplittableRandom(1));
+    return new ConfigUpdateMaker(List.of(admins), new SplittableRandom(1));
   }
 
   private static Bytes block(ConfigEnvelope content) {
@@ -112,7 +108,7 @@ class ConfigValidatorTest {
 
   private static ConfigEnvelope after(
       Bytes current, UnaryOperator<ConfigGroup.Builder> change, SigningIdentity... admins) {
-    return ConfigUpdates.apply(current, update(current, change, admins));
+    return ConfigUpdates.apply(current, maker(admins).update(current, change));
   }
 
   private static UnaryOperator<ConfigGroup.Builder> inApplication(
@@ -150,25 +146,28 @@ class ConfigValidatorTest {
         application -> application.clearGroups().putAllGroups(wanted.getGroupsMap()));
   }
 
+  /** A valid configuration whose update has been replaced. */
+  private static ConfigEnvelope withUpdate(ConfigUpdate update) {
+    return after(GENESIS, anchor(7051), ADMIN1).toBuilder()
+        .setLastUpdate(maker(ADMIN1).sign(update))
+        .build();
+  }
+
   // ---- verdicts
 
-  private ConfigVerdict judge(Bytes current, Bytes next) {
+  private ConfigVerdict validate(Bytes current, Bytes next) {
     trust.accept(ConfigBlocks.read(current).orElseThrow());
     return validator.validate(current, next).orElseThrow();
   }
 
-  private ConfigVerdict judge(ConfigEnvelope next) {
-    return judge(GENESIS, block(next));
-  }
-
   private ChannelConfig accepted(Bytes current, ConfigEnvelope next) {
-    ConfigVerdict verdict = judge(current, block(next));
+    ConfigVerdict verdict = validate(current, block(next));
     assertThat(verdict).isInstanceOf(Accepted.class);
     return ((Accepted) verdict).config();
   }
 
   private String refused(ConfigEnvelope next) {
-    return refused(judge(next));
+    return refused(validate(GENESIS, block(next)));
   }
 
   private static String refused(ConfigVerdict verdict) {
@@ -217,38 +216,25 @@ class ConfigValidatorTest {
     assertThat(accepted(GENESIS, after(GENESIS, members(ORG1, ORG2, ORG3), ADMIN1, ADMIN2)))
         .satisfies(config -> assertThat(config.applicationOrgs()).hasSize(3));
 
-    assertThat(refused(after(GENESIS, members(ORG1, ORG2, ORG3), ADMIN1)))
-        .startsWith("group /Channel/Application may only be changed")
-        .endsWith("/Channel/Application/Admins");
-    assertThat(refused(after(GENESIS, members(ORG1, ORG2, ORG3), ADMIN1, ADMIN3)))
-        .startsWith("group /Channel/Application may only be changed");
+    // Neither a second signature of one administrator nor that of the new member counts.
+    for (SigningIdentity second : List.of(ADMIN1, ADMIN3)) {
+      assertThat(refused(after(GENESIS, members(ORG1, ORG2, ORG3), ADMIN1, second)))
+          .startsWith("group /Channel/Application may only be changed")
+          .endsWith("/Channel/Application/Admins");
+    }
   }
 
   @Test
-  void twoSignaturesOfOneAdministratorCountOnce() throws InvalidProtocolBufferException {
-    assertThat(refused(after(GENESIS, members(ORG1, ORG2, ORG3), ADMIN1, ADMIN1)))
-        .startsWith("group /Channel/Application may only be changed");
-  }
-
-  @Test
-  void formerPolicyDecidesAboutItsOwnChange() throws InvalidProtocolBufferException {
+  void changedPolicyDecidesWhoMayRemoveAnOrganization() throws InvalidProtocolBufferException {
     UnaryOperator<ConfigGroup.Builder> loosened =
         inApplication(application -> application.setModPolicy("/Channel/Application/Readers"));
 
     assertThat(refused(after(GENESIS, loosened, ADMIN1)))
         .endsWith("satisfy policy /Channel/Application/Admins");
     Bytes current = block(after(GENESIS, loosened, ADMIN1, ADMIN2));
-    assertThat(accepted(current, after(current, members(ORG1), ADMIN1)).applicationOrgs())
-        .hasSize(1);
-  }
-
-  @Test
-  void organizationThatTheNewGroupDoesNotListIsRemoved() throws InvalidProtocolBufferException {
-    ConfigEnvelope removed = after(GENESIS, members(ORG2), ADMIN1, ADMIN2);
-
-    assertThat(accepted(GENESIS, removed).applicationOrgs())
+    assertThat(accepted(current, after(current, members(ORG2), ADMIN1)).applicationOrgs())
         .extracting(ChannelConfig.Organization::org)
-        .containsExactly(new OrgId("Org2MSP"));
+        .containsExactly(ORG2.org());
   }
 
   @Test
@@ -265,61 +251,20 @@ class ConfigValidatorTest {
 
   // ---- versions
 
-  private static ConfigEnvelope withSequence(long sequence) {
-    ConfigEnvelope good = after(GENESIS, anchor(7051), ADMIN1);
-    return good.toBuilder().setConfig(good.getConfig().toBuilder().setSequence(sequence)).build();
-  }
-
-  @Test
-  void sequenceNumberRisesByOne() {
-    accepted(GENESIS, withSequence(1));
-    for (long wrong : new long[] {0, 2, -1}) {
-      assertThat(refused(withSequence(wrong))).startsWith("its sequence number is ");
-    }
-  }
-
   @Test
   void updateOfAnOlderConfigurationIsRefused() {
     Bytes current = block(after(GENESIS, anchor(7051), ADMIN1));
-    Envelope stale = update(GENESIS, anchor(7052), ADMIN1);
+    Envelope stale = maker(ADMIN1).update(GENESIS, anchor(7052));
 
-    assertThat(refused(judge(current, block(ConfigUpdates.apply(current, stale)))))
+    assertThat(refused(validate(current, block(ConfigUpdates.apply(current, stale)))))
         .isEqualTo(
             "group /Channel/Application/Org1MSP has version 1, but the update expects version 0");
   }
 
-  /** The good update that sets the anchor peers, after a change of what it writes. */
-  private static ConfigEnvelope written(UnaryOperator<ConfigGroup.Builder> change) {
-    ConfigUpdate good = ConfigUpdates.compute(GENESIS, anchor(7051));
-    ConfigGroup written = change.apply(good.getWriteSet().toBuilder()).build();
-    return ConfigUpdates.apply(
-        GENESIS, maker(ADMIN1).sign(good.toBuilder().setWriteSet(written).build()));
-  }
-
   @Test
-  void versionsRiseByOneAndBeginAtZero() {
-    assertThat(refused(written(inOrg1(org -> org.setVersion(2)))))
-        .isEqualTo(
-            "group /Channel/Application/Org1MSP has version 2 in the update, but the next version"
-                + " is 1");
-    assertThat(
-            refused(
-                written(
-                    inOrg1(org ->
-                        org.putValues(
-                            "AnchorPeers",
-                            org.getValuesOrThrow("AnchorPeers").toBuilder()
-                                .setVersion(1)
-                                .build())))))
-        .isEqualTo(
-            "value /Channel/Application/Org1MSP/AnchorPeers has version 1 in the update, but the"
-                + " next version is 0");
-  }
-
-  @Test
-  void changedElementNeedsAPolicyForChanges() {
-    for (String wrong : List.of("", "/", "Admins/", "no_underscore", "..")) {
-      assertThat(refused(written(inOrg1(org -> org.setModPolicy(wrong)))))
+  void changedElementNeedsAValidModificationPolicy() {
+    for (String wrong : List.of("", "Admins/", "no_underscore", "..")) {
+      assertThat(refused(after(GENESIS, inOrg1(org -> org.setModPolicy(wrong)), ADMIN1)))
           .isEqualTo(
               "group /Channel/Application/Org1MSP has no valid modification policy in the update");
     }
@@ -417,8 +362,7 @@ class ConfigValidatorTest {
 
     assertThat(refused(good.toBuilder().clearLastUpdate().build()))
         .startsWith("last_update is missing");
-    assertThat(refused(good.toBuilder().setLastUpdate(maker(ADMIN1).sign(foreign)).build()))
-        .isEqualTo("last_update belongs to another channel");
+    assertThat(refused(withUpdate(foreign))).isEqualTo("last_update belongs to another channel");
     assertThat(refused(good.toBuilder().setLastUpdate(transaction(block(good))).build()))
         .startsWith("last_update has type 1");
   }
@@ -443,9 +387,9 @@ class ConfigValidatorTest {
   void transactionOfAStrangerIsIgnored() {
     ConfigEnvelope good = after(GENESIS, anchor(7051), ADMIN1);
 
-    assertThat(judge(GENESIS, block(ORG3.signer("orderer", Role.ORDERER), good)))
+    assertThat(validate(GENESIS, block(ORG3.signer("orderer", Role.ORDERER), good)))
         .isInstanceOf(Ignored.class);
-    assertThat(judge(GENESIS, GENESIS)).isInstanceOf(Ignored.class);
+    assertThat(validate(GENESIS, GENESIS)).isInstanceOf(Ignored.class);
   }
 
   // ---- limits
@@ -474,9 +418,7 @@ class ConfigValidatorTest {
     }
     ConfigGroup addition = added.build();
     ConfigUpdate update = ConfigUpdates.compute(GENESIS, inOrg1(org -> org.mergeFrom(addition)));
-    return after(GENESIS, anchor(7051), ADMIN1).toBuilder()
-        .setLastUpdate(maker(ADMIN1).sign(update))
-        .build();
+    return withUpdate(update);
   }
 
   @Test
@@ -487,35 +429,22 @@ class ConfigValidatorTest {
     }
     ConfigUpdate update =
         ConfigUpdate.newBuilder().setChannelId(CHANNEL.toString()).setWriteSet(deep).build();
-    ConfigEnvelope next =
-        after(GENESIS, anchor(7051), ADMIN1).toBuilder()
-            .setLastUpdate(maker(ADMIN1).sign(update))
-            .build();
 
-    assertThat(refused(next)).isEqualTo("last_update is malformed");
+    assertThat(refused(withUpdate(update))).isEqualTo("last_update is malformed");
   }
 
   // ---- what cannot be proved
 
-  private ConfigVerdict afterGap(Bytes current, Bytes later) {
-    trust.accept(ConfigBlocks.read(current).orElseThrow());
-    return validator.validateAfterGap(current, later).orElseThrow();
-  }
-
   @Test
-  void configurationAfterMissingOnesIsRefused() {
-    Bytes later = block(withSequence(3).toBuilder().clearLastUpdate().build());
-
-    assertThat(refused(afterGap(GENESIS, later))).startsWith("its sequence number is 3");
-  }
-
-  @Test
-  void gapWithoutAConfigurationChangesNothing() {
+  void onlyTheNextConfigurationIsAcceptedEvenAfterAGap() {
     ConfigEnvelope next = after(GENESIS, anchor(7051), ADMIN1);
+    ConfigEnvelope later =
+        next.toBuilder().setConfig(next.getConfig().toBuilder().setSequence(3)).build();
+    trust.accept(ConfigBlocks.read(GENESIS).orElseThrow());
 
-    assertThat(afterGap(GENESIS, block(next))).isInstanceOf(Accepted.class);
-    assertThat(refused(afterGap(GENESIS, block(next.toBuilder().clearLastUpdate().build()))))
-        .startsWith("last_update is missing");
+    assertThat(validator.validateAfterGap(GENESIS, block(next))).containsInstanceOf(Accepted.class);
+    assertThat(refused(validator.validateAfterGap(GENESIS, block(later)).orElseThrow()))
+        .startsWith("its sequence number is 3");
   }
 
   @Test

@@ -85,12 +85,7 @@ final class TrustRegistryTest {
     join(CHANNEL);
     Bytes signature = foreign.key().sign(MESSAGE);
     assertThat(service.verify(foreign.identity(), signature, MESSAGE)).isTrue();
-    Certificate certificate = certificate(foreign);
-    MspConfiguration revoking =
-        org2.configuration(
-            List.of(org2.root().certificate()),
-            List.of(),
-            List.of(org2.root().revocationList(List.of(certificate.serial()), TestOrg.BEGIN)));
+    MspConfiguration revoking = revoking(org2, foreign);
     trust.accept(config(CHANNEL, List.of(org1.inChannel(), org2.inChannel(revoking)), List.of()));
     assertThat(service.verify(foreign.identity(), signature, MESSAGE)).isFalse();
     assertThat(rejection(foreign.identity().identity())).contains(Rejection.REVOKED_IDENTITY);
@@ -102,14 +97,14 @@ final class TrustRegistryTest {
   void memberRevokedInOneChannelIsStillValidInAnother() {
     join(CHANNEL);
     join(OTHER);
-    MspConfiguration revoking =
-        org2.configuration(
-            List.of(org2.root().certificate()),
-            List.of(),
-            List.of(
-                org2.root().revocationList(List.of(certificate(foreign).serial()), TestOrg.BEGIN)));
+    MspConfiguration revoking = revoking(org2, foreign);
     trust.accept(config(OTHER, List.of(org2.inChannel(revoking)), List.of()));
     assertThat(rejection(foreign.identity().identity())).isEmpty();
+  }
+
+  private static MspConfiguration revoking(TestOrg org, SigningIdentity member) {
+    Bytes list = org.root().revocationList(List.of(certificate(member).serial()), TestOrg.BEGIN);
+    return org.configuration(List.of(org.root().certificate()), List.of(), List.of(list));
   }
 
   private static Certificate certificate(SigningIdentity identity) {
@@ -120,10 +115,7 @@ final class TrustRegistryTest {
   @Test
   void ownMspDecidesAboutMembersOfTheOwnOrganization() {
     SigningIdentity otherPeer = org1.signer("peer1", Role.PEER);
-    Bytes list =
-        org1.root().revocationList(List.of(certificate(otherPeer).serial()), TestOrg.BEGIN);
-    MspConfiguration revoking =
-        org1.configuration(List.of(org1.root().certificate()), List.of(), List.of(list));
+    MspConfiguration revoking = revoking(org1, otherPeer);
     TrustRegistry strict = registry(Msp.of(revoking, Providers.AUTO), List.of());
     strict.accept(config(CHANNEL, List.of(org1.inChannel()), List.of()));
     MessageCryptoService otherService =

@@ -28,6 +28,7 @@ final class FabricBlockVerifierTest {
 
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
   private static final long NUMBER = 7;
+  private static final String UNSATISFIED = "do not satisfy the channel's policy";
 
   private final TestOrg orderers = new TestOrg("OrdererMSP");
   private final Msp msp = orderers.msp();
@@ -39,19 +40,23 @@ final class FabricBlockVerifierTest {
     return TestBlocks.unsigned(NUMBER, List.of(transactions));
   }
 
+  private Block signedBlock(ByteString... transactions) {
+    return TestBlocks.signed(block(transactions), List.of(orderer));
+  }
+
   private static ByteString transaction() {
     return TestBlocks.transaction(CHANNEL, TestBlocks.TRANSACTION);
   }
 
   @Test
   void blockSignedByAnOrdererIsValid() {
-    assertValid(TestBlocks.signed(block(transaction(), transaction()), List.of(orderer)));
+    assertValid(signedBlock(transaction(), transaction()));
     assertValid(TestBlocks.signed(block(transaction()), List.of(peer, orderer)));
   }
 
   @Test
   void paddedBlockIsRejected() {
-    Block good = TestBlocks.signed(block(transaction()), List.of(orderer));
+    Block good = signedBlock(transaction());
     ByteString padding = ByteString.copyFrom(new byte[100_000]);
     UnknownFieldSet unknown =
         UnknownFieldSet.newBuilder()
@@ -95,7 +100,7 @@ final class FabricBlockVerifierTest {
 
   @Test
   void headerIsVerifiedWithoutTheTransactions() {
-    Block signed = TestBlocks.signed(block(transaction()), List.of(orderer));
+    Block signed = signedBlock(transaction());
     Block header = signed.toBuilder().clearData().build();
     Block unsigned = header.toBuilder().clearMetadata().build();
 
@@ -120,7 +125,7 @@ final class FabricBlockVerifierTest {
 
   @Test
   void noConfigurationMakesADamagedBlockValid() {
-    Block good = TestBlocks.signed(block(transaction()), List.of(orderer));
+    Block good = signedBlock(transaction());
     Block.Builder damaged = good.toBuilder();
     damaged.getDataBuilder().addData(transaction());
 
@@ -133,7 +138,7 @@ final class FabricBlockVerifierTest {
 
   @Test
   void numberMustBeTheClaimedOne() {
-    Block good = TestBlocks.signed(block(transaction()), List.of(orderer));
+    Block good = signedBlock(transaction());
     assertThat(verifier.verify(NUMBER + 1, bytes(good)))
         .isEqualTo(new BlockVerdict.Refused("it was sent as block 8 but has the number 7"));
   }
@@ -146,14 +151,11 @@ final class FabricBlockVerifierTest {
 
   @Test
   void transactionsMustBelongToTheChannel() {
-    assertRejected(TestBlocks.signed(block(), List.of(orderer)), "contains no transaction");
+    assertRejected(signedBlock(), "contains no transaction");
     ByteString other = TestBlocks.transaction(ChannelId.of("other"), TestBlocks.TRANSACTION);
-    assertRejected(
-        TestBlocks.signed(block(other), List.of(orderer)), "does not belong to channel mychannel");
+    assertRejected(signedBlock(other), "does not belong to channel mychannel");
     ByteString nonsense = ByteString.copyFromUtf8("nonsense");
-    assertRejected(
-        TestBlocks.signed(block(nonsense), List.of(orderer)),
-        "does not belong to channel mychannel");
+    assertRejected(signedBlock(nonsense), "does not belong to channel mychannel");
   }
 
   @Test
@@ -174,10 +176,10 @@ final class FabricBlockVerifierTest {
             swapped(envelope),
             ByteString.copyFromUtf8("nonsense"),
             ByteString.EMPTY)) {
-      assertRejected(TestBlocks.signed(block(transaction(), bad), List.of(orderer)), "malformed");
+      assertRejected(signedBlock(transaction(), bad), "malformed");
     }
     ByteString withUnknownField = transaction().concat(ByteString.fromHex("9a0602aabb"));
-    assertValid(TestBlocks.signed(block(transaction(), withUnknownField), List.of(orderer)));
+    assertValid(signedBlock(transaction(), withUnknownField));
   }
 
   private static Envelope envelope(ByteString transaction) {
@@ -201,14 +203,13 @@ final class FabricBlockVerifierTest {
   void configurationNeedsNoClientSignature() {
     ByteString config = TestBlocks.transaction(CHANNEL, TestBlocks.CONFIG);
     ByteString unsigned = envelope(config).toBuilder().clearSignature().build().toByteString();
-    assertValid(TestBlocks.signed(block(unsigned), List.of(orderer)));
-    assertRejected(
-        TestBlocks.signed(block(unsigned, transaction()), List.of(orderer)), "malformed");
+    assertValid(signedBlock(unsigned));
+    assertRejected(signedBlock(unsigned, transaction()), "malformed");
   }
 
   @Test
   void dataHashMustMatchTheTransactions() {
-    Block good = TestBlocks.signed(block(transaction()), List.of(orderer));
+    Block good = signedBlock(transaction());
     Block more =
         good.toBuilder().setData(good.getData().toBuilder().addData(transaction())).build();
     assertRejected(more, "data hash");
@@ -216,15 +217,10 @@ final class FabricBlockVerifierTest {
 
   @Test
   void signaturesOfOthersAreNotAccepted() {
-    assertRejected(
-        TestBlocks.signed(block(transaction()), List.of(peer)),
-        "do not satisfy the channel's policy");
-    assertRejected(
-        TestBlocks.signed(block(transaction()), List.of()), "do not satisfy the channel's policy");
+    assertRejected(TestBlocks.signed(block(transaction()), List.of(peer)), UNSATISFIED);
+    assertRejected(TestBlocks.signed(block(transaction()), List.of()), UNSATISFIED);
     SigningIdentity unrelated = new TestOrg("OrdererMSP").signer("orderer0", Role.ORDERER);
-    assertRejected(
-        TestBlocks.signed(block(transaction()), List.of(unrelated)),
-        "do not satisfy the channel's policy");
+    assertRejected(TestBlocks.signed(block(transaction()), List.of(unrelated)), UNSATISFIED);
   }
 
   @Test
@@ -232,17 +228,14 @@ final class FabricBlockVerifierTest {
     Block.Builder other = TestBlocks.unsigned(NUMBER + 1, List.of(transaction()));
     MetadataSignature foreign = TestBlocks.signature(other, orderer);
     Metadata metadata = Metadata.newBuilder().addSignatures(foreign).build();
-    assertRejected(
-        TestBlocks.with(block(transaction()), metadata).build(),
-        "do not satisfy the channel's policy");
+    assertRejected(TestBlocks.with(block(transaction()), metadata).build(), UNSATISFIED);
     Block.Builder block = block(transaction());
     Metadata otherValue =
         Metadata.newBuilder()
             .setValue(ByteString.copyFromUtf8("another value"))
             .addSignatures(TestBlocks.signature(block, orderer))
             .build();
-    assertRejected(
-        TestBlocks.with(block, otherValue).build(), "do not satisfy the channel's policy");
+    assertRejected(TestBlocks.with(block, otherValue).build(), UNSATISFIED);
   }
 
   @Test

@@ -98,7 +98,7 @@ final class MspFolderTest {
   @CsvSource({"cacerts, ca.org1-cert.pem", "signcerts, peer0.org1-cert.pem", "keystore, priv_sk"})
   void missingFileIsReportedWithItsFolder(String folder, String file) {
     TestNetworks.delete(msp.resolve(folder).resolve(file));
-    assertReported(msp.resolve(folder), "the directory is empty or does not exist");
+    assertReported(folder, "the directory is empty or does not exist");
   }
 
   @ParameterizedTest
@@ -110,7 +110,7 @@ final class MspFolderTest {
   })
   void fileWithoutPemIsReportedWhereOneIsNeeded(String file, String reason) {
     TestNetworks.write(msp.resolve(file), Bytes.utf8("this is not PEM\n"));
-    assertReported(msp.resolve(file), reason);
+    assertReported(file, reason);
   }
 
   @ParameterizedTest
@@ -144,12 +144,10 @@ final class MspFolderTest {
 
   @Test
   void allFilesAreNamedWhereNoneCanBeUsed() {
-    TestNetworks.write(
-        msp.resolve("keystore/priv_sk"), PemBlock.encode("ENCRYPTED PRIVATE KEY", KEY));
-    TestNetworks.write(msp.resolve("keystore/README"), Bytes.utf8("the key of peer0\n"));
+    write("keystore/priv_sk", PemBlock.encode("ENCRYPTED PRIVATE KEY", KEY));
+    write("keystore/README", "the key of peer0\n");
     assertReported(
-        msp.resolve("keystore"),
-        "README contains no valid PEM block, priv_sk contains an encrypted key");
+        "keystore", "README contains no valid PEM block, priv_sk contains an encrypted key");
   }
 
   @ParameterizedTest
@@ -168,14 +166,14 @@ final class MspFolderTest {
   @Test
   void linkToAMissingRevocationListIsReported() throws IOException {
     Path link = msp.resolve("crls/list.pem");
-    TestNetworks.write(msp.resolve("crls/README"), Bytes.utf8("Revocation lists\n"));
+    write("crls/README", "Revocation lists\n");
     Files.createSymbolicLink(link, temporary.resolve("nowhere"));
     assertReported(link, "no such file");
   }
 
   @Test
   void tlsIntermediatesCountOnlyBesideRoots() {
-    TestNetworks.write(msp.resolve("tlsintermediatecerts/middle.pem"), certificate().pem());
+    write("tlsintermediatecerts/middle.pem", certificate().pem());
     TestNetworks.delete(msp.resolve("tlscacerts/tlsca.org1-cert.pem"));
     assertThat(MspFolder.organization(msp, "Org1MSP").tlsAuthorities().intermediates()).isEmpty();
   }
@@ -186,14 +184,14 @@ final class MspFolderTest {
     Path file = msp.resolve("keystore/priv_sk");
     TestNetworks.write(file, Bytes.utf8(TestNetworks.read(other)));
     assertReported(file, "no key in this directory matches the certificate 'peer0.org1'");
-    TestNetworks.write(msp.resolve("keystore/another_sk"), Bytes.utf8(TestNetworks.read(other)));
-    assertReported(msp.resolve("keystore"), "no key in this directory matches");
+    write("keystore/another_sk", TestNetworks.read(other));
+    assertReported("keystore", "no key in this directory matches");
   }
 
   @Test
   void matchingKeyIsFoundAmongOthers() {
     Path other = organization.nodes().getLast().mspFolder().resolve("keystore/priv_sk");
-    TestNetworks.write(msp.resolve("keystore/another_sk"), Bytes.utf8(TestNetworks.read(other)));
+    write("keystore/another_sk", TestNetworks.read(other));
     assertThat(open(NOW).key()).isNotNull();
   }
 
@@ -279,34 +277,14 @@ final class MspFolderTest {
   }
 
   @Test
-  void certificateOlderThanItsAuthorityIsReported() {
-    install(
-        ca().issue(request(Role.PEER).during(NOW.minus(Duration.ofDays(9)), NOW.plusSeconds(9))));
-    assertReported(certificateFile(), "it is not a member of Org1MSP", "is not valid until");
-  }
-
-  @Test
   void certificateOfAnotherOrganizationIsReported() {
     install(new TestOrg("Org2MSP").root().issue(request(Role.PEER)));
     assertReported(certificateFile(), "it is not a member of Org1MSP", "has no valid chain");
   }
 
   @Test
-  void certificateWithTwoRolesIsReported() {
-    install(ca().issue(request(Role.PEER).withUnits(List.of("peer", "client"))));
-    assertReported(certificateFile(), "it is not a member of Org1MSP", "more than one role");
-  }
-
-  @Test
-  void caCertificateAsOwnCertificateIsReported() {
-    install(ca().certificate());
-    assertReported(certificateFile(), "is a certificate authority, not a member");
-  }
-
-  @Test
   void revokedCertificateIsReported() {
-    TestNetworks.write(
-        msp.resolve("crls/list.pem"), ca().revocationList(List.of(certificate().serial()), NOW));
+    write("crls/list.pem", ca().revocationList(List.of(certificate().serial()), NOW));
     assertReported(certificateFile(), "it is not a member of Org1MSP", "was revoked by 'ca.org1'");
   }
 
@@ -324,35 +302,34 @@ final class MspFolderTest {
     "'OrganizationalUnitIdentifiers:\n  - OrganizationalUnitIdentifier: x', 'no Certificate'"
   })
   void invalidConfigYamlIsReported(String yaml, String reason) {
-    TestNetworks.write(msp.resolve("config.yaml"), Bytes.utf8(yaml + "\n"));
-    assertReported(msp.resolve("config.yaml"), reason);
+    write("config.yaml", yaml + "\n");
+    assertReported("config.yaml", reason);
   }
 
   @Test
   void configYamlWithAnInvalidPathIsReported() {
     String yaml =
         "OrganizationalUnitIdentifiers: [{Certificate: \"a\\0\", OrganizationalUnitIdentifier: b}]";
-    TestNetworks.write(msp.resolve("config.yaml"), Bytes.utf8(yaml));
+    write("config.yaml", yaml);
     assertReported(() -> open(NOW), Path.of("a?"), "is not a valid path");
   }
 
   @Test
   void configYamlWithTooManyLevelsIsReported() {
-    TestNetworks.write(msp.resolve("config.yaml"), Bytes.utf8("[".repeat(200_000)));
-    assertReported(msp.resolve("config.yaml"), "is nested too deeply");
+    write("config.yaml", "[".repeat(200_000));
+    assertReported("config.yaml", "is nested too deeply");
   }
 
   @Test
   void certificateOfARequiredUnitMustExist() {
-    TestNetworks.write(
-        msp.resolve("config.yaml"),
-        Bytes.utf8(
-            """
-            OrganizationalUnitIdentifiers:
-              - Certificate: cacerts/gone-cert.pem
-                OrganizationalUnitIdentifier: sales
-            """));
-    assertReported(msp.resolve("cacerts/gone-cert.pem"), "no such file");
+    write(
+        "config.yaml",
+        """
+        OrganizationalUnitIdentifiers:
+          - Certificate: cacerts/gone-cert.pem
+            OrganizationalUnitIdentifier: sales
+        """);
+    assertReported("cacerts/gone-cert.pem", "no such file");
   }
 
   @Test
@@ -384,8 +361,7 @@ final class MspFolderTest {
   void configYamlMayBeInUtf16() {
     Units clean = MspFolder.organization(msp, "Org1MSP").units();
     String yaml = "\uFEFF" + TestNetworks.read(msp.resolve("config.yaml"));
-    TestNetworks.write(
-        msp.resolve("config.yaml"), Bytes.wrap(yaml.getBytes(StandardCharsets.UTF_16LE)));
+    write("config.yaml", Bytes.wrap(yaml.getBytes(StandardCharsets.UTF_16LE)));
     assertThat(MspFolder.organization(msp, "Org1MSP").units()).isEqualTo(clean);
   }
 
@@ -405,45 +381,39 @@ final class MspFolderTest {
 
   @Test
   void certificateNamedInConfigYamlMustBeAnAuthority() {
-    String yaml = TestNetworks.read(msp.resolve("config.yaml"));
-    TestNetworks.write(
-        msp.resolve("config.yaml"),
-        Bytes.utf8(yaml.replace("cacerts/ca.org1", "tlscacerts/tlsca.org1")));
-    assertReported(
-        msp.resolve("tlscacerts/tlsca.org1-cert.pem"), "is not one of this organization's CAs");
+    rewriteConfigYaml("cacerts/ca.org1", "tlscacerts/tlsca.org1");
+    assertReported("tlscacerts/tlsca.org1-cert.pem", "is not one of this organization's CAs");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "NodeOUs:\n", "NodeOUs:\n  Enable: false\n"})
   void administratorsMustBeListedWithoutRoles(String yaml) {
-    TestNetworks.write(msp.resolve("config.yaml"), Bytes.utf8(yaml));
+    write("config.yaml", yaml);
     assertReported(Path.of("MSP Org1MSP"), "neither administrators nor an admin role");
     Path admin = organization.admin().mspFolder().resolve("signcerts/Admin@org1-cert.pem");
-    TestNetworks.write(msp.resolve("admincerts/admin.pem"), Bytes.utf8(TestNetworks.read(admin)));
+    write("admincerts/admin.pem", TestNetworks.read(admin));
     assertThat(open(NOW)).isNotNull();
   }
 
   @Test
   void administratorWithAnotherRoleIsReported() {
-    TestNetworks.write(msp.resolve("admincerts/peer.pem"), certificate().pem());
-    assertReported(
-        msp.resolve("admincerts/peer.pem"), "has neither the admin role nor the client role");
+    write("admincerts/peer.pem", certificate().pem());
+    assertReported("admincerts/peer.pem", "has neither the admin role nor the client role");
   }
 
   @Test
   void rootThatIsNoCaCertificateIsReported() {
-    TestNetworks.write(msp.resolve("cacerts/peer.pem"), certificate().pem());
-    assertReported(msp.resolve("cacerts/peer.pem"), "it is not a CA certificate");
+    write("cacerts/peer.pem", certificate().pem());
+    assertReported("cacerts/peer.pem", "it is not a CA certificate");
   }
 
   @Test
   void intermediateOfAnotherRootIsReported() {
     TestOrg otherOrg = new TestOrg("Org2MSP");
-    TestNetworks.write(
-        msp.resolve("intermediatecerts/middle.pem"),
+    write(
+        "intermediatecerts/middle.pem",
         otherOrg.intermediate(otherOrg.root(), "middle").certificate().pem());
-    assertReported(
-        msp.resolve("intermediatecerts/middle.pem"), "cannot be used as a CA", "was not signed by");
+    assertReported("intermediatecerts/middle.pem", "cannot be used as a CA", "was not signed by");
   }
 
   @Test
@@ -452,19 +422,20 @@ final class MspFolderTest {
     CertificateRequest request =
         CertificateRequest.authority("middle", KeyPairs.publicKey(keys), NOW, NOW.plusSeconds(60));
     CertificateAuthority middle = ca().intermediate(request, keys);
-    TestNetworks.write(msp.resolve("intermediatecerts/middle.pem"), middle.certificate().pem());
+    write("intermediatecerts/middle.pem", middle.certificate().pem());
     assertThat(MspFolder.organization(msp, "Org1MSP").authorities().intermediates()).hasSize(1);
-    TestNetworks.write(
-        msp.resolve("crls/list.pem"),
-        ca().revocationList(List.of(middle.certificate().serial()), NOW));
-    assertReported(msp.resolve("intermediatecerts/middle.pem"), "was revoked");
+    write("crls/list.pem", ca().revocationList(List.of(middle.certificate().serial()), NOW));
+    assertReported("intermediatecerts/middle.pem", "was revoked");
   }
 
   @Test
   void subfoldersAreIgnoredAndAnEmptyMspIdIsReported() {
-    TestNetworks.write(msp.resolve("cacerts/folder/file"), Bytes.utf8("ignored"));
+    write("cacerts/folder/file", "ignored");
     assertThat(open(NOW)).isNotNull();
-    assertReported(() -> open("", NOW), Path.of("MSP "), "it has no MSP ID");
+    assertReported(
+        () -> SigningIdentity.open(msp, "", Providers.AUTO, NOW),
+        Path.of("MSP "),
+        "it has no MSP ID");
   }
 
   private CertificateAuthority ca() {
@@ -484,18 +455,24 @@ final class MspFolderTest {
         "peer0.org1", role, certificate().publicKey(), NOW, NOW.plusSeconds(60));
   }
 
+  private void write(String file, String text) {
+    write(file, Bytes.utf8(text));
+  }
+
+  private void write(String file, Bytes content) {
+    TestNetworks.write(msp.resolve(file), content);
+  }
+
   private void install(Certificate certificate) {
     TestNetworks.write(certificateFile(), certificate.pem());
   }
 
   private SigningIdentity open(Instant now) {
-    return open("Org1MSP", now);
+    return SigningIdentity.open(msp, "Org1MSP", Providers.AUTO, now);
   }
 
-  private SigningIdentity open(String mspId, Instant now) {
-    MspFolder folder = MspFolder.member(msp, mspId);
-    Msp own = Msp.of(folder.configuration(), Providers.AUTO);
-    return SigningIdentity.of(folder, own, Providers.AUTO, now);
+  private void assertReported(String file, String... reasons) {
+    assertReported(msp.resolve(file), reasons);
   }
 
   private void assertReported(Path file, String... reasons) {

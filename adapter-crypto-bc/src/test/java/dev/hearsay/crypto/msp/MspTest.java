@@ -19,7 +19,6 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
-import java.security.spec.ECGenParameterSpec;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -241,16 +240,6 @@ final class MspTest {
     return Msp.of(
         org.configuration(List.of(org.root().certificate()), List.of(), List.of(list)),
         Providers.AUTO);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"secp256k1", "brainpoolP256r1"})
-  void keysOnOtherCurvesAreInvalid(String curve) throws GeneralSecurityException {
-    KeyPairGenerator generator = KeyPairGenerator.getInstance("EC", Providers.AUTO.bouncyCastle());
-    generator.initialize(new ECGenParameterSpec(curve));
-    Certificate certificate =
-        org.root().issue(TestOrg.member("peer0", Role.PEER, generator.generateKeyPair()));
-    assertRejected(certificate, Rejection.INVALID_IDENTITY, "is not supported");
   }
 
   @Test

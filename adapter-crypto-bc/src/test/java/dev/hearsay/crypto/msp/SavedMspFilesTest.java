@@ -41,42 +41,11 @@ final class SavedMspFilesTest {
             .mspFolder();
   }
 
-  /** Forms in which Fabric reads certificates and keys. */
-  enum Accepted {
-    WITH_WINDOWS_LINE_BREAKS,
-    WITH_MIXED_LINE_BREAKS,
-    WITHOUT_FINAL_LINE_BREAK,
-    WITH_BLANK_LINES,
-    WITH_TRAILING_SPACES,
-    WITH_END_OF_FILE_CHARACTER,
-    WITH_COMMENT,
-    BETWEEN_TEXT,
-    BEFORE_ANOTHER_BLOCK,
-    AFTER_AN_UNFINISHED_BLOCK,
-    AFTER_A_DAMAGED_BLOCK;
-
-    String change(String text) {
-      return switch (this) {
-        case WITH_WINDOWS_LINE_BREAKS -> text.replace("\n", "\r\n");
-        case WITH_MIXED_LINE_BREAKS -> text.replaceFirst("\n", "\r\n");
-        case WITHOUT_FINAL_LINE_BREAK -> text.strip();
-        case WITH_BLANK_LINES -> "\n \n" + text.replace("\n", "\n\n");
-        case WITH_TRAILING_SPACES -> text.replace("\n", "  \n");
-        case WITH_END_OF_FILE_CHARACTER -> text + "\u001a";
-        case WITH_COMMENT -> text.replaceFirst("-----\n", "-----\nComment: of the node\n\n");
-        case BETWEEN_TEXT -> "Bag Attributes\n    localKeyID: 01 02\n" + text + "\nbye\n";
-        case BEFORE_ANOTHER_BLOCK -> text + OTHER_BLOCK;
-        case AFTER_AN_UNFINISHED_BLOCK -> "-----BEGIN CERTIFICATE-----\nAAAA\n" + text;
-        case AFTER_A_DAMAGED_BLOCK -> OTHER_BLOCK.replace("AAAA", "A*AA") + text;
-      };
-    }
-  }
-
-  @ParameterizedTest
-  @EnumSource
-  void filesAreReadAsInFabric(Accepted form) throws IOException {
+  /** {@code PemBlockTest} has all the forms that Fabric reads. */
+  @Test
+  void filesAreReadAsInFabric() throws IOException {
     for (String file : new String[] {CERTIFICATE, AUTHORITY, KEY}) {
-      save(file, form::change);
+      save(file, text -> "Bag Attributes\n" + text.replace("\n", "\r\n") + OTHER_BLOCK);
     }
 
     assertThat(open()).isNotNull();

@@ -16,10 +16,10 @@ import java.security.Provider;
 import java.security.Security;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.crypto.CryptoServicesRegistrar;
@@ -35,32 +35,19 @@ final class SignatureProviderTest {
   private static final Bytes MESSAGE = Bytes.utf8("heartbeat");
 
   @ParameterizedTest
-  @EnumSource(ProviderPreference.class)
-  void everySchemeIsSupportedWithEveryPreference(ProviderPreference preference) {
-    SignatureProvider provider = SignatureProvider.select(preference);
-    for (Scheme scheme : Scheme.values()) {
-      SigningKey key = signingKey(provider, scheme);
-      Bytes signature = key.sign(MESSAGE);
-      assertThat(key.verificationKey().scheme()).isEqualTo(scheme);
-      assertThat(key.verificationKey().verify(signature, MESSAGE)).as(scheme.name()).isTrue();
-      assertThat(key.verificationKey().verify(signature, Bytes.EMPTY)).isFalse();
-    }
-  }
-
-  @Test
-  void librariesAcceptEachOthersSignatures() {
-    Map<ProviderPreference, SignatureProvider> providers = new EnumMap<>(ProviderPreference.class);
-    for (ProviderPreference preference : ProviderPreference.values()) {
-      providers.put(preference, SignatureProvider.select(preference));
-    }
-    for (Scheme scheme : Scheme.values()) {
-      for (SignatureProvider signer : providers.values()) {
-        Bytes signature = signingKey(signer, scheme).sign(MESSAGE);
-        for (SignatureProvider reader : providers.values()) {
-          assertThat(signingKey(reader, scheme).verificationKey().verify(signature, MESSAGE))
-              .as(scheme.name())
-              .isTrue();
-        }
+  @EnumSource
+  void librariesSupportEverySchemeAndAcceptEachOthersSignatures(Scheme scheme) {
+    List<SigningKey> keys =
+        Stream.of(ProviderPreference.values())
+            .map(preference -> signingKey(SignatureProvider.select(preference), scheme))
+            .toList();
+    for (SigningKey signer : keys) {
+      Bytes signature = signer.sign(MESSAGE);
+      for (SigningKey reader : keys) {
+        VerificationKey key = reader.verificationKey();
+        assertThat(key.scheme()).isEqualTo(scheme);
+        assertThat(key.verify(signature, MESSAGE)).isTrue();
+        assertThat(key.verify(signature, Bytes.EMPTY)).isFalse();
       }
     }
   }

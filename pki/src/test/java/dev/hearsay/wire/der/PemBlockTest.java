@@ -30,6 +30,8 @@ final class PemBlockTest {
   @ValueSource(
       strings = {
         "text before\n" + BLOCK,
+        "-----BEGIN CERTIFICATE-----\nAAAA\n" + BLOCK,
+        "\n \n-----BEGIN CERTIFICATE-----\r\n\nAQID\n\n-----END CERTIFICATE-----\n",
         "-----BEGIN NOTHING-----\n" + BLOCK,
         "-----BEGIN CERTIFICATE-----\r\nAQID\r\n-----END CERTIFICATE-----\r\n",
         "-----BEGIN CERTIFICATE-----\nAQID\n-----END CERTIFICATE-----",
@@ -46,7 +48,7 @@ final class PemBlockTest {
 
   @Test
   void onlyBlockIsFollowedByNothing() {
-    for (String rest : new String[] {"\n", " ", BLOCK}) {
+    for (String rest : new String[] {"\n", " ", "\u001a", "\nbye\n", BLOCK}) {
       assertThat(PemBlock.first(Bytes.utf8(BLOCK + rest))).isPresent();
       assertThat(PemBlock.only(Bytes.utf8(BLOCK + rest))).isEmpty();
     }
