@@ -45,6 +45,13 @@
       <artifactId>gossip-pki</artifactId>
     </dependency>
     <dependency>
+      <!-- The test CA -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-pki</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-ledger</artifactId>
     </dependency>
