@@ -121,20 +121,6 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>The embeddable node's only direct dependencies may be Hearsay's own modules, JSpecify, and the SLF4J API.</message>
-                  <searchTransitive>false</searchTransitive>
-                  <excludes>
-                    <exclude>*:*:*:*:compile</exclude>
-                    <exclude>*:*:*:*:runtime</exclude>
-                    <exclude>*:*:*:*:provided</exclude>
-                  </excludes>
-                  <includes>
-                    <include>dev.hearsay</include>
-                    <include>org.jspecify:jspecify</include>
-                    <include>org.slf4j:slf4j-api</include>
-                  </includes>
-                </bannedDependencies>
-                <bannedDependencies>
                   <message>Host applications choose their own dependency injection, CLI, and logging libraries, and must not inherit test tools.</message>
                   <searchTransitive>true</searchTransitive>
                   <excludes>

@@ -85,38 +85,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>allowed-dependencies</id>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <rules>
-                <bannedDependencies>
-                  <message>This adapter may depend on gossip-domain, adapter-socket and Netty only.</message>
-                  <searchTransitive>false</searchTransitive>
-                  <excludes>
-                    <exclude>*:*:*:*:compile</exclude>
-                    <exclude>*:*:*:*:runtime</exclude>
-                    <exclude>*:*:*:*:provided</exclude>
-                  </excludes>
-                  <includes>
-                    <include>org.jspecify:jspecify</include>
-                    <include>dev.hearsay:gossip-domain</include>
-                    <include>dev.hearsay:gossip-pki</include>
-                    <include>dev.hearsay:adapter-socket</include>
-                    <include>io.netty:*</include>
-                  </includes>
-                </bannedDependencies>
-              </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 </project>

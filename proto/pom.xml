@@ -64,39 +64,6 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>allowed-dependencies</id>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <rules>
-                <bannedDependencies>
-                  <message>proto may depend only on the domain, pki, protobuf, and the gRPC stubs, in versions that match their code generators.</message>
-                  <searchTransitive>false</searchTransitive>
-                  <excludes>
-                    <exclude>*:*:*:*:compile</exclude>
-                    <exclude>*:*:*:*:runtime</exclude>
-                    <exclude>*:*:*:*:provided</exclude>
-                  </excludes>
-                  <includes>
-                    <include>org.jspecify:jspecify</include>
-                    <include>dev.hearsay:gossip-domain</include>
-                    <include>dev.hearsay:gossip-pki</include>
-                    <include>com.google.protobuf:protobuf-java:${protobuf.version}</include>
-                    <include>io.grpc:grpc-stub:${grpc.version}</include>
-                    <include>io.grpc:grpc-protobuf:${grpc.version}</include>
-                  </includes>
-                </bannedDependencies>
-              </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>

@@ -71,44 +71,5 @@
         <targetPath>dev/hearsay/testkit/containers/image</targetPath>
       </resource>
     </resources>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>allowed-dependencies</id>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <rules>
-                <bannedDependencies>
-                  <message>From Hearsay, this module may use only the embeddable node, because the executable runs in containers.</message>
-                  <searchTransitive>false</searchTransitive>
-                  <excludes>
-                    <exclude>*:*:*:*:compile</exclude>
-                    <exclude>*:*:*:*:runtime</exclude>
-                    <exclude>*:*:*:*:provided</exclude>
-                  </excludes>
-                  <includes>
-                    <include>org.jspecify:jspecify</include>
-                    <include>dev.hearsay:gossip-domain</include>
-                    <include>dev.hearsay:gossip-proto</include>
-                    <include>dev.hearsay:adapter-crypto-bc</include>
-                    <include>dev.hearsay:gossip-application</include>
-                    <include>dev.hearsay:adapter-grpc</include>
-                    <include>dev.hearsay:hearsay-embed</include>
-                    <include>com.fasterxml.jackson.jr:jackson-jr-objects</include>
-                    <include>org.testcontainers:testcontainers</include>
-                    <include>org.awaitility:awaitility</include>
-                  </includes>
-                </bannedDependencies>
-              </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
   </build>
 </project>

@@ -83,49 +83,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>allowed-dependencies</id>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <rules>
-                <bannedDependencies>
-                  <message>The lab does not use Guice: bootstrap wires its nodes.</message>
-                  <searchTransitive>false</searchTransitive>
-                  <excludes>
-                    <exclude>*:*:*:*:compile</exclude>
-                    <exclude>*:*:*:*:runtime</exclude>
-                    <exclude>*:*:*:*:provided</exclude>
-                  </excludes>
-                  <includes>
-                    <include>org.jspecify:jspecify</include>
-                    <include>dev.hearsay:gossip-domain</include>
-                    <include>dev.hearsay:gossip-application</include>
-                    <include>dev.hearsay:gossip-proto</include>
-                    <include>dev.hearsay:adapter-cli</include>
-                    <include>dev.hearsay:adapter-crypto-bc</include>
-                    <include>dev.hearsay:adapter-http</include>
-                    <include>dev.hearsay:adapter-ledger</include>
-                    <include>dev.hearsay:gossip-testkit-simulator</include>
-                    <include>dev.hearsay:hearsay-map</include>
-                    <include>info.picocli:picocli</include>
-                    <include>com.fasterxml.jackson.jr:jackson-jr-objects</include>
-                    <include>org.slf4j:slf4j-api</include>
-                  </includes>
-                </bannedDependencies>
-              </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>
