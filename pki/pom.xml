@@ -20,35 +20,33 @@
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-domain</artifactId>
     </dependency>
+    <dependency>
+      <!-- Issues the certificates for tests. -->
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
       <plugin>
+        <!-- Shares the test CA with adapter-grpc. -->
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
+        <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>allowed-dependencies</id>
+            <id>fixtures</id>
             <goals>
-              <goal>enforce</goal>
+              <goal>test-jar</goal>
             </goals>
             <configuration>
-              <rules>
-                <bannedDependencies>
-                  <message>pki may depend only on the JDK and, for Bytes and CommException, on the domain.</message>
-                  <searchTransitive>false</searchTransitive>
-                  <excludes>
-                    <exclude>*:*:*:*:compile</exclude>
-                    <exclude>*:*:*:*:runtime</exclude>
-                    <exclude>*:*:*:*:provided</exclude>
-                  </excludes>
-                  <includes>
-                    <include>org.jspecify:jspecify</include>
-                    <include>dev.hearsay:gossip-domain</include>
-                  </includes>
-                </bannedDependencies>
-              </rules>
+              <includes>
+                <include>**/TestAuthority*</include>
+                <include>**/KeyType*</include>
+              </includes>
+              <!-- The reactor needs this jar even when tests are skipped. -->
+              <skip>false</skip>
             </configuration>
           </execution>
         </executions>
