@@ -3,6 +3,7 @@ package dev.hearsay.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.bootstrap.Repository;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -22,7 +23,6 @@ import org.w3c.dom.NodeList;
 
 /** The top-level directories depend on each other in one direction only, apart from tests. */
 class DirectoriesTest {
-  private static final Path ROOT = Path.of("..");
   private static final String DEPENDENCIES =
       "/project/dependencies/dependency[groupId='dev.hearsay' and not(scope='test')]/artifactId";
 
@@ -54,9 +54,10 @@ class DirectoriesTest {
   private Map<String, Set<String>> dependenciesByDirectory() throws Exception {
     Map<String, String> directories = new HashMap<>();
     Map<String, Set<String>> artifacts = new HashMap<>();
-    try (Stream<Path> files = Files.find(ROOT, 3, (file, _) -> file.endsWith("pom.xml"))) {
+    try (Stream<Path> files =
+        Files.find(Repository.ROOT, 3, (file, _) -> file.endsWith("pom.xml"))) {
       for (Path file : files.toList()) {
-        String directory = ROOT.relativize(file).getName(0).toString();
+        String directory = Repository.ROOT.relativize(file).getName(0).toString();
         Document pom =
             DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file.toFile());
         directories.put(xpath.evaluate("/project/artifactId", pom), directory);

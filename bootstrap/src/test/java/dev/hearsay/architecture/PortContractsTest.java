@@ -4,6 +4,7 @@ package dev.hearsay.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.bootstrap.Repository;
 import dev.hearsay.conventions.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ class PortContractsTest {
 
   @Test
   void architecturePageHasARowForEveryPort() throws IOException {
-    List<String> rows = Files.readAllLines(Path.of("..", "docs", "architecture.md"));
+    List<String> rows = Files.readAllLines(Repository.file("docs/architecture.md"));
 
     assertThat(program.ports())
         .allSatisfy(port ->

@@ -25,7 +25,7 @@ class CheckoutLauncherTest {
 
   @BeforeEach
   void makeABuiltCheckout() throws IOException {
-    write("hearsay", Files.readString(inRepository("hearsay")));
+    write("hearsay", Repository.read("hearsay"));
     write(".ci/find-jdk", "#!/bin/sh\necho /jdk\n");
     write("dist/archive/src/hearsay", "#!/bin/sh\necho started\n");
     write("bin/mvn", "#!/bin/sh\necho '[ERROR] no network'\nexit 1\n");
@@ -77,7 +77,7 @@ class CheckoutLauncherTest {
   /** As services and scheduled jobs start it. */
   @Test
   void runsWithoutAHomeFolder() throws Exception {
-    write(".ci/find-jdk", Files.readString(inRepository(".ci/find-jdk")));
+    write(".ci/find-jdk", Repository.read(".ci/find-jdk"));
 
     assertThat(run("hearsay", "HOME", "JAVA_HOME", "JAVA25_HOME"))
         .matches("(?s)started\n|hearsay requires JDK.*");
@@ -106,10 +106,5 @@ class CheckoutLauncherTest {
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     process.waitFor();
     return output;
-  }
-
-  private static Path inRepository(String name) throws IOException {
-    Path file = Path.of(name);
-    return (Files.exists(file) ? file : Path.of("..").resolve(file)).toRealPath();
   }
 }

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script that starts the program, with a Java that only prints its arguments. */
 class LauncherTest {
+  private static final Path LAUNCHER = Repository.file("dist/archive/src/hearsay");
   private static final String UNSAFE_MEMORY = "--sun-misc-unsafe-memory-access=allow";
   private static final String COMPACT_HEADERS = "CompactObjectHeaders";
 
@@ -52,7 +53,7 @@ class LauncherTest {
 
   @BeforeEach
   void putAJarBesideTheScript() throws IOException {
-    Files.copy(launcher(), home.resolve("hearsay"));
+    Files.copy(LAUNCHER, home.resolve("hearsay"));
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
     new JarOutputStream(Files.newOutputStream(home.resolve("hearsay.jar")), manifest).close();
@@ -392,10 +393,5 @@ class LauncherTest {
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     process.waitFor();
     return output.lines().toList();
-  }
-
-  private static Path launcher() throws IOException {
-    Path script = Path.of("dist/archive/src/hearsay");
-    return (Files.exists(script) ? script : Path.of("..").resolve(script)).toRealPath();
   }
 }

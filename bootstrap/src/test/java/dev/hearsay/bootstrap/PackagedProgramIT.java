@@ -23,7 +23,7 @@ final class PackagedProgramIT {
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-jar",
-                "target/hearsay.jar",
+                Repository.file("bootstrap/target/hearsay.jar").toString(),
                 "node",
                 "--config",
                 configuration.toString())

@@ -4,9 +4,7 @@ package dev.hearsay.conventions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import dev.hearsay.bootstrap.Repository;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -37,11 +35,11 @@ class JvmOptionsTest {
   @Test
   void everyOptionThatJavaGetsIsExplained() {
     Set<String> given = new TreeSet<>();
-    FILES.forEach(file -> given.addAll(options(read(file))));
+    FILES.forEach(file -> given.addAll(options(Repository.read(file))));
 
     Set<String> explained = new TreeSet<>();
     FIRST_CELL
-        .matcher(read(DECISION))
+        .matcher(Repository.read(DECISION))
         .results()
         .forEach(cell -> explained.addAll(options(cell.group(1))));
 
@@ -50,13 +48,5 @@ class JvmOptionsTest {
 
   private static List<String> options(String text) {
     return OPTION.matcher(text).results().map(MatchResult::group).toList();
-  }
-
-  private static String read(String file) {
-    try {
-      return Files.readString(SourceTree.repositoryRoot().resolve(file));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

@@ -2,6 +2,7 @@
 
 package dev.hearsay.conventions;
 
+import dev.hearsay.bootstrap.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
@@ -19,7 +20,6 @@ import java.util.TreeMap;
  */
 public final class SourceTree {
   private static final Set<String> SKIPPED = Set.of("target", "node_modules", ".git", "dist");
-  private static final String MARK = "gossip-domain";
 
   private final TreeMap<Path, String> sources = new TreeMap<>();
 
@@ -38,19 +38,7 @@ public final class SourceTree {
 
   /** All Java sources of this repository. */
   public static SourceTree ofTheRepository() {
-    return new SourceTree(repositoryRoot());
-  }
-
-  /** The folder that holds this repository. */
-  public static Path repositoryRoot() {
-    Path candidate = Path.of("").toAbsolutePath();
-    while (candidate != null && !Files.isDirectory(candidate.resolve(MARK))) {
-      candidate = candidate.getParent();
-    }
-    if (candidate == null) {
-      throw new IllegalStateException("no folder with " + MARK + " above the working folder");
-    }
-    return candidate;
+    return new SourceTree(Repository.ROOT);
   }
 
   /** All files, relative to the root, sorted. */

@@ -4,7 +4,7 @@ package dev.hearsay.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.conventions.SourceTree;
+import dev.hearsay.bootstrap.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,8 +19,7 @@ class DocumentationReferencesTest {
 
   @Nested
   class InThisRepository {
-    private final DocumentationReferences references =
-        new DocumentationReferences(SourceTree.repositoryRoot());
+    private final DocumentationReferences references = new DocumentationReferences(Repository.ROOT);
 
     @Test
     @Tag("slow")

@@ -5,6 +5,7 @@ package dev.hearsay.docs;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.bootstrap.Repository;
 import dev.hearsay.conventions.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** The evidence that the specification and the threat model cite exists. */
 class DocumentedEvidenceTest {
-  private static final Path PROTOCOL = SourceTree.repositoryRoot().resolve("docs/protocol");
+  private static final Path PROTOCOL = Repository.file("docs/protocol");
   private static final Pattern FABRIC_FILE = Pattern.compile("\\[([^]]+\\.(?:go|yaml))](?![(:])");
   private static final Pattern VECTORS = Pattern.compile("vectors]\\(([^)]+)\\): (`[^\\[]+?`)\\.");
   private static final Pattern TEST_CLASS = Pattern.compile("`(\\w+Test)`");
@@ -54,7 +55,7 @@ class DocumentedEvidenceTest {
 
   @Test
   void everyTestThatTheThreatModelCitesExists() throws IOException {
-    String page = Files.readString(SourceTree.repositoryRoot().resolve("SECURITY.md"));
+    String page = Repository.read("SECURITY.md");
     List<MatchResult> citations = CITED_TEST.matcher(page).results().toList();
 
     assertThat(citations)

@@ -5,6 +5,7 @@ package dev.hearsay.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.log.EventLog;
+import dev.hearsay.bootstrap.Repository;
 import dev.hearsay.conventions.SourceTree;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.SeedKind;
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /** {@code docs/howto/operate.md} explains every alert, every line of the log and every metric. */
 class OperatorsManualTest {
   private static final String PAGE = "docs/howto/operate.md";
-  private static final Path ROOT = SourceTree.repositoryRoot();
+  private static final Path ROOT = Repository.ROOT;
   private static final String LOGGER = "hearsay.test.manual";
 
   private static final Pattern ROW =

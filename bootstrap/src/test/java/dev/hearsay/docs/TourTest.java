@@ -4,6 +4,7 @@ package dev.hearsay.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.bootstrap.Repository;
 import dev.hearsay.conventions.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Every type that {@code docs/tour.md} names exists. */
 class TourTest {
-  private static final Path TOUR = Path.of("..", "docs", "tour.md");
+  private static final Path TOUR = Repository.file("docs/tour.md");
   private static final Pattern FENCED = Pattern.compile("(?s)```.*?```");
   private static final Pattern NAMED = Pattern.compile("`([a-zA-Z.]+)[^`]*`");
 

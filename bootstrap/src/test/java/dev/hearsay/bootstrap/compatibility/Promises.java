@@ -4,6 +4,7 @@ package dev.hearsay.bootstrap.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.bootstrap.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 public final class Promises {
   static final String RECORD = "compatibility.record";
 
+  private static final String DIRECTORY =
+      "bootstrap/src/test/resources/dev/hearsay/bootstrap/compatibility";
   private static final String SEPARATOR = ": ";
 
   /** What users can live with. */
@@ -56,9 +59,7 @@ public final class Promises {
 
   /** A file beside these tests. */
   public static Promises in(String name) throws IOException {
-    Path module = Files.isDirectory(Path.of("bootstrap")) ? Path.of("bootstrap") : Path.of("");
-    return new Promises(
-        module.resolve("src/test/resources/dev/hearsay/bootstrap/compatibility").resolve(name));
+    return new Promises(Repository.file(DIRECTORY).resolve(name));
   }
 
   /**

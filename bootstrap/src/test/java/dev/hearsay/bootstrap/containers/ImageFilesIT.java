@@ -4,6 +4,7 @@ package dev.hearsay.bootstrap.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.bootstrap.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ final class ImageFilesIT {
   static void layOut() throws IOException {
     Path program = directory.resolve("program");
     Files.createDirectories(program.resolve("lib"));
-    Files.copy(Path.of("target/hearsay.jar"), program.resolve("hearsay.jar"));
+    Files.copy(Repository.file("bootstrap/target/hearsay.jar"), program.resolve("hearsay.jar"));
     Files.setPosixFilePermissions(
         Files.writeString(program.resolve("core.yaml"), ""),
         PosixFilePermissions.fromString("rw-------"));

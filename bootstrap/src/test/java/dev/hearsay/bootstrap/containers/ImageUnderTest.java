@@ -2,10 +2,10 @@
 
 package dev.hearsay.bootstrap.containers;
 
+import dev.hearsay.bootstrap.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -66,7 +66,7 @@ final class ImageUnderTest {
     try {
       Process process =
           new ProcessBuilder(List.of(command))
-              .directory(Path.of("..").toFile())
+              .directory(Repository.ROOT.toFile())
               .redirectErrorStream(true)
               .start();
       String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

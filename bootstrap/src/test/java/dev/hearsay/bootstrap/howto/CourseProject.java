@@ -5,6 +5,7 @@ package dev.hearsay.bootstrap.howto;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
+import dev.hearsay.bootstrap.Repository;
 import dev.hearsay.bootstrap.plugin.PluginJar;
 import dev.hearsay.domain.routing.StrategyProvider;
 import java.io.IOException;
@@ -28,8 +29,8 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
  * @param jar its classes and tests
  */
 record CourseProject(Path jar) {
-  private static final Path SOURCES = Path.of("../dist/course/src");
-  private static final Path SOLUTIONS = Path.of("../docs/course/solutions");
+  private static final Path SOURCES = Repository.file("dist/course/src");
+  private static final Path SOLUTIONS = Repository.file("docs/course/solutions");
 
   /** Compiles the project as it is at the beginning of the course. */
   static CourseProject unsolved(Path folder) throws IOException {

@@ -5,6 +5,7 @@ package dev.hearsay.bootstrap.howto;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.THROWABLE;
 
+import dev.hearsay.bootstrap.Repository;
 import dev.hearsay.bootstrap.howto.HowToPage.Excerpt;
 import dev.hearsay.bootstrap.plugin.PluginJar;
 import java.io.IOException;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CourseTest {
   static final int MOST_SECONDS = 180;
 
-  private static final Path COURSE = Path.of("../docs/course");
+  private static final Path COURSE = Repository.file("docs/course");
   private static final String CHECK = "mvn test -Dtest=";
 
   @TempDir private static Path folder;
@@ -114,10 +115,10 @@ class CourseTest {
   @Test
   void projectUsesTheSameArchUnitVersionAsHearsay() throws IOException {
     String version =
-        Files.readString(Path.of("../pom.xml"))
+        Repository.read("pom.xml")
             .replaceFirst("(?s).*<archunit.version>(.*)</archunit.version>.*", "$1");
 
-    assertThat(Files.readString(Path.of("../dist/course/pom.xml")))
+    assertThat(Repository.read("dist/course/pom.xml"))
         .containsIgnoringWhitespaces(
             "<artifactId>archunit</artifactId><version>" + version + "</version>");
   }

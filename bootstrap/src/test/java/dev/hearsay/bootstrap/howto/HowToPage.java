@@ -2,10 +2,7 @@
 
 package dev.hearsay.bootstrap.howto;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.hearsay.bootstrap.Repository;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -19,18 +16,17 @@ import java.util.regex.Pattern;
  * stands for lines that are left out.
  */
 public record HowToPage(String text) {
-  private static final Path ROOT = Path.of("..");
   private static final Pattern FENCE = Pattern.compile("(?m)^```(\\w+)\\n((?s:.*?))^```$");
   private static final Pattern EXCERPT =
       Pattern.compile("(?m)^<!-- excerpt: (\\S+) -->\\n```\\w+\\n((?s:.*?))^```$");
   private static final String OMISSION = "…";
 
   /** Lines of the page that must be in a file of the repository. */
-  record Excerpt(Path file, List<String> lines) {
+  record Excerpt(String file, List<String> lines) {
 
     /** Whether the file has these lines in this order, apart from indentation and omissions. */
     boolean isInSource() {
-      List<String> rest = stripped(read(ROOT.resolve(file)));
+      List<String> rest = stripped(Repository.read(file));
       for (List<String> part : parts()) {
         int index = Collections.indexOfSubList(rest, part);
         if (index < 0) {
@@ -57,15 +53,7 @@ public record HowToPage(String text) {
 
   /** Reads the page with this file name. */
   public static HowToPage of(String name) {
-    return new HowToPage(read(ROOT.resolve("docs/howto").resolve(name)));
-  }
-
-  private static String read(Path file) {
-    try {
-      return Files.readString(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new HowToPage(Repository.read("docs/howto/" + name));
   }
 
   private static List<String> stripped(String text) {
@@ -77,7 +65,7 @@ public record HowToPage(String text) {
     List<Excerpt> excerpts = new ArrayList<>();
     Matcher excerpt = EXCERPT.matcher(text);
     while (excerpt.find()) {
-      excerpts.add(new Excerpt(Path.of(excerpt.group(1)), stripped(excerpt.group(2))));
+      excerpts.add(new Excerpt(excerpt.group(1), stripped(excerpt.group(2))));
     }
     return excerpts;
   }

@@ -5,7 +5,6 @@ package dev.hearsay.bootstrap.howto;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.howto.HowToPage.Excerpt;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +20,6 @@ class HowToPageTest {
   }
 
   private static Excerpt excerpt(String... lines) {
-    return new Excerpt(Path.of("pom.xml"), List.of(lines));
+    return new Excerpt("pom.xml", List.of(lines));
   }
 }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.tools.attach.VirtualMachine;
 import dev.hearsay.bootstrap.Main;
+import dev.hearsay.bootstrap.Repository;
 import dev.hearsay.bootstrap.plugin.PluginJar;
 import dev.hearsay.crypto.SignatureAlgorithmProvider;
 import dev.hearsay.crypto.generate.CryptoGenerator;
@@ -45,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class OwnPluginsTest {
   private static final Path EXAMPLES =
-      Path.of("../gossip-testkit/examples/src/main/java/dev/hearsay/testkit/examples");
+      Repository.file("gossip-testkit/examples/src/main/java/dev/hearsay/testkit/examples");
 
   @TempDir private Path temporary;
 
@@ -81,7 +82,7 @@ class OwnPluginsTest {
   void demoUsesATransportThatIsNotInTheProgram() throws Exception {
     Path jar =
         new PluginJar(temporary)
-            .withSources(Path.of("../dist/transport/src/main/java"), UnaryOperator.identity())
+            .withSources(Repository.file("dist/transport/src/main/java"), UnaryOperator.identity())
             .providing(TransportProvider.class, "com.example.UnixTransport")
             .build(temporary.resolve("unix.jar"));
 
@@ -102,7 +103,7 @@ class OwnPluginsTest {
     Path jar =
         new PluginJar(temporary)
             .withSources(
-                Path.of("../adapter-crypto-bc/src/main/java/dev/hearsay/crypto/algorithm"),
+                Repository.file("adapter-crypto-bc/src/main/java/dev/hearsay/crypto/algorithm"),
                 text ->
                     text.replace("dev.hearsay.crypto.algorithm", "com.example")
                         .replaceAll("\"(sm2|ml-dsa-65)\"", "\"own-$1\""))
@@ -170,7 +171,7 @@ class OwnPluginsTest {
   /** The metrics are those of the project that the page explains. */
   private Path jmx() throws IOException {
     return new PluginJar(temporary)
-        .withSources(Path.of("../dist/plugin/src/main/java"), UnaryOperator.identity())
+        .withSources(Repository.file("dist/plugin/src/main/java"), UnaryOperator.identity())
         .providing(MetricsProvider.class, "com.example.JmxProvider")
         .build(temporary.resolve("hearsay-jmx.jar"));
   }

@@ -4,6 +4,7 @@ package dev.hearsay.bootstrap.howto;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.bootstrap.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** The figure of {@code docs/prefix-tree.md}. */
 class PrefixTreeFigureTest {
-  private static final Path FIGURE = Path.of("../docs/protocol/prefix-tree.svg");
+  private static final Path FIGURE = Repository.file("docs/protocol/prefix-tree.svg");
 
   /** If it fails because the tree has changed, take over the file that it names. */
   @Test

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hearsay.application.log.EventLog;
+import dev.hearsay.bootstrap.Repository;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
 import dev.hearsay.bootstrap.node.PromQuery.Selector;
@@ -52,7 +53,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("slow")
 class MonitoringFilesTest {
-  private static final Path FOLDER = Path.of("../docs/operate");
+  private static final Path FOLDER = Repository.file("docs/operate");
   private static final String RULES = "prometheus-rules.yml";
   private static final String RULES_TEST = "prometheus-rules-test.yml";
 
@@ -157,7 +158,7 @@ class MonitoringFilesTest {
 
   @Test
   void noQueryNeedsWhatTheManualDropsForManyChannels() throws IOException {
-    String manual = Files.readString(Path.of("../docs/howto/operate.md"));
+    String manual = Repository.read("docs/howto/operate.md");
     Set<String> dropped = found(DROPPED, manual);
 
     assertThat(dropped)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.bootstrap.Repository;
 import dev.hearsay.bootstrap.plugin.AdapterCatalog.Chosen;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.provider.MetricsProvider;
@@ -115,7 +116,8 @@ class PluginsTest {
   void installedPluginWinsOverABundledProviderWithItsName() throws IOException {
     new PluginJar(temporary.resolve("build"))
         .withSources(
-            Path.of("../dist/transport/src/main/java"), text -> text.replace("\"unix\"", "\"tcp\""))
+            Repository.file("dist/transport/src/main/java"),
+            text -> text.replace("\"unix\"", "\"tcp\""))
         .providing(TransportProvider.class, "com.example.UnixTransport")
         .build(temporary.resolve("plugins/own.jar"));
 

@@ -5,6 +5,7 @@ package dev.hearsay.testkit.lab.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.hearsay.bootstrap.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /** Parses the commands and options of the documentation. */
 class DocumentedCommandsTest {
-  private static final Path PAGE = Path.of("..", "docs", "howto", "simulate.md");
-  private static final Path README = Path.of("..", "README.md");
+  private static final Path PAGE = Repository.file("docs/howto/simulate.md");
+  private static final Path README = Repository.file("README.md");
   private static final Pattern COMMAND = Pattern.compile("\\./hearsay simulate ([^`\\n]*)");
   private static final Pattern OPTION = Pattern.compile("(?m)^\\|.*?\\| `(--[^`]*)`");
 

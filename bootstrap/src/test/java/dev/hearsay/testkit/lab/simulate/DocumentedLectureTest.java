@@ -4,6 +4,7 @@ package dev.hearsay.testkit.lab.simulate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.bootstrap.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,8 +14,9 @@ import org.junit.jupiter.api.Test;
 
 /** The commands and scenes of {@code docs/lecture.md} exist. */
 class DocumentedLectureTest {
-  private static final Path LECTURE = Path.of("../docs/lecture.md");
-  private static final Path SCENES = Path.of("../gossip-testkit/browser/src/main/page/scenes.js");
+  private static final Path LECTURE = Repository.file("docs/lecture.md");
+  private static final Path SCENES =
+      Repository.file("gossip-testkit/browser/src/main/page/scenes.js");
   private static final Pattern COMMAND = Pattern.compile("(?m)^hearsay simulate (.*)");
   private static final Pattern SCENE = Pattern.compile("#scene=(\\w+)");
 
