@@ -36,8 +36,9 @@
     <module>adapter-http</module>
     <module>adapter-cli</module>
     <module>gossip-testkit</module>
-    <module>.ci</module>
     <module>bootstrap</module>
+    <module>gossip-testkit/system-tests</module>
+    <module>.ci</module>
     <module>dist/bom</module>
     <module>dist/relocations/proto</module>
     <module>dist/relocations/bootstrap</module>

@@ -22,15 +22,19 @@
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
-  <!-- The modules that are built before bootstrap, and the libraries that only bootstrap uses. -->
+  <!-- Everything that the sources are compiled against. The linters run alongside the system tests. -->
   <dependencies>
     <dependency>
+      <!-- The executable, along with all of its modules and libraries. -->
       <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-testkit-examples</artifactId>
+      <artifactId>hearsay</artifactId>
     </dependency>
     <dependency>
+      <!-- Fixtures that configure and run a node -->
       <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-testkit-simulator</artifactId>
+      <artifactId>hearsay</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
@@ -41,39 +45,11 @@
       <artifactId>gossip-testkit-containers-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-pki</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-ledger</artifactId>
-    </dependency>
-    <dependency>
       <!-- Shared test fixtures -->
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-ledger</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-http</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-cli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-testkit-lab</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-embed</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-map</artifactId>
     </dependency>
     <dependency>
       <!-- Browser fixture for tests -->
@@ -84,31 +60,11 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-grpc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-socket</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
       <artifactId>adapter-websocket</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-metrics</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-mvstore</artifactId>
     </dependency>
     <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2-mvstore</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-pkcs11</artifactId>
     </dependency>
     <dependency>
       <!-- HSM fixture for tests -->
@@ -133,26 +89,6 @@
       <groupId>software.amazon.cryptools</groupId>
       <artifactId>AmazonCorrettoCryptoProvider</artifactId>
       <classifier>linux-x86_64</classifier>
-    </dependency>
-    <dependency>
-      <groupId>com.google.inject</groupId>
-      <artifactId>guice</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.jr</groupId>
-      <artifactId>jackson-jr-objects</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
     </dependency>
     <dependency>
       <groupId>org.hyperledger.fabric</groupId>

@@ -19,8 +19,6 @@
     <!-- Nodes in the same JVM share loggers, and many tests capture their output. -->
     <test.parallel>false</test.parallel>
     <test.jvms>1.5C</test.jvms>
-    <!-- Jazzer attaches an agent to replay the seeds of fuzz targets, but need not instrument any class. -->
-    <test.options>-XX:+EnableDynamicAgentLoading -Djazzer.hooks=false</test.options>
   </properties>
 
   <dependencies>
@@ -132,25 +130,9 @@
       <artifactId>logback-classic</artifactId>
     </dependency>
     <dependency>
-      <!-- Browser fixture for tests -->
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-map</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <!-- Shared test fixtures -->
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-ledger</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- HSM fixture for tests -->
-      <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-pkcs11</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
@@ -162,36 +144,9 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-testkit-contracts</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-testkit-containers-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- Starts networks that are declared as test fields. -->
+      <!-- The default log levels depend on whether this library is on the class path. -->
       <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers-junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- Used to test an application that is configured through properties. -->
-      <groupId>org.springframework</groupId>
-      <artifactId>spring-context</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework</groupId>
-      <artifactId>spring-test</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- Runs the checks for the course exercises. -->
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
+      <artifactId>testcontainers</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -203,26 +158,6 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.hyperledger.fabric</groupId>
-      <artifactId>fabric-protos</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.hyperledger.fabric</groupId>
-      <artifactId>fabric-gateway</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.code-intelligence</groupId>
-      <artifactId>jazzer-junit</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -311,42 +246,43 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <!-- ./hearsay uses the JAR's timestamp to tell whether the sources have changed since the last build. -->
-          <forceCreation>true</forceCreation>
-          <archive>
-            <manifest>
-              <mainClass>dev.hearsay.bootstrap.Main</mainClass>
-              <addClasspath>true</addClasspath>
-              <classpathPrefix>lib/</classpathPrefix>
-              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
-            </manifest>
-            <manifestEntries>
-              <!-- Needed by the TLS and signature libraries. Otherwise, Java prints warnings when the JAR is
-                   started without options. -->
-              <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-            </manifestEntries>
-          </archive>
-        </configuration>
-      </plugin>
-      <plugin>
-        <!-- Runs the container tests, which need the packaged JAR. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <environmentVariables>
-            <!-- Ryuk would have to be pulled from a registry, and the tests clean up after themselves. -->
-            <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
-            <TESTCONTAINERS_REUSE_ENABLE>true</TESTCONTAINERS_REUSE_ENABLE>
-          </environmentVariables>
-          <properties>
-            <!-- A network shared by several test classes runs until the JVM exits and slows down other tests, so
-                 those classes run last. -->
-            <configurationParameters>
-              junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
-            </configurationParameters>
-          </properties>
-        </configuration>
+        <executions>
+          <execution>
+            <id>default-jar</id>
+            <configuration>
+              <!-- ./hearsay uses the JAR's timestamp to tell whether the sources have changed since the last build. -->
+              <forceCreation>true</forceCreation>
+              <archive>
+                <manifest>
+                  <mainClass>dev.hearsay.bootstrap.Main</mainClass>
+                  <addClasspath>true</addClasspath>
+                  <classpathPrefix>lib/</classpathPrefix>
+                  <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+                </manifest>
+                <manifestEntries>
+                  <!-- Needed by the TLS and signature libraries. Otherwise, Java prints warnings when the JAR is
+                       started without options. -->
+                  <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+                </manifestEntries>
+              </archive>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- The fixtures that the system tests share. -->
+            <id>fixtures</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <excludes>
+                <exclude>**/*Test.class</exclude>
+                <exclude>**/*Test$*.class</exclude>
+              </excludes>
+              <!-- The reactor needs this JAR even when tests are skipped, in which case it is empty. -->
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

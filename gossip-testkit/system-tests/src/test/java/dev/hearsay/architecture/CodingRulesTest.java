@@ -115,7 +115,7 @@ final class CodingRulesTest {
     assertThat(node.scanned()).isGreaterThan(15);
   }
 
-  /** An adapter that bootstrap does not depend on would escape all rules. */
+  /** An adapter that is not on the class path would escape all rules. */
   @ArchTest
   static void everyAdapterIsChecked(JavaClasses classes) {
     List<String> sources =

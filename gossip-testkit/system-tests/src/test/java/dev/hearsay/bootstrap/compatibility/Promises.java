@@ -28,7 +28,7 @@ public final class Promises {
   static final String RECORD = "compatibility.record";
 
   private static final String DIRECTORY =
-      "bootstrap/src/test/resources/dev/hearsay/bootstrap/compatibility";
+      "gossip-testkit/system-tests/src/test/resources/dev/hearsay/bootstrap/compatibility";
   private static final String SEPARATOR = ": ";
 
   /** What users can live with. */

@@ -44,7 +44,7 @@ class OperatorsManualTest {
   private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)(?s:.*?)runbook: (\\S+)");
 
   private static final String PROMISED_SERIES =
-      "bootstrap/src/test/resources/dev/hearsay/bootstrap/compatibility/metrics.txt";
+      "gossip-testkit/system-tests/src/test/resources/dev/hearsay/bootstrap/compatibility/metrics.txt";
   private static final Pattern SERIES = Pattern.compile("(?m)^(gossip_\\w+):?(.*)$");
   private static final Pattern LABEL = Pattern.compile("(?!le\\b)\\b(\\w+)");
   private static final Pattern METRIC =

@@ -1,0 +1,178 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>dev.hearsay</groupId>
+    <artifactId>hearsay-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>hearsay-system-tests</artifactId>
+  <name>Hearsay :: system tests</name>
+  <description>Tests of whole nodes, networks, and commands, and of the repository and its documentation</description>
+
+  <properties>
+    <!-- This module contains only tests. -->
+    <maven.install.skip>true</maven.install.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- Nodes in the same JVM share loggers, and many tests capture their output. -->
+    <test.parallel>false</test.parallel>
+    <test.jvms>1.5C</test.jvms>
+    <!-- Jazzer attaches an agent to replay the seeds of fuzz targets, but need not instrument any class. -->
+    <test.options>-XX:+EnableDynamicAgentLoading -Djazzer.hooks=false</test.options>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <!-- The executable, along with all of its modules and libraries. -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>hearsay</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Fixtures that configure and run a node -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>hearsay</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- An optional dependency of the executable, which Maven does not pass on. -->
+      <groupId>software.amazon.cryptools</groupId>
+      <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+      <classifier>linux-x86_64</classifier>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Browser fixture for tests -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>hearsay-map</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Shared test fixtures -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-ledger</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- HSM fixture for tests -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-pkcs11</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- A plugin that is not part of the executable. -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-websocket</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-testkit-contracts</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-testkit-containers-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Starts networks that are declared as test fields. -->
+      <groupId>org.testcontainers</groupId>
+      <artifactId>testcontainers-junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Used to test an application that is configured through properties. -->
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-context</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Runs the checks for the course exercises. -->
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- A build that stops before the package phase uses the classes of adapter-mvstore before H2 is relocated. -->
+      <groupId>com.h2database</groupId>
+      <artifactId>h2-mvstore</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.hyperledger.fabric</groupId>
+      <artifactId>fabric-protos</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.hyperledger.fabric</groupId>
+      <artifactId>fabric-gateway</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit-junit5</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.code-intelligence</groupId>
+      <artifactId>jazzer-junit</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <skipIfEmpty>true</skipIfEmpty>
+        </configuration>
+      </plugin>
+      <plugin>
+        <!-- Runs the container tests, which need the packaged JAR. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <environmentVariables>
+            <!-- Ryuk would have to be pulled from a registry, and the tests clean up after themselves. -->
+            <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+            <TESTCONTAINERS_REUSE_ENABLE>true</TESTCONTAINERS_REUSE_ENABLE>
+          </environmentVariables>
+          <properties>
+            <!-- A network shared by several test classes runs until the JVM exits and slows down other tests, so
+                 those classes run last. -->
+            <configurationParameters>
+              junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
+            </configurationParameters>
+          </properties>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>
