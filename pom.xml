@@ -36,8 +36,9 @@
     <module>adapter-http</module>
     <module>adapter-cli</module>
     <module>gossip-testkit</module>
-    <module>.ci</module>
     <module>bootstrap</module>
+    <module>gossip-testkit/system-tests</module>
+    <module>.ci</module>
     <module>dist/bom</module>
     <module>dist/relocations/proto</module>
     <module>dist/relocations/bootstrap</module>
@@ -221,6 +222,7 @@
       dev.hearsay:hearsay-embed, com.fasterxml.jackson.jr:jackson-jr-objects, org.testcontainers:testcontainers,
       org.awaitility:awaitility
     </allowed.gossip-testkit-containers-core>
+    <allowed.hearsay-system-tests>none</allowed.hearsay-system-tests>
     <!-- The parent POMs and the two relocations. -->
     <allowed.hearsay-parent>none</allowed.hearsay-parent>
     <allowed.gossip-testkit>none</allowed.gossip-testkit>
