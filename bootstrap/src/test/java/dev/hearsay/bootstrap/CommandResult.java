@@ -6,10 +6,10 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 
-/** What a command of the program has printed, and its exit code. */
+/** The exit code and the output of a command. */
 public record CommandResult(int exitCode, String out, String err) {
 
-  /** Runs a command to its end. */
+  /** Runs a Hearsay command in this JVM. */
   public static CommandResult of(String... args) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
@@ -17,12 +17,20 @@ public record CommandResult(int exitCode, String out, String err) {
     return new CommandResult(exitCode, out.toString(), err.toString());
   }
 
-  /** Runs a command to its end. */
+  /** Runs a Hearsay command in this JVM. */
   public static CommandResult of(List<String> args) {
     return of(args.toArray(String[]::new));
   }
 
-  /** All that it has printed. */
+  /** Returns standard output; throws if the command failed. */
+  public String expectSuccess() {
+    if (exitCode != 0) {
+      throw new AssertionError("exit code " + exitCode + ": " + text());
+    }
+    return out;
+  }
+
+  /** Standard output, followed by standard error. */
   public String text() {
     return out + err;
   }

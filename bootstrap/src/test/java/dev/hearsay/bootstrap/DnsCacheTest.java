@@ -2,7 +2,6 @@
 
 package dev.hearsay.bootstrap;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -10,7 +9,6 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,13 +31,13 @@ class DnsCacheTest {
   }
 
   private List<String> lookUpTwice(String... options) throws IOException {
-    List<String> command = new ArrayList<>(List.of(options));
-    command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("-D" + HOSTS_FILE + "=" + Files.createFile(directory.resolve("hosts")));
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), Lookups.class.getName()));
-    Process process =
-        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    return new String(process.getInputStream().readAllBytes(), UTF_8).lines().toList();
+    return ChildProcess.jvm(options)
+        .arguments("-D" + HOSTS_FILE + "=" + Files.createFile(directory.resolve("hosts")))
+        .arguments("-cp", System.getProperty("java.class.path"), Lookups.class.getName())
+        .run()
+        .expectSuccess()
+        .lines()
+        .toList();
   }
 
   /** Looks up a name before and after adding it to the hosts file. */

@@ -3,8 +3,6 @@ package dev.hearsay.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
@@ -29,22 +27,10 @@ final class HeapGrowthTest {
   }
 
   @Test
-  void heapFollowsTheLiveDataAndNotTheBlocksThatHavePassed()
-      throws IOException, InterruptedException {
-    Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-Xms24m",
-                "-Xmx3g",
-                "-XX:NewSize=8m",
-                "-XX:NewRatio=7",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Store.class.getName())
-            .start();
+  void heapFollowsTheLiveDataAndNotTheBlocksThatHavePassed() {
+    ChildProcess store =
+        ChildProcess.jvm(Store.class, "-Xms24m", "-Xmx3g", "-XX:NewSize=8m", "-XX:NewRatio=7");
 
-    assertThat(process.inputReader().readLine()).asInt().isLessThan(600);
-    assertThat(process.waitFor()).isZero();
+    assertThat(store.run().expectSuccess().strip()).asInt().isLessThan(600);
   }
 }

@@ -45,20 +45,14 @@ class MainTest {
       Objects.requireNonNull(main).transferTo(entries);
     }
 
-    Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                jar + File.pathSeparator + PluginJar.programClassPath(),
-                Main.class.getName(),
-                "--version")
-            .redirectErrorStream(true)
-            .start();
+    String classPath = jar + File.pathSeparator + PluginJar.programClassPath();
+    CommandResult result =
+        ChildProcess.jvm("-cp", classPath, Main.class.getName(), "--version").run();
 
-    assertThat(process.inputReader().lines())
+    assertThat(result.text().lines())
         .containsExactly(
             "hearsay: Java cannot run " + jar + ": rename the directory whose name ends with !");
-    assertThat(process.waitFor()).isEqualTo(2);
+    assertThat(result.exitCode()).isEqualTo(2);
   }
 
   @Test

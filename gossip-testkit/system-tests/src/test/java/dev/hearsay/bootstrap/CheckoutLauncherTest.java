@@ -5,11 +5,11 @@ package dev.hearsay.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -97,14 +97,11 @@ class CheckoutLauncherTest {
     return file;
   }
 
-  private String run(String script, String... missing) throws IOException, InterruptedException {
-    ProcessBuilder builder =
-        new ProcessBuilder(root.resolve(script).toString()).redirectErrorStream(true);
-    builder.environment().keySet().removeAll(Set.of(missing));
-    builder.environment().merge("PATH", root.resolve("bin") + ":", (path, bin) -> bin + path);
-    Process process = builder.start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    process.waitFor();
-    return output;
+  private String run(String script, String... missing) {
+    return ChildProcess.of(root.resolve(script).toString())
+        .withoutVariables(Set.of(missing)::contains)
+        .environment(Map.of("PATH", root.resolve("bin") + ":" + System.getenv("PATH")))
+        .run()
+        .text();
   }
 }

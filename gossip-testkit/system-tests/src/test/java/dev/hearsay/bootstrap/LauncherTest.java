@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -353,7 +352,7 @@ class LauncherTest {
 
   /** What the launcher prints, by lines: the arguments for Java, or an error. */
   private List<String> launch(String version, Map<String, String> variables, String... arguments)
-      throws IOException, InterruptedException {
+      throws IOException {
     return run(home.resolve("hearsay"), fakeJava(version), variables, arguments);
   }
 
@@ -370,28 +369,21 @@ class LauncherTest {
   }
 
   /** What this JVM's Java prints when the launcher starts it. */
-  private String started(Map<String, String> variables) throws IOException, InterruptedException {
+  private String started(Map<String, String> variables) {
     Path java = Path.of(System.getProperty("java.home"));
     return String.join("\n", run(home.resolve("hearsay"), java, variables));
   }
 
   private static List<String> run(
-      Path script, Path java, Map<String, String> variables, String... arguments)
-      throws IOException, InterruptedException {
-    ProcessBuilder builder =
-        new ProcessBuilder(
-                Stream.concat(Stream.of("sh", script.toString()), Stream.of(arguments)).toList())
-            .redirectErrorStream(true);
-    builder
-        .environment()
-        .keySet()
-        .removeIf(name -> name.startsWith("HEARSAY_") || name.endsWith("JAVA_OPTIONS"));
-    builder.environment().remove("JAVA_TOOL_OPTIONS");
-    builder.environment().put("JAVA_HOME", java.toString());
-    builder.environment().putAll(variables);
-    Process process = builder.start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    process.waitFor();
-    return output.lines().toList();
+      Path script, Path java, Map<String, String> variables, String... arguments) {
+    return ChildProcess.of("sh", script.toString())
+        .arguments(arguments)
+        .withoutVariables(name -> name.matches("HEARSAY_.*|.*JAVA_(TOOL_)?OPTIONS"))
+        .environment(Map.of("JAVA_HOME", java.toString()))
+        .environment(variables)
+        .run()
+        .text()
+        .lines()
+        .toList();
   }
 }

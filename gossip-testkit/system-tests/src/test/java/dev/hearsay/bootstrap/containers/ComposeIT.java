@@ -11,6 +11,7 @@ import java.net.URI;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,12 @@ final class ComposeIT {
   }
 
   private static void compose(String... arguments) {
-    ImageUnderTest.compose("hearsay-test-" + ProcessHandle.current().pid(), arguments);
+    String project = "hearsay-test-" + ProcessHandle.current().pid();
+    ImageUnderTest.command("docker-compose", "--project-name", project)
+        .arguments(arguments)
+        .environment(Map.of("HEARSAY_IMAGE", ImageUnderTest.name()))
+        .run()
+        .expectSuccess();
   }
 
   private static String metrics(int port) throws IOException {

@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.containers;
 
-import java.io.IOException;
+import dev.hearsay.bootstrap.ChildProcess;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -13,27 +13,11 @@ final class EngineCondition implements ExecutionCondition {
 
   /** Checked once. */
   private static final class Engine {
-    private static final boolean RUNNING = succeeds("docker", "info");
+    private static final boolean RUNNING = ChildProcess.of("docker", "info").succeeds();
 
     static {
       if (!RUNNING) {
         System.out.println("Tests with containers are skipped: " + NONE);
-      }
-    }
-
-    private static boolean succeeds(String... command) {
-      try {
-        return new ProcessBuilder(command)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start()
-                .waitFor()
-            == 0;
-      } catch (IOException notInstalled) {
-        return false;
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return false;
       }
     }
   }
@@ -44,7 +28,7 @@ final class EngineCondition implements ExecutionCondition {
       return ConditionEvaluationResult.disabled(NONE);
     }
     for (String image : context.getRequiredTestClass().getAnnotation(WithEngine.class).images()) {
-      if (!Engine.succeeds("docker", "image", "inspect", image)) {
+      if (!ChildProcess.of("docker", "image", "inspect", image).succeeds()) {
         System.out.println(context.getDisplayName() + " is skipped: the engine has no " + image);
         return ConditionEvaluationResult.disabled("no image " + image);
       }

@@ -6,11 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.api.DockerClient;
+import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.testkit.containers.HearsayImage;
 import dev.hearsay.testkit.containers.HearsayNetwork;
 import dev.hearsay.testkit.containers.HearsayNetworkPlan;
-import java.io.BufferedReader;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import org.awaitility.Awaitility;
@@ -74,20 +73,17 @@ final class FailureReportIT {
   }
 
   @Test
-  void containersOfAKilledTestAreRemoved() throws IOException {
-    ProcessBuilder command =
-        new ProcessBuilder(
-                ProcessHandle.current().info().command().orElseThrow(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                FailureReportIT.class.getName())
-            .redirectError(ProcessBuilder.Redirect.INHERIT);
+  void containersOfAKilledTestAreRemoved() {
     // it also shows that the local image is found in spite of a prefix for a private registry
-    command.environment().put("TESTCONTAINERS_HUB_IMAGE_NAME_PREFIX", REGISTRY);
-    Process test = command.start();
-    try (BufferedReader out = test.inputReader()) {
+    try (ChildProcess test =
+        ChildProcess.jvm(FailureReportIT.class)
+            .environment(Map.of("TESTCONTAINERS_HUB_IMAGE_NAME_PREFIX", REGISTRY))
+            .separateErrors()
+            .timeout(Duration.ofMinutes(10))
+            .start()) {
+      test.awaitOutput(SESSION);
       String session =
-          out.lines().filter(line -> line.startsWith(SESSION)).findFirst().orElseThrow();
+          test.output().lines().filter(line -> line.startsWith(SESSION)).findFirst().orElseThrow();
       Map<String, String> label =
           Map.of(
               DockerClientFactory.TESTCONTAINERS_SESSION_ID_LABEL,
@@ -96,7 +92,7 @@ final class FailureReportIT {
           .hasSize(2)
           .allMatch(container -> container.getImage().startsWith(REGISTRY));
 
-      test.destroyForcibly();
+      test.kill();
 
       Awaitility.await()
           .untilAsserted(() ->
@@ -104,8 +100,6 @@ final class FailureReportIT {
                       engine().listContainersCmd().withShowAll(true).withLabelFilter(label).exec())
                   .isEmpty());
       engine().removeImageCmd(REGISTRY + HearsayImage.local()).exec();
-    } finally {
-      test.destroyForcibly();
     }
   }
 

@@ -4,6 +4,7 @@ package dev.hearsay.bootstrap.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,15 +41,17 @@ final class ImageFilesIT {
     Path multiCall = Files.createSymbolicLink(directory.resolve("coreutils"), BASH);
     Path env = Files.writeString(directory.resolve("env"), "#!" + multiCall + " --prog=env\n");
 
-    ImageUnderTest.run(
-        "sh",
-        "-c",
-        "umask 077 && exec \"$0\" -XX:TieredStopAtLevel=1 bootstrap/src/image/ImageFiles.java"
-            + " \"$@\"",
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        program.toString(),
-        root().toString(),
-        env.toString());
+    ImageUnderTest.command(
+            "sh",
+            "-c",
+            "umask 077 && exec \"$0\" -XX:TieredStopAtLevel=1 bootstrap/src/image/ImageFiles.java"
+                + " \"$@\"",
+            ChildProcess.JAVA,
+            program.toString(),
+            root().toString(),
+            env.toString())
+        .run()
+        .expectSuccess();
   }
 
   @Test
@@ -59,7 +62,9 @@ final class ImageFilesIT {
   @Test
   void everyLibraryOfEnvIsIncluded() throws IOException {
     List<String> needed =
-        ImageUnderTest.run("ldd", BASH.toString())
+        ChildProcess.of("ldd", BASH.toString())
+            .run()
+            .expectSuccess()
             .lines()
             .filter(line -> line.contains(" => "))
             .map(line -> line.substring(0, line.indexOf(" => ")).strip())

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectImageResponse;
 import com.github.dockerjava.api.model.ContainerConfig;
+import dev.hearsay.bootstrap.ChildProcess;
+import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.bootstrap.ImageCheck;
 import dev.hearsay.bootstrap.node.NodeFolder;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
@@ -17,7 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,13 +32,14 @@ import org.testcontainers.DockerClientFactory;
 final class NodeImageIT {
   private static final long MAX_BYTES = 160_000_000;
 
+  private final String image = ImageUnderTest.name();
   private final DockerClient engine = DockerClientFactory.instance().client();
-  private final InspectImageResponse image = engine.inspectImageCmd(ImageUnderTest.name()).exec();
-  private final ContainerConfig config = Objects.requireNonNull(image.getConfig());
+  private final InspectImageResponse details = engine.inspectImageCmd(image).exec();
+  private final ContainerConfig config = Objects.requireNonNull(details.getConfig());
 
   @Test
   void imageIsSmall() {
-    assertThat(image.getSize()).isLessThan(MAX_BYTES);
+    assertThat(details.getSize()).isLessThan(MAX_BYTES);
   }
 
   @Test
@@ -60,8 +62,7 @@ final class NodeImageIT {
         "--add-modules=java.instrument"
       })
   void programStartsWithWhatPlatformsSetForAllJavaPrograms(String options) {
-    ImageUnderTest.run(
-        container("--env", "JAVA_TOOL_OPTIONS=" + options, ImageUnderTest.name(), "--version"));
+    outputOf("--env", "JAVA_TOOL_OPTIONS=" + options, image, "--version");
   }
 
   /** The check finds no node here, and says nothing, unlike a JVM that cannot start. */
@@ -72,26 +73,25 @@ final class NodeImageIT {
         Objects.requireNonNull(Objects.requireNonNull(config.getHealthcheck()).getTest());
     List<String> arguments = new ArrayList<>();
     arguments.addAll(List.of("--env", variable + "=-javaagent:/missing.jar"));
-    arguments.addAll(List.of("--entrypoint", check.get(1), ImageUnderTest.name()));
+    arguments.addAll(List.of("--entrypoint", check.get(1), image));
     arguments.addAll(check.subList(2, check.size()));
 
-    assertThat(ImageUnderTest.fail(container(arguments.toArray(String[]::new)))).isEmpty();
+    assertThat(errorOf(arguments.toArray(String[]::new))).isEmpty();
   }
 
   /** The machine code of some versions of Java in it would end the program on other processors. */
   @Test
   void cacheOfClassesHasNoMachineCode() {
     assertThat(
-            ImageUnderTest.run(
-                container(
-                    "--entrypoint=/opt/hearsay/runtime/bin/java",
-                    ImageUnderTest.name(),
-                    "-XX:AOTCache=/opt/hearsay/hearsay.aot",
-                    "-Xlog:aot+codecache+init=info:stdout",
-                    "--enable-native-access=ALL-UNNAMED",
-                    "-jar",
-                    "/opt/hearsay/hearsay.jar",
-                    "--version")))
+            outputOf(
+                "--entrypoint=/opt/hearsay/runtime/bin/java",
+                image,
+                "-XX:AOTCache=/opt/hearsay/hearsay.aot",
+                "-Xlog:aot+codecache+init=info:stdout",
+                "--enable-native-access=ALL-UNNAMED",
+                "-jar",
+                "/opt/hearsay/hearsay.jar",
+                "--version"))
         .contains("AOT Code Cache is empty");
   }
 
@@ -100,14 +100,13 @@ final class NodeImageIT {
     Path file = Files.writeString(folder.resolve("core.yaml"), "peer: {}");
 
     String output =
-        ImageUnderTest.fail(
-            container(
-                "--volume",
-                file + ":/etc/hearsay/büro.yaml:ro",
-                ImageUnderTest.name(),
-                "check",
-                "--config",
-                "/etc/hearsay/büro.yaml"));
+        errorOf(
+            "--volume",
+            file + ":/etc/hearsay/büro.yaml:ro",
+            image,
+            "check",
+            "--config",
+            "/etc/hearsay/büro.yaml");
 
     assertThat(output).startsWith("hearsay: /etc/hearsay/büro.yaml: peer.mspConfigPath");
   }
@@ -116,12 +115,11 @@ final class NodeImageIT {
   @Test
   void commandsAskTheNodeFromWithinItsContainer() {
     assertThat(
-            ImageUnderTest.fail(
-                container(
-                    "--env=JAVA_TOOL_OPTIONS=-javaagent:/missing.jar",
-                    "--entrypoint=hearsay",
-                    ImageUnderTest.name(),
-                    "members")))
+            errorOf(
+                "--env=JAVA_TOOL_OPTIONS=-javaagent:/missing.jar",
+                "--entrypoint=hearsay",
+                image,
+                "members"))
         .startsWith("hearsay: no node responds")
         .hasLineCount(1);
   }
@@ -130,15 +128,14 @@ final class NodeImageIT {
   @Test
   void commandsWorkInARestrictedContainer() {
     assertThat(
-            ImageUnderTest.fail(
-                container(
-                    "--read-only",
-                    "--user=54321:54321",
-                    "--cap-drop=ALL",
-                    "--security-opt=no-new-privileges",
-                    "--entrypoint=hearsay",
-                    ImageUnderTest.name(),
-                    "channels")))
+            errorOf(
+                "--read-only",
+                "--user=54321:54321",
+                "--cap-drop=ALL",
+                "--security-opt=no-new-privileges",
+                "--entrypoint=hearsay",
+                image,
+                "channels"))
         .startsWith("hearsay: no node responds")
         .hasLineCount(1);
   }
@@ -146,14 +143,13 @@ final class NodeImageIT {
   @Test
   void programStartsSilentlyIfTheTrainingRunLeftNoCache() {
     assertThat(
-            ImageUnderTest.run(
-                container(
-                    "--entrypoint=java",
-                    ImageUnderTest.name(),
-                    "-XX:AOTCache=/opt/hearsay/missing.aot",
-                    "-jar",
-                    "/opt/hearsay/hearsay.jar",
-                    "--version")))
+            outputOf(
+                "--entrypoint=java",
+                image,
+                "-XX:AOTCache=/opt/hearsay/missing.aot",
+                "-jar",
+                "/opt/hearsay/hearsay.jar",
+                "--version"))
         .doesNotContainIgnoringCase("aot");
   }
 
@@ -161,29 +157,21 @@ final class NodeImageIT {
   @ValueSource(strings = {"--read-only", "--volume=/dev/null:/usr/bin/env"})
   void buildTimeCheckDetectsABrokenImage(String defect) {
     assertThat(
-            ImageUnderTest.fail(
-                container(
-                    defect,
-                    "--entrypoint=java",
-                    ImageUnderTest.name(),
-                    "-cp",
-                    "/opt/hearsay/hearsay.jar",
-                    ImageCheck.class.getName(),
-                    "/var/hearsay")))
+            errorOf(
+                defect,
+                "--entrypoint=java",
+                image,
+                "-cp",
+                "/opt/hearsay/hearsay.jar",
+                ImageCheck.class.getName(),
+                "/var/hearsay"))
         .startsWith("the image does not work: ");
   }
 
   /** This is how the manual of earlier versions asks it. */
   @Test
   void commandsCanBeGivenToJava() {
-    assertThat(
-            ImageUnderTest.fail(
-                container(
-                    "--entrypoint=java",
-                    ImageUnderTest.name(),
-                    "-jar",
-                    "/opt/hearsay/hearsay.jar",
-                    "members")))
+    assertThat(errorOf("--entrypoint=java", image, "-jar", "/opt/hearsay/hearsay.jar", "members"))
         .startsWith("hearsay: no node responds")
         .hasLineCount(1);
   }
@@ -201,25 +189,24 @@ final class NodeImageIT {
             """);
 
     String output =
-        ImageUnderTest.fail(
-            container(
-                "--volume",
-                file + ":/etc/hearsay/logback.xml:ro",
-                "--env",
-                "JAVA_TOOL_OPTIONS=-Dlogback.configurationFile=/etc/hearsay/logback.xml",
-                ImageUnderTest.name(),
-                "demo",
-                "--transport",
-                "memory",
-                "--duration",
-                "1ms"));
+        errorOf(
+            "--volume",
+            file + ":/etc/hearsay/logback.xml:ro",
+            "--env",
+            "JAVA_TOOL_OPTIONS=-Dlogback.configurationFile=/etc/hearsay/logback.xml",
+            image,
+            "demo",
+            "--transport",
+            "memory",
+            "--duration",
+            "1ms");
 
     assertThat(output).contains("Setting level of ROOT logger to ERROR");
   }
 
   @Test
   void configurationErrorIsOneLine() {
-    String output = ImageUnderTest.fail(container(ImageUnderTest.name()));
+    String output = errorOf(image);
 
     assertThat(output).startsWith("hearsay: ").contains("/etc/hearsay/msp").hasLineCount(1);
   }
@@ -229,31 +216,38 @@ final class NodeImageIT {
   void readOnlyContainerHasNativeCode(@TempDir Path folder) {
     Member peer = new NodeFolder(folder).peer(0);
 
-    ImageUnderTest.run(
-        container(
-            "--read-only",
-            "--user=0",
-            "--volume=" + peer.mspFolder() + ":/etc/hearsay/msp:ro",
-            "--volume=" + peer.tlsFolder() + ":/etc/hearsay/tls:ro",
-            "--env=CORE_PEER_LOCALMSPID=Org1MSP",
-            "--env=CORE_PEER_GOSSIP_ENDPOINT=localhost:7051",
-            "--env=CORE_HEARSAY_SIGNATUREPROVIDER=corretto",
-            ImageUnderTest.name(),
-            "check",
-            "--config=/etc/hearsay/core.yaml"));
+    outputOf(
+        "--read-only",
+        "--user=0",
+        "--volume=" + peer.mspFolder() + ":/etc/hearsay/msp:ro",
+        "--volume=" + peer.tlsFolder() + ":/etc/hearsay/tls:ro",
+        "--env=CORE_PEER_LOCALMSPID=Org1MSP",
+        "--env=CORE_PEER_GOSSIP_ENDPOINT=localhost:7051",
+        "--env=CORE_HEARSAY_SIGNATUREPROVIDER=corretto",
+        image,
+        "check",
+        "--config=/etc/hearsay/core.yaml");
   }
 
   @Test
   void commandThatNeedsTemporaryFilesSaysSo() {
-    assertThat(
-            ImageUnderTest.fail(
-                container("--read-only", ImageUnderTest.name(), "demo", "--blocks=1")))
+    assertThat(errorOf("--read-only", image, "demo", "--blocks=1"))
         .contains("hearsay: cannot create a temporary directory");
   }
 
-  /** A command that runs the container until it ends, and then removes it. */
-  private static String[] container(String... arguments) {
-    return Stream.concat(Stream.of("docker", "run", "--rm"), Stream.of(arguments))
-        .toArray(String[]::new);
+  /** Runs a container that must succeed, and returns its output. */
+  private static String outputOf(String... arguments) {
+    return runContainer(arguments).expectSuccess().strip();
+  }
+
+  /** Runs a container that must fail, and returns its output. */
+  private static String errorOf(String... arguments) {
+    CommandResult result = runContainer(arguments);
+    assertThat(result.exitCode()).as(result.text()).isNotZero();
+    return result.text().strip();
+  }
+
+  private static CommandResult runContainer(String... arguments) {
+    return ChildProcess.of("docker", "run", "--rm").arguments(arguments).run();
   }
 }

@@ -88,7 +88,7 @@ class ExpensiveMessagesTest {
     String channel = files.channel(CHANNEL.toString());
     Path genesis = Path.of(channel.substring(channel.indexOf('=') + 1));
     BlockMaker orderer = BlockMaker.open("OrdererMSP", files.orderer().resolveSibling(""), genesis);
-    try (SmallNode node = SmallNode.start(files, directory, channel);
+    try (SmallNode node = SmallNode.start(files, channel);
         EmbeddedNode sender =
             EmbeddedNode.member("Org1MSP", files.peer(1).mspFolder().resolveSibling(""))
                 .endpoint("localhost:0")

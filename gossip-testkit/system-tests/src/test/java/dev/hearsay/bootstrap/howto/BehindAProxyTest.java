@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.inject.Module;
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.lab.BcCryptoSource;
 import dev.hearsay.bootstrap.lab.LinkSource;
@@ -55,7 +56,7 @@ class BehindAProxyTest {
   void nodesExchangeLargeBlocksThroughTheProxyAndSurviveItsRestart() throws Exception {
     assumeTrue(Files.isExecutable(NGINX), NGINX + " is not installed");
     Path proxyTls = generateProxyCertificate();
-    Process nginx = startNginx(proxyTls);
+    ChildProcess nginx = startNginx(proxyTls);
     try (LocalNetwork network =
         new LocalNetwork(
             NetworkPlan.uniform(2, NODES / 2, NodeSettings.defaults().faster(5)),
@@ -68,7 +69,7 @@ class BehindAProxyTest {
       network.publish(blocks.apply(3 << 20)).toCompletableFuture().join();
       await().atMost(TIMEOUT).until(() -> network.deliveries().isComplete());
 
-      stop(nginx);
+      nginx.kill();
       await().atMost(TIMEOUT).until(() -> !network.membershipProgress().isComplete());
       nginx = startNginx(proxyTls);
       await().atMost(TIMEOUT).until(() -> network.channelProgress().isComplete());
@@ -77,7 +78,7 @@ class BehindAProxyTest {
       await().atMost(TIMEOUT).until(() -> network.deliveries().isComplete());
       assertThat(network.deliveries().report(1).deliveries()).isGreaterThanOrEqualTo(4);
     } finally {
-      stop(nginx);
+      nginx.kill();
     }
   }
 
@@ -95,7 +96,7 @@ class BehindAProxyTest {
         .tlsFolder();
   }
 
-  private Process startNginx(Path tls) throws IOException {
+  private ChildProcess startNginx(Path tls) throws IOException {
     String documented = String.join("\n", HowToPage.of("transports.md").fences("nginx").getFirst());
     StringBuilder servers = new StringBuilder();
     for (int i = 0; i < NODES; i++) {
@@ -120,26 +121,14 @@ class BehindAProxyTest {
             }
             """
                 .formatted(servers));
-    Path log = directory.resolve("nginx.log");
-    Process nginx =
-        new ProcessBuilder(
-                NGINX.toString(),
-                "-p",
-                directory.toString(),
-                "-c",
-                configuration.toString(),
-                "-e",
-                "stderr")
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
+    ChildProcess nginx =
+        ChildProcess.of(NGINX.toString(), "-p", directory.toString(), "-e", "stderr")
+            .arguments("-c", configuration.toString())
+            .logTo(directory.resolve("nginx.log"))
             .start();
     await().atMost(TIMEOUT).until(() -> Files.exists(pid) || !nginx.isAlive());
-    assertThat(nginx.isAlive()).as(Files.readString(log)).isTrue();
+    assertThat(nginx.isAlive()).as(nginx.output()).isTrue();
     return nginx;
-  }
-
-  private static void stop(Process nginx) throws InterruptedException {
-    nginx.destroyForcibly().waitFor();
   }
 
   /** Gives each node a port of the proxy as its endpoint, and another port to listen on. */

@@ -5,15 +5,15 @@ package dev.hearsay.bootstrap.howto;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.THROWABLE;
 
+import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.Repository;
 import dev.hearsay.bootstrap.howto.HowToPage.Excerpt;
-import dev.hearsay.bootstrap.plugin.PluginJar;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -178,35 +178,11 @@ class CourseTest {
     }
     assertThat(programs).hasSizeGreaterThanOrEqualTo(exercises().size());
 
-    assertThat(exitCode(programs)).as(() -> output()).isZero();
-  }
-
-  private static int exitCode(List<String> programs) throws Exception {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp"));
-    command.addAll(List.of(PluginJar.programClassPath(), CommandSequence.class.getName()));
-    command.addAll(programs);
-    ProcessBuilder builder =
-        new ProcessBuilder(command)
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(folder.resolve("output").toFile());
-    builder.environment().put("HEARSAY_CLASSPATH", unsolved.jar().toAbsolutePath().toString());
-    Process process = builder.start();
-    try {
-      assertThat(process.waitFor(150, TimeUnit.SECONDS)).as(() -> output()).isTrue();
-      return process.exitValue();
-    } finally {
-      process.destroyForcibly();
-    }
-  }
-
-  private static String output() {
-    try {
-      return Files.readString(folder.resolve("output"));
-    } catch (IOException e) {
-      return e.toString();
-    }
+    ChildProcess.jvm(CommandSequence.class)
+        .arguments(programs)
+        .directory(folder)
+        .environment(Map.of("HEARSAY_CLASSPATH", unsolved.jar().toAbsolutePath().toString()))
+        .run()
+        .expectSuccess();
   }
 }

@@ -3,29 +3,21 @@
 package dev.hearsay.bootstrap.howto;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.sun.tools.attach.VirtualMachine;
-import dev.hearsay.bootstrap.Main;
+import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.Repository;
 import dev.hearsay.bootstrap.plugin.PluginJar;
 import dev.hearsay.crypto.SignatureAlgorithmProvider;
-import dev.hearsay.crypto.generate.CryptoGenerator;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
-import dev.hearsay.crypto.generate.GeneratorSettings;
-import dev.hearsay.crypto.generate.KeyAlgorithm;
-import dev.hearsay.crypto.generate.OrganizationPlan;
 import dev.hearsay.domain.provider.MetricsProvider;
 import dev.hearsay.domain.provider.TransportProvider;
 import dev.hearsay.domain.routing.StrategyProvider;
+import dev.hearsay.fixtures.SampleNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
@@ -50,31 +42,14 @@ class OwnPluginsTest {
 
   @TempDir private Path temporary;
 
-  private Process start(Path jar, String arguments) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp"));
-    command.addAll(List.of(PluginJar.programClassPath(), Main.class.getName()));
-    command.addAll(List.of(arguments.split(" ")));
-    ProcessBuilder program =
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output().toFile());
-    program.environment().put("HEARSAY_CLASSPATH", jar.toString());
-    return program.start();
+  private static ChildProcess hearsay(Path jar, String arguments) {
+    return ChildProcess.hearsay(arguments.split(" "))
+        .environment(Map.of("HEARSAY_CLASSPATH", jar.toString()));
   }
 
-  private Path output() {
-    return temporary.resolve("output");
-  }
-
-  /** Runs the program to its end, and returns what it prints. */
-  private String run(Path jar, String arguments) throws Exception {
-    Process program = start(jar, arguments);
-    try {
-      assertThat(program.waitFor(90, TimeUnit.SECONDS)).isTrue();
-    } finally {
-      program.destroyForcibly();
-    }
-    return Files.readString(output());
+  /** Runs Hearsay to completion, and returns what it prints. */
+  private static String run(Path jar, String arguments) {
+    return hearsay(jar, arguments).run().text();
   }
 
   /** The transport is the one for Unix domain sockets that the page starts with. */
@@ -87,9 +62,7 @@ class OwnPluginsTest {
             .build(temporary.resolve("unix.jar"));
 
     assertThat(
-            run(
-                jar,
-                "demo --no-ui --fast --orgs 1 --peers 2 --blocks 2 --transport unix --json" + " -"))
+            run(jar, "demo --no-ui --fast --orgs 1 --peers 2 --blocks 2 --transport unix --json -"))
         .contains("\"transport\":\"unix\"")
         .contains("\"deliveries\":2");
     assertThat(run(jar, "demo --transport pigeon"))
@@ -153,12 +126,11 @@ class OwnPluginsTest {
     Path jar = ring();
     Path recording = temporary.resolve("node.rec");
     Path config = configure("hearsay: {dissemination: own-ring}");
-    Process node = start(jar, "node --config %s --record %s".formatted(config, recording));
-    try {
-      awaitOutput(node, "serving at");
-    } finally {
-      node.destroy();
-      assertThat(node.waitFor(30, TimeUnit.SECONDS)).isTrue();
+    try (ChildProcess node =
+        hearsay(jar, "node --config %s --record %s".formatted(config, recording)).start()) {
+      node.awaitOutput("serving at");
+      node.terminate();
+      node.awaitExit();
     }
 
     assertThat(run(jar, "replay " + recording)).contains("the same as recorded, to the end");
@@ -178,55 +150,27 @@ class OwnPluginsTest {
 
   @Test
   void nodeReportsItsEventsToMetricsThatAreNotInTheProgram() throws Exception {
-    Process node = start(jmx(), "node --config " + configure("hearsay: {metrics: jmx}"));
-    try {
-      awaitOutput(node, "serving at");
+    try (ChildProcess node =
+        hearsay(jmx(), "node --config " + configure("hearsay: {metrics: jmx}")).start()) {
+      node.awaitOutput("serving at");
 
       assertThat(nodesWithEvents(node)).as("it tells at least that no peer is there").isEqualTo(1);
-    } finally {
-      end(node);
     }
   }
 
   @Test
   void eachNodeOfTheDemoHasMetricsOfItsOwn() throws Exception {
-    Process demo =
-        start(jmx(), "demo --no-ui --fast --orgs 1 --peers 3 --measure-idle 90s --metrics JMX");
-    try {
-      awaitOutput(demo, "all nodes know each other");
+    try (ChildProcess demo =
+        hearsay(jmx(), "demo --no-ui --fast --orgs 1 --peers 3 --measure-idle 90s --metrics JMX")
+            .start()) {
+      demo.awaitOutput("all nodes know each other");
 
       assertThat(nodesWithEvents(demo)).isEqualTo(3);
-    } finally {
-      end(demo);
     }
   }
 
-  private void awaitOutput(Process program, String text) throws IOException {
-    await()
-        .atMost(Duration.ofSeconds(60))
-        .until(() -> Files.readString(output()).contains(text) || !program.isAlive());
-    assertThat(program.isAlive()).as(Files.readString(output())).isTrue();
-  }
-
-  private static void end(Process program) throws InterruptedException {
-    program.destroyForcibly();
-    assertThat(program.waitFor(30, TimeUnit.SECONDS)).isTrue();
-  }
-
   private Path configure(String more) throws IOException {
-    Member peer =
-        new CryptoGenerator(Clock.systemUTC())
-            .generate(
-                new GeneratorSettings(
-                    temporary.resolve("keys"),
-                    List.of(OrganizationPlan.of("Org1MSP", 1)),
-                    List.of(),
-                    KeyAlgorithm.P256,
-                    List.of()))
-            .peerOrganizations()
-            .getFirst()
-            .nodes()
-            .getFirst();
+    Member peer = SampleNetwork.withOneOrganization(temporary, 1).peer(0);
     return Files.writeString(
         temporary.resolve("core.yaml"),
         """
@@ -241,8 +185,8 @@ class OwnPluginsTest {
   }
 
   @SuppressWarnings("BanJNDI") // the test has started the process itself
-  private static long nodesWithEvents(Process program) throws Exception {
-    VirtualMachine machine = VirtualMachine.attach(String.valueOf(program.pid()));
+  private static long nodesWithEvents(ChildProcess program) throws Exception {
+    VirtualMachine machine = VirtualMachine.attach(String.valueOf(program.handle().pid()));
     try (JMXConnector connector =
         JMXConnectorFactory.connect(new JMXServiceURL(machine.startLocalManagementAgent()))) {
       MBeanServerConnection server = connector.getMBeanServerConnection();

@@ -7,13 +7,11 @@ import static java.util.Comparator.comparingInt;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -222,13 +220,8 @@ final class BftNetwork implements NetworkPerClass.TestNetwork {
     }
 
     private static Optional<String> oldVersion(FabricPrograms programs) {
-      try {
-        Process orderer = new ProcessBuilder(programs.program("orderer"), "version").start();
-        String output = new String(orderer.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return OLD.matcher(output).results().map(match -> match.group(1)).findFirst();
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      String output = ChildProcess.of(programs.program("orderer"), "version").run().text();
+      return OLD.matcher(output).results().map(match -> match.group(1)).findFirst();
     }
   }
 }

@@ -4,6 +4,7 @@ package dev.hearsay.bootstrap.interop;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.bootstrap.ChildProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +30,11 @@ record FabricLog(Path file, int from) {
   private static final Pattern COLOUR = Pattern.compile("\u001B\\[[0-9;]*m");
   private static final String TIME_FORMAT = "yyyy-MM-dd HH:mm:ss.SSS";
   private static final Pattern WARNING = Pattern.compile(" (WARN|ERRO|PANI|FATA) ");
+
+  /** The whole log of a process. */
+  FabricLog(ChildProcess process) {
+    this(process.log(), 0);
+  }
 
   /** The same log, without the lines so far. */
   FabricLog fromNow() {

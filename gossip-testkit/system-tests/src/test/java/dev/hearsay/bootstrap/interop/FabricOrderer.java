@@ -4,8 +4,9 @@ package dev.hearsay.bootstrap.interop;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.bootstrap.ChildProcess;
+import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.bootstrap.TestPorts;
-import dev.hearsay.bootstrap.interop.FabricPrograms.Outcome;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.domain.id.ChannelId;
@@ -30,7 +31,7 @@ final class FabricOrderer implements AutoCloseable {
   private final Organization organization;
   private final int id;
   private final Member member;
-  private final FabricProcess process;
+  private final ChildProcess process;
   private final List<Integer> ports = TestPorts.take(2);
   private @Nullable TransactionSender sender;
   private boolean isFrozen;
@@ -48,8 +49,8 @@ final class FabricOrderer implements AutoCloseable {
     id = number + 1;
     member = organization.nodes().get(number);
     process =
-        new FabricProcess(
-            List.of(programs.program("orderer")),
+        programs.server(
+            "orderer",
             Map.of("FABRIC_CFG_PATH", folder.toString(), "FABRIC_LOGGING_SPEC", "info"),
             folder.resolve("orderer.log"));
   }
@@ -131,7 +132,7 @@ final class FabricOrderer implements AutoCloseable {
         });
   }
 
-  private Outcome admin(String action, ChannelId channel, String... more) {
+  private CommandResult admin(String action, ChannelId channel, String... more) {
     Path tls = member.tlsFolder();
     List<String> arguments =
         new ArrayList<>(List.of("channel", action, "--channelID", channel.toString()));
@@ -145,7 +146,7 @@ final class FabricOrderer implements AutoCloseable {
 
   /** The height of its ledger; 0 if it does not respond. */
   long height(ChannelId channel) {
-    Matcher height = HEIGHT.matcher(admin("list", channel).output());
+    Matcher height = HEIGHT.matcher(admin("list", channel).out());
     return height.find() ? Long.parseLong(height.group(1)) : 0;
   }
 
@@ -170,7 +171,7 @@ final class FabricOrderer implements AutoCloseable {
   }
 
   FabricLog log() {
-    return process.log();
+    return new FabricLog(process);
   }
 
   void stop() {
@@ -184,12 +185,12 @@ final class FabricOrderer implements AutoCloseable {
 
   /** Lets it do nothing, with all its connections open, until {@link #restore()}. */
   void freeze() {
-    process.freeze();
+    process.signal("STOP");
     isFrozen = true;
   }
 
   private void resume() {
-    process.resume();
+    process.signal("CONT");
     isFrozen = false;
   }
 
@@ -211,6 +212,6 @@ final class FabricOrderer implements AutoCloseable {
     if (isFrozen) {
       resume();
     }
-    process.close();
+    process.stop();
   }
 }

@@ -4,8 +4,9 @@ package dev.hearsay.bootstrap.interop;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.bootstrap.ChildProcess;
+import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.bootstrap.TestPorts;
-import dev.hearsay.bootstrap.interop.FabricPrograms.Outcome;
 import dev.hearsay.bootstrap.interop.ServiceDiscovery.Found;
 import dev.hearsay.bootstrap.it.SigningPeer;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
@@ -24,6 +25,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -54,7 +56,7 @@ final class FabricPeer implements AutoCloseable {
   private final ServiceDiscovery discovery;
   private final List<Integer> ports = TestPorts.take(2);
   private Endpoint bootstrap = Endpoint.NONE;
-  private @Nullable FabricProcess process;
+  private @Nullable ChildProcess process;
 
   FabricPeer(FabricPrograms programs, Path folder, Organization organization, int number) {
     this.programs = programs;
@@ -98,10 +100,9 @@ final class FabricPeer implements AutoCloseable {
     Map<String, String> environment = new HashMap<>(environment(bootstrap));
     environment.putAll(settings);
     process =
-        new FabricProcess(
-            List.of(programs.program("peer"), "node", "start"),
-            environment,
-            folder.resolve(member().name() + ".log"));
+        programs
+            .server("peer", environment, folder.resolve(member().name() + ".log"))
+            .arguments("node", "start");
     start();
   }
 
@@ -132,12 +133,8 @@ final class FabricPeer implements AutoCloseable {
     return environment;
   }
 
-  private FabricProcess process() {
-    FabricProcess known = process;
-    if (known == null) {
-      throw new IllegalStateException(member().name() + " has not been started");
-    }
-    return known;
+  private ChildProcess process() {
+    return Objects.requireNonNull(process, member().name() + " has not been started");
   }
 
   /** Starts it and waits until it serves. */
@@ -171,12 +168,12 @@ final class FabricPeer implements AutoCloseable {
 
   /** Its log, with debug lines of gossip. */
   FabricLog log() {
-    return process().log();
+    return new FabricLog(process());
   }
 
   // ---- administration
 
-  private Outcome peerCommand(String... arguments) {
+  private CommandResult peerCommand(String... arguments) {
     Member admin = organization.admin();
     return programs.run(
         folder,
@@ -234,8 +231,8 @@ final class FabricPeer implements AutoCloseable {
 
   /** The hash of the last block in its ledger; empty if it does not respond. */
   Bytes lastHash(ChannelId channel) {
-    Outcome outcome = peerCommand("channel", "getinfo", "-c", channel.toString());
-    Matcher hash = HASH.matcher(outcome.output());
+    CommandResult outcome = peerCommand("channel", "getinfo", "-c", channel.toString());
+    Matcher hash = HASH.matcher(outcome.out());
     return outcome.exitCode() == 0 && hash.find()
         ? Bytes.wrap(Base64.getDecoder().decode(hash.group(1)))
         : Bytes.EMPTY;
@@ -251,7 +248,7 @@ final class FabricPeer implements AutoCloseable {
   }
 
   /** Runs a command of its administrator that needs the channel and an orderer. */
-  Outcome order(FabricOrderer orderer, String... command) {
+  CommandResult order(FabricOrderer orderer, String... command) {
     List<String> arguments = new ArrayList<>(List.of(command));
     arguments.addAll(List.of("--channelID", FabricNetwork.CHANNEL.toString()));
     arguments.addAll(List.of("--orderer", orderer.endpoint().text()));
@@ -270,7 +267,7 @@ final class FabricPeer implements AutoCloseable {
   }
 
   /** What a chaincode returns that it has installed, without a transaction. */
-  Outcome query(String chaincode, String arguments) {
+  CommandResult query(String chaincode, String arguments) {
     return peerCommand(
         "chaincode",
         "query",
@@ -284,7 +281,7 @@ final class FabricPeer implements AutoCloseable {
 
   /** Whether it has the private data of an approval. */
   boolean hasApproval(String chaincode) {
-    Outcome outcome =
+    CommandResult outcome =
         peerCommand(
             "lifecycle",
             "chaincode",
@@ -320,9 +317,8 @@ final class FabricPeer implements AutoCloseable {
   @Override
   public void close() {
     discovery.close();
-    FabricProcess running = process;
-    if (running != null) {
-      running.close();
+    if (process != null) {
+      process.stop();
     }
   }
 }

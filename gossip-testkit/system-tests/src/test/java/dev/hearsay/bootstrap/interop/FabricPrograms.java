@@ -2,16 +2,14 @@
 
 package dev.hearsay.bootstrap.interop;
 
+import dev.hearsay.bootstrap.ChildProcess;
+import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.domain.id.ChannelId;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -25,7 +23,7 @@ import org.slf4j.LoggerFactory;
 record FabricPrograms(Path folder) {
   static final String VARIABLE = "FABRIC_BIN";
 
-  private static final long TIMEOUT_SECONDS = 60;
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   /** The programs in the folder that the variable names; empty if it is not set. */
   static Optional<FabricPrograms> find() {
@@ -45,40 +43,24 @@ record FabricPrograms(Path folder) {
     return file.toString();
   }
 
-  /** The exit code and output of a program. */
-  record Outcome(int exitCode, String output) {
-    /** Returns the output; throws if the program failed. */
-    String expectSuccess() {
-      if (exitCode != 0) {
-        throw new IllegalStateException("exit code " + exitCode + ": " + output);
-      }
-      return output;
-    }
+  /** Returns a server that has not been started, and that is stopped if the tests are killed. */
+  ChildProcess server(String name, Map<String, String> environment, Path log) {
+    return ChildProcess.of(program(name))
+        .environment(environment)
+        .logTo(log)
+        .onStart(LeftoverProcesses::record);
   }
 
-  /** Runs a program to its end. The output includes standard error only if it fails. */
-  Outcome run(Path workFolder, Map<String, String> environment, String name, String... arguments) {
-    List<String> command = new ArrayList<>(List.of(program(name)));
-    command.addAll(List.of(arguments));
-    ProcessBuilder builder = new ProcessBuilder(command).directory(workFolder.toFile());
-    builder.environment().putAll(environment);
-    Path errors = workFolder.resolve(name + ".err");
-    Path output = workFolder.resolve(name + ".out");
-    builder.redirectError(errors.toFile()).redirectOutput(output.toFile());
-    try {
-      Process process = builder.start();
-      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        process.destroyForcibly();
-        throw new IllegalStateException(name + " did not end; standard error: " + read(errors));
-      }
-      int code = process.exitValue();
-      return new Outcome(code, code == 0 ? read(output) : read(output) + read(errors));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while " + name + " ran", e);
-    }
+  /** Runs a program to completion. */
+  CommandResult run(
+      Path directory, Map<String, String> environment, String name, String... arguments) {
+    return ChildProcess.of(program(name))
+        .arguments(arguments)
+        .directory(directory)
+        .environment(environment)
+        .separateErrors()
+        .timeout(TIMEOUT)
+        .run();
   }
 
   /** Writes the genesis block of a channel, which the file configtx.yaml in a folder describes. */
@@ -94,10 +76,6 @@ record FabricPrograms(Path folder) {
             "-outputBlock",
             block.toString())
         .expectSuccess();
-  }
-
-  private static String read(Path file) throws IOException {
-    return Files.readString(file);
   }
 
   /** Skips a test with a warning if there are no programs. */

@@ -5,11 +5,10 @@ package dev.hearsay.bootstrap.interop;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.bootstrap.Main;
+import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.node.NodeProcess;
 import dev.hearsay.bootstrap.node.StartedNode;
-import dev.hearsay.bootstrap.plugin.PluginJar;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
@@ -27,7 +26,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -186,29 +184,17 @@ final class HearsayPeer implements AutoCloseable {
   }
 
   /** The same node as a process of its own. Do not start both at the same time. */
-  FabricProcess process() {
-    return process(List.of("--channel", channel, "--block-log", blockLog().toString()));
+  ChildProcess process() {
+    return process(ChildProcess.hearsay())
+        .arguments("--channel", channel, "--block-log", blockLog().toString());
   }
 
-  /** Returns the same node as a separate process that has no channel on its command line. */
-  FabricProcess processWithoutChannels() {
-    return process(List.of());
-  }
-
-  private FabricProcess process(List<String> options) {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                PluginJar.programClassPath(),
-                Main.class.getName(),
-                "node",
-                "--config",
-                configuration.toString()));
-    command.addAll(options);
-    return new FabricProcess(command, Map.of(), folder().resolve("node.log"));
+  /** Returns the same node as a process of the given Hearsay build, without any channel. */
+  ChildProcess process(ChildProcess hearsay) {
+    return hearsay
+        .arguments("node", "--config", configuration.toString())
+        .logTo(folder().resolve("node.log"))
+        .onStart(LeftoverProcesses::record);
   }
 
   private Path blockLog() {

@@ -5,6 +5,7 @@ package dev.hearsay.bootstrap.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
 import java.time.Duration;
@@ -27,7 +28,7 @@ class JoinAndLeaveInteropTest {
                 network.unusedMember(1),
                 Role.STATIC_LEADER,
                 List.of(network.peer(1, 0).endpoint()));
-        FabricProcess process = node.processWithoutChannels()) {
+        ChildProcess process = node.process(ChildProcess.hearsay())) {
       network.addBlocks(3);
       start(process, node);
       assertThat(run(node, "channel", "join", genesis).out()).contains(channel + ": joined");
@@ -63,7 +64,7 @@ class JoinAndLeaveInteropTest {
     }
   }
 
-  private static void start(FabricProcess process, HearsayPeer node) {
+  private static void start(ChildProcess process, HearsayPeer node) {
     process.start();
     await("the admin API responds")
         .atMost(TIMEOUT)

@@ -5,6 +5,7 @@ package dev.hearsay.bootstrap.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.id.Endpoint;
@@ -157,9 +158,9 @@ class LeadershipInteropTest {
   void anotherNodeGoesOnWhenTheLeaderIsKilled(FabricNetwork network) {
     fabricPeers(network).forEach(FabricPeer::stop);
     HearsayPeer killed = newNode(network, Role.CANDIDATE);
-    try (FabricProcess leader = killed.process()) {
+    try (ChildProcess leader = killed.process()) {
       leader.start();
-      leader.log().awaitLine("this node is the leader");
+      leader.awaitOutput("this node is the leader");
       List<HearsayPeer> others =
           List.of(newNode(network, Role.CANDIDATE), newNode(network, Role.CANDIDATE));
       others.forEach(HearsayPeer::start);

@@ -2,9 +2,9 @@
 
 package dev.hearsay.bootstrap.interop;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.bootstrap.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,31 +21,26 @@ final class NodeSdkApplication implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final String RESULT = "result: ";
 
-  private final Path log;
-  private final Process process;
+  private final ChildProcess process;
   private int rounds;
 
   NodeSdkApplication(FabricNetwork network) throws IOException {
-    Path folder = network.genesis().resolveSibling("");
-    log = folder.resolve("application.log");
+    Path script = network.genesis().resolveSibling("application.js");
+    Files.writeString(script, ConfigurationTemplate.read("application.js"));
     FabricPeer peer = network.peer(1, 0);
     process =
-        new ProcessBuilder(
+        ChildProcess.of(
                 "node",
-                Files.writeString(
-                        folder.resolve("application.js"),
-                        ConfigurationTemplate.read("application.js"))
-                    .toString(),
+                script.toString(),
                 network.organization(1).plan().mspId().toString(),
                 network.organization(1).admin().mspFolder().toString(),
                 Integer.toString(peer.port()),
                 peer.tlsRoot().toString(),
                 FabricNetwork.CHANNEL.toString(),
                 SecretsChaincode.NAME)
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
+            .logTo(script.resolveSibling("application.log"))
+            .onStart(LeftoverProcesses::record)
             .start();
-    LeftoverProcesses.record(process);
   }
 
   /**
@@ -54,24 +49,23 @@ final class NodeSdkApplication implements AutoCloseable {
    * @return {@code ok}, or the SDK's error message
    */
   String exercise() throws IOException {
-    process.getOutputStream().write('\n');
-    process.getOutputStream().flush();
+    process.pressEnter();
     rounds++;
     List<String> results =
-        await("the application reports a result in " + log)
+        await("the application reports a result in " + process.log())
             .atMost(TIMEOUT)
             .failFast(() -> !process.isAlive())
             .until(this::results, reported -> reported.size() == rounds);
     return results.getLast().substring(RESULT.length());
   }
 
-  private List<String> results() throws IOException {
-    return Files.readAllLines(log, UTF_8).stream().filter(line -> line.startsWith(RESULT)).toList();
+  private List<String> results() {
+    return process.output().lines().filter(line -> line.startsWith(RESULT)).toList();
   }
 
   @Override
   public void close() {
-    process.destroyForcibly();
+    process.close();
   }
 
   /** Skips a test with a warning if Node.js or the SDK is not installed. */
@@ -82,23 +76,11 @@ final class NodeSdkApplication implements AutoCloseable {
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-      if (isInstalled()) {
+      if (ChildProcess.of("node", "-e", "require.resolve('fabric-network')").succeeds()) {
         return ConditionEvaluationResult.enabled("fabric-network is installed");
       }
       LOG.warn("skipped {}: {}", context.getDisplayName(), REASON);
       return ConditionEvaluationResult.disabled(REASON);
-    }
-
-    private static boolean isInstalled() {
-      try {
-        Process node =
-            new ProcessBuilder("node", "-e", "require.resolve('fabric-network')")
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        return node.onExit().join().exitValue() == 0;
-      } catch (IOException notInstalled) {
-        return false;
-      }
     }
   }
 }

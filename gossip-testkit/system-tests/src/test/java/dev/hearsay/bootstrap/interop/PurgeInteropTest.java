@@ -68,7 +68,7 @@ class PurgeInteropTest {
   }
 
   private static String get(FabricPeer peer, String key) {
-    return peer.query(SecretsChaincode.NAME, SecretsChaincode.arguments("get", key)).output();
+    return peer.query(SecretsChaincode.NAME, SecretsChaincode.arguments("get", key)).text();
   }
 
   /** All that the node has in its transient store. */

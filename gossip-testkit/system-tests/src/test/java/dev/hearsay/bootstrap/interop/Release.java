@@ -4,10 +4,9 @@ package dev.hearsay.bootstrap.interop;
 
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.Main;
-import dev.hearsay.bootstrap.plugin.PluginJar;
 import java.nio.file.Path;
-import java.util.List;
 
 /**
  * A Hearsay release that a node process can run. {@code .ci/old-release} defines and builds the old
@@ -18,16 +17,18 @@ enum Release {
   PREVIOUS,
   CURRENT;
 
+  private static final String MAX_HEAP = "-Xmx512m";
+
   /** Skips the test unless this old release has been built. */
   void assumeBuilt() {
     assumeFalse(directory().isBlank(), name() + "_RELEASE is not set");
   }
 
-  /** Returns the Java arguments that run this release. */
-  List<String> javaArguments() {
+  /** Returns this release's executable, without arguments. */
+  ChildProcess hearsay() {
     return this == CURRENT
-        ? List.of("-cp", PluginJar.programClassPath(), Main.class.getName())
-        : List.of("-jar", Path.of(directory(), "hearsay.jar").toString());
+        ? ChildProcess.jvm(Main.class, MAX_HEAP)
+        : ChildProcess.jvm(MAX_HEAP, "-jar", Path.of(directory(), "hearsay.jar").toString());
   }
 
   private String directory() {

@@ -6,12 +6,11 @@ import static dev.hearsay.bootstrap.interop.FabricNetwork.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +37,7 @@ final class RollingUpgrade implements AutoCloseable {
   private final List<HearsayPeer> nodes;
   private final Path genesis;
   private final Map<String, String> settings;
-  private final Map<HearsayPeer, FabricProcess> running = new LinkedHashMap<>();
+  private final Map<HearsayPeer, ChildProcess> running = new LinkedHashMap<>();
 
   /** The part of an upgrade that depends on the kind of network. */
   interface Traffic {
@@ -73,21 +72,14 @@ final class RollingUpgrade implements AutoCloseable {
   }
 
   private void start(HearsayPeer node, Release release) {
-    Path configuration = node.configuration();
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.add("--enable-native-access=ALL-UNNAMED");
-    command.addAll(release.javaArguments());
-    command.addAll(List.of("node", "--config", configuration.toString()));
-    command.addAll(List.of("--channel", CHANNEL + "=" + genesis));
-    Map<String, String> environment = new HashMap<>(settings);
-    environment.put("CORE_PEER_FILESYSTEMPATH", configuration.resolveSibling("data").toString());
-    environment.put("HEARSAY_LOG_LEVEL", "DEBUG");
-    FabricProcess process =
-        new FabricProcess(command, environment, configuration.resolveSibling("node.log"));
-    running.put(node, process);
-    process.start();
+    String data = node.configuration().resolveSibling("data").toString();
+    running.put(
+        node,
+        node.process(release.hearsay())
+            .arguments("--channel", CHANNEL + "=" + genesis)
+            .environment(settings)
+            .environment(Map.of("CORE_PEER_FILESYSTEMPATH", data, "HEARSAY_LOG_LEVEL", "DEBUG"))
+            .start());
   }
 
   private void restart(HearsayPeer node, Release release, Traffic traffic)
@@ -137,12 +129,12 @@ final class RollingUpgrade implements AutoCloseable {
         .atMost(TIMEOUT)
         .failFast(
             description + ": a node has exited",
-            () -> !running.values().stream().allMatch(FabricProcess::isAlive))
+            () -> !running.values().stream().allMatch(ChildProcess::isAlive))
         .ignoreExceptionsInstanceOf(AdminException.class);
   }
 
   FabricLog log(HearsayPeer node) {
-    return Objects.requireNonNull(running.get(node)).log();
+    return new FabricLog(Objects.requireNonNull(running.get(node)));
   }
 
   /** Returns the number of nodes that consider themselves the organization's leader. */
@@ -178,6 +170,6 @@ final class RollingUpgrade implements AutoCloseable {
 
   @Override
   public void close() {
-    running.values().forEach(FabricProcess::close);
+    running.values().forEach(ChildProcess::stop);
   }
 }

@@ -5,6 +5,7 @@ package dev.hearsay.bootstrap.interop;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
+import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.domain.id.Sha256;
 import io.grpc.Grpc;
 import io.grpc.InsecureServerCredentials;
@@ -15,7 +16,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -75,13 +75,12 @@ final class SecretsChaincode extends ChaincodeGrpc.ChaincodeImplBase implements 
     }
   }
 
-  private void pack(String archive, String... files) throws IOException {
-    List<String> command = new ArrayList<>(List.of("tar", "-czf", archive));
-    command.addAll(List.of(files));
-    Process tar = new ProcessBuilder(command).directory(folder.toFile()).inheritIO().start();
-    if (tar.onExit().join().exitValue() != 0) {
-      throw new IOException("tar failed");
-    }
+  private void pack(String archive, String... files) {
+    ChildProcess.of("tar", "-czf", archive)
+        .arguments(files)
+        .directory(folder)
+        .run()
+        .expectSuccess();
   }
 
   /** The value that it puts. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.cli.client.AdminClient;
@@ -279,13 +280,9 @@ class DefaultLedgerTest {
   }
 
   /** Sets the limit that can be raised again. */
-  private static void limitFiles(String bytes) throws Exception {
+  private static void limitFiles(String bytes) {
     String process = String.valueOf(ProcessHandle.current().pid());
-    Process limit =
-        new ProcessBuilder("prlimit", "--pid", process, "--fsize=" + bytes + ":")
-            .inheritIO()
-            .start();
-    assertThat(limit.waitFor()).isZero();
+    ChildProcess.of("prlimit", "--pid", process, "--fsize=" + bytes + ":").run().expectSuccess();
   }
 
   @Test

@@ -5,20 +5,19 @@ package dev.hearsay.bootstrap.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.wiring.ListenerModule;
 import dev.hearsay.cli.node.NodeCommand;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Endpoint;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,33 +94,19 @@ class ExhaustedHeapTest {
   }
 
   @Test
-  void processExitsWithOne() throws IOException, InterruptedException {
-    NodeFolder folder = new NodeFolder(temporary);
-    File log = temporary.resolve("log").toFile();
-    Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx48m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "--enable-native-access=ALL-UNNAMED",
-                "-cp",
-                System.getProperty("java.class.path"),
-                LeakingNode.class.getName(),
-                "--config",
-                folder.write("core.yaml").toString())
-            .redirectError(log)
-            .start();
-    try {
-      assertThat(process.inputReader().readLine()).startsWith("serving at");
-      process.outputWriter().append('\n').flush();
+  void processExitsWithOne() throws IOException {
+    String config = new NodeFolder(temporary).write("core.yaml").toString();
+    try (ChildProcess node =
+        ChildProcess.jvm(LeakingNode.class, "-Xmx48m")
+            .arguments("--config", config)
+            .separateErrors()
+            .start()) {
+      node.awaitOutput("serving at");
+      node.pressEnter();
 
-      assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
-      assertThat(process.exitValue()).isEqualTo(1);
+      assertThat(node.awaitExit()).isEqualTo(1);
       // the node shuts down in order if it gets the released memory first
-      assertThat(log).content().containsAnyOf("halting after a failure", "OutOfMemoryError");
-    } finally {
-      process.destroyForcibly();
+      assertThat(node.errors()).containsAnyOf("halting after a failure", "OutOfMemoryError");
     }
   }
 }

@@ -6,13 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.service.Await;
+import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.CommandResult;
-import dev.hearsay.bootstrap.Main;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HardwareModule;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
 import dev.hearsay.bootstrap.embed.NodeBuilder;
-import dev.hearsay.bootstrap.plugin.PluginJar;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.crypto.msp.PrivateKeySource.Found;
 import dev.hearsay.domain.event.GossipEvent;
@@ -35,6 +34,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -226,28 +226,15 @@ class HsmKeysTest {
   @SuppressWarnings("try") // the pipe only has to stay open
   void nodeCanBeStoppedWhileItsHsmBlocksTheStart() throws Exception {
     Path pipe = temporary.resolve("softhsm2.conf");
-    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
-    ProcessBuilder command =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                PluginJar.programClassPath(),
-                Main.class.getName(),
-                "node",
-                "--config",
-                folder.write("core.yaml").toString())
-            .redirectErrorStream(true)
-            .redirectOutput(temporary.resolve("out").toFile());
-    command.environment().put("SOFTHSM2_CONF", pipe.toString());
-    Process node = command.start();
-    try (OutputStream ignored = openOnceItIsRead(pipe)) {
-      node.destroy();
+    ChildProcess.of("mkfifo", pipe.toString()).run().expectSuccess();
+    try (ChildProcess node =
+            ChildProcess.hearsay("node", "--config", folder.write("core.yaml").toString())
+                .environment(Map.of("SOFTHSM2_CONF", pipe.toString()))
+                .start();
+        OutputStream ignored = openOnceItIsRead(pipe)) {
+      node.terminate();
 
-      assertThat(node.waitFor()).as(Files.readString(temporary.resolve("out"))).isZero();
-    } finally {
-      node.destroyForcibly();
+      assertThat(node.awaitExit()).as(node.output()).isZero();
     }
   }
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hearsay.application.log.EventLog;
+import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.Repository;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
@@ -20,7 +21,6 @@ import dev.hearsay.fixtures.LogCapture;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -206,13 +206,8 @@ class MonitoringFilesTest {
     assertPromtool(folder, "test", "rules", RULES_TEST);
   }
 
-  private static void assertPromtool(Path folder, String... arguments) throws Exception {
-    List<String> command = new ArrayList<>(List.of("promtool"));
-    command.addAll(List.of(arguments));
-    Process process =
-        new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as(output).isZero();
+  private static void assertPromtool(Path folder, String... arguments) {
+    ChildProcess.of("promtool").arguments(arguments).directory(folder).run().expectSuccess();
   }
 
   // ---- dashboard

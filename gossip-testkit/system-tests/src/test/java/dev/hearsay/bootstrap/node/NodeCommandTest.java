@@ -6,9 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.hearsay.bootstrap.Main;
+import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.TestPorts;
-import dev.hearsay.bootstrap.plugin.PluginJar;
 import dev.hearsay.bootstrap.wiring.ListenerModule;
 import dev.hearsay.cli.node.NodeCommand;
 import dev.hearsay.domain.event.GossipEvent;
@@ -23,9 +22,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,9 +37,6 @@ import picocli.CommandLine;
 @Timeout(300)
 class NodeCommandTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
-
-  /** A Java process takes long to start on a busy machine. */
-  private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
 
   @TempDir private Path temporary;
   private NodeFolder folder;
@@ -187,42 +182,32 @@ class NodeCommandTest {
   }
 
   @Test
-  void exitsWithZeroAfterASignal() throws IOException, InterruptedException {
-    Path log = temporary.resolve("log");
-    Process process = new ProcessBuilder(program()).redirectError(log.toFile()).start();
-    try {
-      awaitServing(process);
-      process.destroy();
+  void exitsWithZeroAfterASignal() {
+    try (ChildProcess node = program().separateErrors().start()) {
+      node.awaitOutput("serving at");
+      node.terminate();
 
-      assertEndsWithZero(process);
-      assertThat(log).content().doesNotContain("Exception");
-    } finally {
-      process.destroyForcibly();
+      assertExitsWithZero(node);
+      assertThat(node.errors()).doesNotContain("Exception");
     }
   }
 
   /** The node waits for its configuration, which is a pipe, when the signal comes. */
   @Test
   @EnabledOnOs(OS.LINUX)
-  void endsWithoutAnErrorAfterASignalDuringTheStart() throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(program());
-    Path config = Path.of(command.removeLast());
+  void endsWithoutAnErrorAfterASignalDuringTheStart() throws IOException {
+    Path config = folder.write("core.yaml");
     byte[] content = Files.readAllBytes(config);
     Files.delete(config);
-    assertThat(new ProcessBuilder("mkfifo", config.toString()).start().waitFor()).isZero();
-    command.add(config.toString());
-    Path log = temporary.resolve("log");
-    Process process = new ProcessBuilder(command).redirectError(log.toFile()).start();
-    try {
+    ChildProcess.of("mkfifo", config.toString()).run().expectSuccess();
+    try (ChildProcess node = ChildProcess.hearsay("node", "--config", config.toString()).start()) {
       try (OutputStream pipe = Files.newOutputStream(config, StandardOpenOption.WRITE)) {
-        process.destroy();
+        node.terminate();
         pipe.write(content);
       }
 
-      assertEndsWithZero(process);
-      assertThat(log).content().doesNotContain("Exception");
-    } finally {
-      process.destroyForcibly();
+      assertExitsWithZero(node);
+      assertThat(node.output()).doesNotContain("Exception");
     }
   }
 
@@ -230,20 +215,18 @@ class NodeCommandTest {
   @Test
   @EnabledOnOs(OS.LINUX)
   @Tag("slow")
-  void endsAfterASignalAlthoughNobodyReadsItsLog() throws IOException, InterruptedException {
+  void endsAfterASignalAlthoughNobodyReadsItsLog() {
     String fill = "dd if=/dev/zero of=/proc/self/fd/3 bs=4096 oflag=nonblock 3>&2 2>/dev/null";
-    List<String> command = new ArrayList<>(List.of("sh", "-c", fill + "; exec \"$@\"", "sh"));
-    command.addAll(program());
-    ProcessBuilder builder = new ProcessBuilder(command);
-    builder.environment().put("HEARSAY_LOG_LEVEL", "DEBUG");
-    Process process = builder.start();
-    try {
-      awaitServing(process);
-      process.destroy();
+    try (ChildProcess node =
+        ChildProcess.of("sh", "-c", fill + "; exec \"$@\"", "sh")
+            .arguments(program().command())
+            .environment(Map.of("HEARSAY_LOG_LEVEL", "DEBUG"))
+            .unreadErrors()
+            .start()) {
+      node.awaitOutput("serving at");
+      node.terminate();
 
-      assertEndsWithZero(process);
-    } finally {
-      process.destroyForcibly();
+      assertExitsWithZero(node);
     }
   }
 
@@ -252,20 +235,13 @@ class NodeCommandTest {
   @Tag("slow")
   void hangUpSignalAsksForRenewedFilesInsteadOfEndingTheNode() throws IOException {
     assumeFalse(isHangUpIgnored(), "this process was started with nohup, and so are its children");
-    Path log = temporary.resolve("log");
-    ProcessBuilder builder = new ProcessBuilder(program()).redirectError(log.toFile());
-    builder.environment().put("HEARSAY_LOG_LEVEL", "INFO");
-    Process process = builder.start();
-    try {
-      awaitServing(process);
-      new ProcessBuilder("kill", "-HUP", String.valueOf(process.pid())).inheritIO().start();
+    try (ChildProcess node =
+        program().environment(Map.of("HEARSAY_LOG_LEVEL", "INFO")).separateErrors().start()) {
+      node.awaitOutput("serving at");
+      node.signal("HUP");
 
-      await()
-          .atMost(TIMEOUT)
-          .until(() -> Files.readString(log).contains("keys and certificates have not"));
-      assertThat(process.isAlive()).isTrue();
-    } finally {
-      process.destroyForcibly();
+      await().atMost(TIMEOUT).until(() -> node.errors().contains("keys and certificates have not"));
+      assertThat(node.isAlive()).isTrue();
     }
   }
 
@@ -275,28 +251,12 @@ class NodeCommandTest {
         && Files.readString(status).lines().anyMatch(line -> line.matches("SigIgn:.*[13579bdf]"));
   }
 
-  private List<String> program() {
-    return List.of(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-XX:TieredStopAtLevel=1",
-        "--enable-native-access=ALL-UNNAMED",
-        "--sun-misc-unsafe-memory-access=allow",
-        "-cp",
-        PluginJar.programClassPath(),
-        Main.class.getName(),
-        "node",
-        "--config",
-        folder.write("core.yaml").toString());
+  private ChildProcess program() {
+    return ChildProcess.hearsay("node", "--config", folder.write("core.yaml").toString());
   }
 
-  private static void awaitServing(Process process) {
-    await().atMost(START_TIMEOUT).until(() -> process.inputReader().ready() || !process.isAlive());
-    assertThat(process.isAlive()).isTrue();
-  }
-
-  private static void assertEndsWithZero(Process process) throws InterruptedException {
-    assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
-    assertThat(process.exitValue()).isZero();
+  private static void assertExitsWithZero(ChildProcess node) {
+    assertThat(node.timeout(TIMEOUT).awaitExit()).isZero();
   }
 
   private CommandInThread node(String file, String channel) {

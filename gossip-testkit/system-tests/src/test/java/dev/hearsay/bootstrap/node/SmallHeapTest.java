@@ -31,8 +31,7 @@ class SmallHeapTest {
   void nodeWithASmallHeapKeepsFewerBlocksAndLivesOn() throws IOException, InterruptedException {
     NodeFolder folder = new NodeFolder(temporary);
     String orderer = folder.ordererOrganization().toString();
-    try (SmallNode node =
-        SmallNode.start(folder, temporary, folder.channel("one"), folder.channel("two"))) {
+    try (SmallNode node = SmallNode.start(folder, folder.channel("one"), folder.channel("two"))) {
       for (String channel : List.of("one", "two")) {
         assertThat(publish(channel, orderer, node.admin())).as(err + node.output()).isZero();
       }

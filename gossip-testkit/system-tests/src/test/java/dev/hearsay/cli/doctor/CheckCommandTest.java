@@ -5,10 +5,10 @@ package dev.hearsay.cli.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.bootstrap.Main;
 import dev.hearsay.bootstrap.node.NodeFolder;
-import dev.hearsay.bootstrap.plugin.PluginJar;
 import dev.hearsay.crypto.block.BlockHashes;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.id.Bytes;
@@ -182,27 +182,16 @@ class CheckCommandTest {
     try (RandomAccessFile file = new RandomAccessFile(large.toFile(), "rw")) {
       file.setLength(99_000_000);
     }
-    Process check =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Xmx64m",
-                "-cp",
-                PluginJar.programClassPath(),
-                Main.class.getName(),
-                "check",
-                "--config",
-                folder.write("core.yaml").toString(),
-                "--channel",
-                "mychannel=" + large)
-            .redirectErrorStream(true)
-            .start();
+    CommandResult check =
+        ChildProcess.jvm(Main.class, "-Xmx64m")
+            .arguments("check", "--config", folder.write("core.yaml").toString())
+            .arguments("--channel", "mychannel=" + large)
+            .run();
 
-    assertThat(new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+    assertThat(check.text())
         .contains("hearsay: " + large + ": larger than 7 MB", "-Xmx")
         .doesNotContain("OutOfMemoryError");
-    assertThat(check.waitFor()).isEqualTo(2);
+    assertThat(check.exitCode()).isEqualTo(2);
   }
 
   private static Organization withoutAuthorities() {

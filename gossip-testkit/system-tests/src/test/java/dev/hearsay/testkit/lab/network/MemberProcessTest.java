@@ -6,9 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.lab.Lab;
-import java.io.BufferedReader;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,30 +55,17 @@ class MemberProcessTest {
   }
 
   @Test
-  void endsWithAProgramThatIsKilled() throws IOException, InterruptedException {
-    Process program =
-        new ProcessBuilder(
-                new Lab()
-                    .command(
-                        List.of(
-                            "bench",
-                            "dissemination",
-                            "--nodes=1",
-                            "--blocks=1000000",
-                            "--warmup=0",
-                            "--stopped-member")))
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    try (BufferedReader lines = program.inputReader()) {
-      assertThat(lines.lines().anyMatch(line -> line.startsWith("measuring"))).isTrue();
-      ProcessHandle member = program.children().findFirst().orElseThrow();
+  void endsWithAProgramThatIsKilled() {
+    String bench = "bench dissemination --nodes=1 --blocks=1000000 --warmup=0 --stopped-member";
+    try (ChildProcess program =
+        ChildProcess.of(new Lab().command(List.of(bench.split(" ")))).start()) {
+      program.awaitOutput("measuring");
+      ProcessHandle member = program.handle().children().findFirst().orElseThrow();
 
-      program.destroyForcibly().waitFor();
+      program.kill();
 
       member.onExit().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
       assertThat(member.isAlive()).isFalse();
-    } finally {
-      program.destroyForcibly();
     }
   }
 }

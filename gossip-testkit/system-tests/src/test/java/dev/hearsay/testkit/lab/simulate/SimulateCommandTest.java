@@ -5,6 +5,7 @@ package dev.hearsay.testkit.lab.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.Main;
 import dev.hearsay.testkit.scenario.InteractiveNetwork;
 import dev.hearsay.testkit.scenario.Script;
@@ -12,7 +13,6 @@ import dev.hearsay.wire.ProtobufCodec;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -109,21 +109,9 @@ class SimulateCommandTest {
     assertThat(other).containsEntry("traceHash", result().get("traceHash"));
   }
 
-  private static Map<String, Object> inAnotherProcess(String... more)
-      throws IOException, InterruptedException {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName()));
-    command.addAll(with(SMALL, more));
-    Process process =
-        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    process.waitFor();
-    return JSON.std.mapFrom(output);
+  private static Map<String, Object> inAnotherProcess(String... more) throws IOException {
+    return JSON.std.mapFrom(
+        ChildProcess.hearsay().arguments(with(SMALL, more)).separateErrors().run().out());
   }
 
   @Test
