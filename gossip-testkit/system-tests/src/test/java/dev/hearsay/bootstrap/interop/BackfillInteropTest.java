@@ -18,7 +18,7 @@ class BackfillInteropTest {
   @FabricTest
   void fabricPeerAcceptsTheBlocksThatANodeBackfilledFromOtherPeers(FabricNetwork network)
       throws IOException {
-    startAll(network);
+    network.restore();
     FabricPeer late = network.peer(1, 1);
     late.stop();
     network.addBlocks(30);
@@ -37,7 +37,7 @@ class BackfillInteropTest {
 
   @FabricTest
   void leaderWithoutPeersBackfillsFromTheOrderer(FabricNetwork network) throws IOException {
-    startAll(network);
+    network.restore();
     network.addBlocks(30);
     Path latest = latestConfiguration(network);
     network.peers().forEach(FabricPeer::stop);
@@ -52,7 +52,7 @@ class BackfillInteropTest {
   @FabricTest
   void nodeWaitsNextToASnapshotAndCatchesUpWhenTheOrdererReturns(FabricNetwork network)
       throws IOException, InterruptedException {
-    startAll(network);
+    network.restore();
     latestConfiguration(network);
     network.addBlocks(5);
     long firstOfPeer = network.height();
@@ -70,17 +70,13 @@ class BackfillInteropTest {
           .atMost(Duration.ofMinutes(2))
           .until(() -> log.contains("is waiting: block 1 has not arrived", 1));
       assertThat(node.firstBlock()).isZero();
-      assertThat(sequenceOf(node)).isZero();
+      assertThat(node.config().sequence()).isZero();
 
       network.orderer().start();
 
       node.awaitWholeChain(network.height());
-      assertThat(sequenceOf(node)).isPositive();
+      assertThat(node.config().sequence()).isPositive();
     }
-  }
-
-  private static long sequenceOf(HearsayPeer node) {
-    return node.service().view().channel(FabricNetwork.CHANNEL).orElseThrow().config().sequence();
   }
 
   /** Adds a configuration block, and returns its file. */
@@ -97,12 +93,5 @@ class BackfillInteropTest {
         network.unusedMember(1),
         role,
         List.of(bootstrap.endpoint()));
-  }
-
-  private static void startAll(FabricNetwork network) {
-    if (!network.orderer().isAlive()) {
-      network.orderer().start();
-    }
-    network.peers().stream().filter(peer -> !peer.isAlive()).forEach(FabricPeer::start);
   }
 }

@@ -25,9 +25,7 @@ class CatchUpInteropTest {
     network.peers().forEach(FabricPeer::stop);
     follower.start(DEPENDENT);
     network.orderBlocks(1_000);
-    try (HearsayPeer node =
-        HearsayPeer.in(
-            network, network.unusedMember(1), Role.CANDIDATE, List.of(follower.endpoint()))) {
+    try (HearsayPeer node = HearsayPeer.in(network, Role.CANDIDATE, List.of(follower.endpoint()))) {
 
       node.start();
 

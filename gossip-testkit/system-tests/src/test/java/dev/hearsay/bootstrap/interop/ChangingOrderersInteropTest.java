@@ -2,10 +2,11 @@
 
 package dev.hearsay.bootstrap.interop;
 
+import static dev.hearsay.bootstrap.interop.ConfigUpdateRequest.in;
+import static dev.hearsay.bootstrap.interop.ConfigUpdateRequest.withValue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.application.delivery.OrdererDelivery;
 import dev.hearsay.application.ledger.BlockSink;
@@ -23,7 +24,6 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.grpc.GrpcTransports;
 import dev.hearsay.wire.common.ConfigGroup;
-import dev.hearsay.wire.common.ConfigValue;
 import dev.hearsay.wire.common.OrdererAddresses;
 import dev.hearsay.wire.config.ConfigBlocks;
 import java.nio.file.Path;
@@ -188,16 +188,7 @@ class ChangingOrderersInteropTest {
 
   /** Has the organization of the orderers name only these addresses. */
   private static UnaryOperator<ConfigGroup.Builder> named(List<String> addresses) {
-    ByteString value =
-        OrdererAddresses.newBuilder().addAllAddresses(addresses).build().toByteString();
-    return root -> {
-      ConfigGroup.Builder orderer = root.getGroupsOrThrow("Orderer").toBuilder();
-      ConfigGroup.Builder organization = orderer.getGroupsOrThrow("OrdererMSP").toBuilder();
-      ConfigValue endpoints =
-          organization.getValuesOrThrow("Endpoints").toBuilder().setValue(value).build();
-      organization.putValues("Endpoints", endpoints);
-      return root.putGroups(
-          "Orderer", orderer.putGroups("OrdererMSP", organization.build()).build());
-    };
+    OrdererAddresses value = OrdererAddresses.newBuilder().addAllAddresses(addresses).build();
+    return in("Orderer", in("OrdererMSP", withValue("Endpoints", value)));
   }
 }

@@ -2,13 +2,9 @@
 
 package dev.hearsay.bootstrap.interop;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.hearsay.bootstrap.Main;
+import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.domain.id.ChannelId;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,7 +26,6 @@ class ChannelCreateInteropTest {
   }
 
   private static void create(FabricNetwork network, Path block) {
-    StringWriter errors = new StringWriter();
     String[] arguments = {
       "channel", "create",
       "--channel", CHANNEL.toString(),
@@ -39,12 +34,10 @@ class ChannelCreateInteropTest {
       "--org", folderOf(network.organization(2)),
       "--anchor", network.peer(2, 0).endpoint().text(),
       "--orderer-org", folderOf(network.orderers()),
-      "--orderer", network.ordererEndpoint().text(),
+      "--orderer", network.orderer().endpoint().text(),
       "--out", block.toString()
     };
-    int exitCode =
-        Main.run(arguments, new PrintWriter(new StringWriter()), new PrintWriter(errors));
-    assertThat(exitCode).as(errors.toString()).isZero();
+    CommandResult.of(arguments).expectSuccess();
   }
 
   private static String folderOf(Organization organization) {

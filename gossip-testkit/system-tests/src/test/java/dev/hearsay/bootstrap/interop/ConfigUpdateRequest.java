@@ -3,13 +3,17 @@
 package dev.hearsay.bootstrap.interop;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
 import dev.hearsay.crypto.block.ConfigUpdateMaker;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.wire.common.ConfigGroup;
 import dev.hearsay.wire.common.ConfigValue;
+import dev.hearsay.wire.peer.AnchorPeer;
+import dev.hearsay.wire.peer.AnchorPeers;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
@@ -46,20 +50,54 @@ final class ConfigUpdateRequest {
         organization.plan().mspId(), organization.admin().mspFolder());
   }
 
-  /** Begins or ends the maintenance of the orderers. */
+  /** Applies a change to a subgroup. */
+  static UnaryOperator<ConfigGroup.Builder> in(
+      String group, UnaryOperator<ConfigGroup.Builder> change) {
+    return parent ->
+        parent.putGroups(group, change.apply(parent.getGroupsOrThrow(group).toBuilder()).build());
+  }
+
+  /** Replaces the content of a value in a group. */
+  static UnaryOperator<ConfigGroup.Builder> withValue(String name, MessageLite content) {
+    return group ->
+        group.putValues(
+            name,
+            group.getValuesOrThrow(name).toBuilder().setValue(content.toByteString()).build());
+  }
+
+  /** Sets an organization's anchor peers. */
+  static UnaryOperator<ConfigGroup.Builder> anchorPeers(String mspId, Endpoint... endpoints) {
+    AnchorPeers.Builder anchors = AnchorPeers.newBuilder();
+    for (Endpoint endpoint : endpoints) {
+      anchors.addAnchorPeers(
+          AnchorPeer.newBuilder().setHost(endpoint.host()).setPort(endpoint.port()));
+    }
+    ConfigValue value =
+        ConfigValue.newBuilder()
+            .setModPolicy("Admins")
+            .setValue(anchors.build().toByteString())
+            .build();
+    return in("Application", in(mspId, org -> org.putValues("AnchorPeers", value)));
+  }
+
+  /** Removes an organization from the channel. */
+  static UnaryOperator<ConfigGroup.Builder> removing(String mspId) {
+    return in("Application", group -> group.removeGroups(mspId));
+  }
+
+  /** Starts or ends the orderers' maintenance mode. */
   static UnaryOperator<ConfigGroup.Builder> maintenance(ConsensusType.State state) {
-    return root -> {
-      ConfigGroup.Builder orderer = root.getGroupsOrThrow("Orderer").toBuilder();
-      ConfigValue type = orderer.getValuesOrThrow(CONSENSUS_TYPE);
-      try {
-        ConsensusType changed =
-            ConsensusType.parseFrom(type.getValue()).toBuilder().setState(state).build();
-        orderer.putValues(
-            CONSENSUS_TYPE, type.toBuilder().setValue(changed.toByteString()).build());
-      } catch (InvalidProtocolBufferException malformed) {
-        throw new IllegalArgumentException(malformed);
-      }
-      return root.putGroups("Orderer", orderer.build());
-    };
+    return in(
+        "Orderer",
+        orderer -> {
+          try {
+            ConsensusType type =
+                ConsensusType.parseFrom(orderer.getValuesOrThrow(CONSENSUS_TYPE).getValue());
+            return withValue(CONSENSUS_TYPE, type.toBuilder().setState(state).build())
+                .apply(orderer);
+          } catch (InvalidProtocolBufferException malformed) {
+            throw new IllegalArgumentException(malformed);
+          }
+        });
   }
 }

@@ -2,6 +2,10 @@
 
 package dev.hearsay.bootstrap.interop;
 
+import static dev.hearsay.bootstrap.interop.ConfigUpdateRequest.anchorPeers;
+import static dev.hearsay.bootstrap.interop.ConfigUpdateRequest.in;
+import static dev.hearsay.bootstrap.interop.ConfigUpdateRequest.removing;
+import static dev.hearsay.bootstrap.interop.ConfigUpdateRequest.withValue;
 import static dev.hearsay.bootstrap.interop.FabricNetwork.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -16,22 +20,19 @@ import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.wire.common.ConfigGroup;
 import dev.hearsay.wire.common.ConfigUpdate;
-import dev.hearsay.wire.common.ConfigValue;
 import dev.hearsay.wire.common.Envelope;
 import dev.hearsay.wire.config.ConfigBlocks;
 import dev.hearsay.wire.config.ConfigUpdates;
 import dev.hearsay.wire.config.ConfigValidator;
 import dev.hearsay.wire.config.ConfigVerdict;
 import dev.hearsay.wire.orderer.BatchTimeout;
-import dev.hearsay.wire.peer.AnchorPeer;
-import dev.hearsay.wire.peer.AnchorPeers;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -60,31 +61,13 @@ class ConfigurationUpdatesInteropTest {
     return new ConfigUpdateMaker(List.of(administrators), new SplittableRandom(1));
   }
 
-  private static UnaryOperator<ConfigGroup.Builder> in(
-      String group, UnaryOperator<ConfigGroup.Builder> change) {
-    return root ->
-        root.putGroups(group, change.apply(root.getGroupsOrThrow(group).toBuilder()).build());
-  }
-
   private static UnaryOperator<ConfigGroup.Builder> anchor(int port) {
-    AnchorPeers anchors =
-        AnchorPeers.newBuilder()
-            .addAnchorPeers(AnchorPeer.newBuilder().setHost("127.0.0.1").setPort(port))
-            .build();
-    ConfigValue value =
-        ConfigValue.newBuilder().setModPolicy("Admins").setValue(anchors.toByteString()).build();
-    return in("Application", in("Org1MSP", org -> org.putValues("AnchorPeers", value)));
+    return anchorPeers("Org1MSP", Endpoint.of("127.0.0.1", port));
   }
 
   private static UnaryOperator<ConfigGroup.Builder> batchTimeout(String text) {
     return in(
-        "Orderer",
-        orderer ->
-            orderer.putValues(
-                "BatchTimeout",
-                orderer.getValuesOrThrow("BatchTimeout").toBuilder()
-                    .setValue(BatchTimeout.newBuilder().setTimeout(text).build().toByteString())
-                    .build()));
+        "Orderer", withValue("BatchTimeout", BatchTimeout.newBuilder().setTimeout(text).build()));
   }
 
   @FabricTest
@@ -94,14 +77,10 @@ class ConfigurationUpdatesInteropTest {
     SigningIdentity second = ConfigUpdateRequest.administrator(network.organization(2));
     SigningIdentity orderers = ConfigUpdateRequest.administrator(network.orderers());
     current = Bytes.wrap(Files.readAllBytes(network.genesis()));
-    Path tls = network.orderers().nodes().getFirst().tlsFolder().resolve("ca.crt");
 
-    try (HearsayPeer node = HearsayPeer.of(network, 1);
-        TransactionSender orderer =
-            new TransactionSender(
-                network.ordererEndpoint().port(), tls, network.organization(1).admin())) {
+    try (HearsayPeer node = HearsayPeer.of(network, 1)) {
       node.service().accept(MessageFilter.blocksOf(CHANNEL)).consume(m -> read(m.content()));
-      Judge judge = new Judge(network, orderer);
+      Judge judge = new Judge(network);
 
       judge.accepts(update(current, anchor(7051), first));
       judge.refuses(update(current, anchor(7052), second));
@@ -119,8 +98,7 @@ class ConfigurationUpdatesInteropTest {
       judge.refuses(update(current, loosened, first));
       judge.accepts(update(current, loosened, first, second));
       judge.accepts(update(current, NewConfigurations::addPolicy, first));
-      judge.accepts(
-          update(current, in("Application", group -> group.removeGroups("Org2MSP")), first));
+      judge.accepts(update(current, removing("Org2MSP"), first));
       judge.refuses(
           maker(first).sign(ConfigUpdate.newBuilder().setChannelId(CHANNEL.toString()).build()));
 
@@ -130,8 +108,7 @@ class ConfigurationUpdatesInteropTest {
       assertThat(sequence).isEqualTo(8);
       await("the node follows all configurations")
           .atMost(TIMEOUT)
-          .until(() ->
-              node.service().view().channel(CHANNEL).orElseThrow().config().sequence() == sequence);
+          .until(() -> node.config().sequence() == sequence);
     }
   }
 
@@ -155,11 +132,11 @@ class ConfigurationUpdatesInteropTest {
   /** Has an update judged by an orderer and by this program. */
   private final class Judge {
     private final BcCrypto crypto;
-    private final TransactionSender orderer;
+    private final FabricNetwork network;
     private final BlockMaker blocks;
 
-    Judge(FabricNetwork network, TransactionSender orderer) {
-      this.orderer = orderer;
+    Judge(FabricNetwork network) {
+      this.network = network;
       SignatureProvider provider = SignatureProvider.select(ProviderPreference.AUTO);
       crypto =
           BcCrypto.open(
@@ -187,7 +164,7 @@ class ConfigurationUpdatesInteropTest {
     }
 
     private Status send(Envelope update) throws InvalidProtocolBufferException {
-      return orderer.send(
+      return network.send(
           org.hyperledger.fabric.protos.common.Envelope.parseFrom(update.toByteString()));
     }
 

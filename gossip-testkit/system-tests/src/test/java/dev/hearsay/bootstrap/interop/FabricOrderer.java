@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 /** An orderer, which can be stopped or frozen, and started again. */
 final class FabricOrderer implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final int TRANSACTION_BYTES = 1000;
   private static final Pattern HEIGHT = Pattern.compile("\"height\": *(\\d+)");
 
   private final FabricPrograms programs;
@@ -63,11 +62,6 @@ final class FabricOrderer implements AutoCloseable {
         "ORDERER_TLS", member.tlsFolder(),
         "ORDERER_NODE_MSP", member.mspFolder(),
         "FOLDER", folder);
-  }
-
-  /** The values for the configuration of a channel that these orderers serve with Raft. */
-  static Map<String, Object> channelValues(List<FabricOrderer> orderers) {
-    return channelValues(orderers, Consensus.RAFT);
   }
 
   /** The values for the configuration of a channel that these orderers serve. */
@@ -148,11 +142,6 @@ final class FabricOrderer implements AutoCloseable {
   long height(ChannelId channel) {
     Matcher height = HEIGHT.matcher(admin("list", channel).out());
     return height.find() ? Long.parseLong(height.group(1)) : 0;
-  }
-
-  /** Sends a transaction of this client. */
-  void order(ChannelId channel, Member client) {
-    sender(client).sendEnvelope(channel, TRANSACTION_BYTES);
   }
 
   /** Sends transactions of this client, which must always be the same. */

@@ -11,10 +11,12 @@ import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
+import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Opens gRPC channels with the TLS certificate of a member. */
@@ -41,6 +43,26 @@ final class GrpcChannels {
     return GossipGrpc.newBlockingStub(channel)
         .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .ping(Empty.getDefaultInstance());
+  }
+
+  /** Completes {@code result} with a stream's first response, or fails it if there is none. */
+  static <T> StreamObserver<T> firstResponse(CompletableFuture<T> result) {
+    return new StreamObserver<>() {
+      @Override
+      public void onNext(T response) {
+        result.complete(response);
+      }
+
+      @Override
+      public void onError(Throwable failure) {
+        result.completeExceptionally(failure);
+      }
+
+      @Override
+      public void onCompleted() {
+        result.completeExceptionally(new IllegalStateException("no response"));
+      }
+    };
   }
 
   /**

@@ -3,7 +3,6 @@
 package dev.hearsay.bootstrap.interop;
 
 import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
-import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.pkcs11.SoftHsm;
 import dev.hearsay.pkcs11.WithSoftHsm;
 import java.io.IOException;
@@ -19,11 +18,9 @@ class HardwareModuleInteropTest {
   @FabricTest
   @Tag("fabric-core")
   void nodeWithItsKeyInAModuleIsKnownAndGetsBlocks(FabricNetwork network) throws IOException {
-    Member member = network.unusedMember(1);
-    SoftHsm.moveKey(member.mspFolder());
     FabricPeer peer = network.peer(1, 0);
-    try (HearsayPeer node =
-        HearsayPeer.in(network, member, Role.FOLLOWER, List.of(peer.endpoint()))) {
+    try (HearsayPeer node = HearsayPeer.in(network, Role.FOLLOWER, List.of(peer.endpoint()))) {
+      SoftHsm.moveKey(node.member().mspFolder());
       useModule(node.configuration());
       node.start();
 

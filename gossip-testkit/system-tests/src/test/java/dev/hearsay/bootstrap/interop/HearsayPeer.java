@@ -13,6 +13,7 @@ import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.domain.channel.ChannelPeer;
+import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.id.Bytes;
@@ -110,14 +111,7 @@ final class HearsayPeer implements AutoCloseable {
 
   /** Starts a node that uses the named dissemination strategy. */
   static HearsayPeer of(FabricNetwork network, int org, String strategy) {
-    HearsayPeer peer = create(network, org, strategy, Role.FOLLOWER);
-    peer.start();
-    return peer;
-  }
-
-  /** Starts a node of organization 1 or 2 with the given role. */
-  static HearsayPeer of(FabricNetwork network, int org, Role role) {
-    HearsayPeer peer = create(network, org, PushSettings.defaults().strategy(), role);
+    HearsayPeer peer = create(network, org, strategy);
     peer.start();
     return peer;
   }
@@ -136,7 +130,7 @@ final class HearsayPeer implements AutoCloseable {
   }
 
   private static HearsayPeer unlisted(FabricNetwork network, int org, UnaryOperator<String> edit) {
-    HearsayPeer peer = create(network, org, PushSettings.defaults().strategy(), Role.FOLLOWER);
+    HearsayPeer peer = create(network, org, PushSettings.defaults().strategy());
     try {
       Path file = peer.configuration;
       Files.writeString(file, edit.apply(Files.readString(file)));
@@ -148,13 +142,13 @@ final class HearsayPeer implements AutoCloseable {
     return peer;
   }
 
-  private static HearsayPeer create(FabricNetwork network, int org, String strategy, Role role) {
+  private static HearsayPeer create(FabricNetwork network, int org, String strategy) {
     return new HearsayPeer(
         network.organization(org),
         network.genesis(),
         network.unusedMember(org),
         strategy,
-        role,
+        Role.FOLLOWER,
         List.of(network.peer(org, 0).endpoint(), network.peer(org, 1).endpoint()));
   }
 
@@ -167,8 +161,8 @@ final class HearsayPeer implements AutoCloseable {
    *
    * @param bootstrap peers of the organization
    */
-  static HearsayPeer in(FabricNetwork network, Member member, Role role, List<Endpoint> bootstrap) {
-    return in(network.organization(1), network.genesis(), member, role, bootstrap);
+  static HearsayPeer in(FabricNetwork network, Role role, List<Endpoint> bootstrap) {
+    return in(network.organization(1), network.genesis(), network.unusedMember(1), role, bootstrap);
   }
 
   /**
@@ -219,11 +213,7 @@ final class HearsayPeer implements AutoCloseable {
   }
 
   GossipService service() {
-    NodeProcess running = node;
-    if (running == null) {
-      throw new IllegalStateException(member.name() + " is stopped");
-    }
-    return running.service();
+    return Objects.requireNonNull(node, member.name() + " is stopped").service();
   }
 
   /** Its keys and certificates. */
@@ -247,6 +237,11 @@ final class HearsayPeer implements AutoCloseable {
 
   PkiId pkiId() {
     return service().selfMembershipInfo().pkiId();
+  }
+
+  /** The channel configuration that is in effect. */
+  ChannelConfig config() {
+    return service().view().channel(FabricNetwork.CHANNEL).orElseThrow().config();
   }
 
   /** The peers that it sees alive in the channel. */
@@ -295,9 +290,19 @@ final class HearsayPeer implements AutoCloseable {
 
   /** The orderer that sends it blocks; {@link Endpoint#NONE} if none does. */
   Endpoint orderer() throws InterruptedException {
+    return new Endpoint(String.valueOf(channelStatus().get("orderer")));
+  }
+
+  /** Returns the number of the first stored block. */
+  long firstBlock() throws InterruptedException {
+    return channelStatus().get("firstBlock") instanceof Number first ? first.longValue() : -1;
+  }
+
+  /** What the admin API reports about the channel. */
+  Map<?, ?> channelStatus() throws InterruptedException {
     try (AdminClient client = new AdminClient(admin)) {
       List<?> channels = (List<?>) Objects.requireNonNull(client.get("/channels").get("channels"));
-      return new Endpoint(String.valueOf(((Map<?, ?>) channels.getFirst()).get("orderer")));
+      return (Map<?, ?>) channels.getFirst();
     }
   }
 
@@ -305,16 +310,6 @@ final class HearsayPeer implements AutoCloseable {
   Bytes lastHash() throws InterruptedException {
     try (AdminClient client = new AdminClient(admin)) {
       return client.ledger(FabricNetwork.CHANNEL).hash();
-    }
-  }
-
-  /** Returns the number of the first stored block. */
-  long firstBlock() throws InterruptedException {
-    try (AdminClient client = new AdminClient(admin)) {
-      List<?> channels = (List<?>) Objects.requireNonNull(client.get("/channels").get("channels"));
-      return ((Map<?, ?>) channels.getFirst()).get("firstBlock") instanceof Number first
-          ? first.longValue()
-          : -1;
     }
   }
 

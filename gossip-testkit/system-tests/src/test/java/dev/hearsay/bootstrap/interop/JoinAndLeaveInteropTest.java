@@ -23,11 +23,7 @@ class JoinAndLeaveInteropTest {
     String genesis = network.genesis().toString();
     String channel = FabricNetwork.CHANNEL.toString();
     try (HearsayPeer node =
-            HearsayPeer.in(
-                network,
-                network.unusedMember(1),
-                Role.STATIC_LEADER,
-                List.of(network.peer(1, 0).endpoint()));
+            HearsayPeer.in(network, Role.STATIC_LEADER, List.of(network.peer(1, 0).endpoint()));
         ChildProcess process = node.process(ChildProcess.hearsay())) {
       network.addBlocks(3);
       start(process, node);

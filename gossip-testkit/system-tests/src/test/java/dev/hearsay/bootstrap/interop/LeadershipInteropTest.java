@@ -51,7 +51,7 @@ class LeadershipInteropTest {
                 nodes.stream().map(HearsayPeer::endpoint),
                 fabricPeers(network).stream().map(FabricPeer::endpoint))
             .toList();
-    HearsayPeer node = HearsayPeer.in(network, network.unusedMember(1), role, others);
+    HearsayPeer node = HearsayPeer.in(network, role, others);
     nodes.add(node);
     return node;
   }

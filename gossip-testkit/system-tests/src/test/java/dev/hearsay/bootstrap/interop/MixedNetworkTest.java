@@ -52,7 +52,7 @@ class MixedNetworkTest {
       joined = new HearsayPeers(HearsayPeer.hidden(network, 1), HearsayPeer.of(network, 2));
       hearsayPeers = joined;
     }
-    network.peers().stream().filter(peer -> !peer.isAlive()).forEach(FabricPeer::start);
+    network.restore();
     awaitAllPeers(network);
     return joined;
   }
@@ -102,7 +102,7 @@ class MixedNetworkTest {
 
     network.addBlocks(20);
 
-    nodes.all().forEach(node -> network.awaitHeightOf(node));
+    nodes.all().forEach(network::awaitHeightOf);
     assertThat(nodes.all()).allMatch(node -> node.routes().containsValue(BlockRoute.PUSHED));
   }
 
@@ -129,7 +129,7 @@ class MixedNetworkTest {
     FabricPeer follower = network.peer(1, 1);
     follower.stop();
     network.addBlocks(5);
-    nodes.all().forEach(node -> network.awaitHeightOf(node));
+    nodes.all().forEach(network::awaitHeightOf);
     network.peers().forEach(FabricPeer::stop);
     FabricLog log = follower.log().fromNow();
 
@@ -181,7 +181,7 @@ class MixedNetworkTest {
           awaitAllPeers(network);
         });
     network.addBlocks(3);
-    nodes.all().forEach(node -> network.awaitHeightOf(node));
+    nodes.all().forEach(network::awaitHeightOf);
   }
 
   /** For Fabric's peers its new incarnation is older than the one of the other start. */

@@ -52,7 +52,7 @@ final class OrdererCluster implements NetworkPerClass.TestNetwork {
   private final Consensus consensus;
   private final GeneratedNetwork material;
 
-  /** Those of the channel, and a spare one at the end. */
+  /** The channel's orderers, followed by a spare one with BFT. */
   private final List<FabricOrderer> all;
 
   private List<FabricOrderer> orderers;
@@ -61,13 +61,14 @@ final class OrdererCluster implements NetworkPerClass.TestNetwork {
   /**
    * Creates orderers that are not started.
    *
-   * @param peers the number of peers in each organization that have keys
+   * @param peers the number of peers that have keys in each of the channel's organizations
    */
   OrdererCluster(
       FabricPrograms programs, Path folder, Consensus consensus, int orderers, int peers) {
     this.programs = programs;
     this.folder = folder;
     this.consensus = consensus;
+    int withSpare = consensus == Consensus.BFT ? orderers + 1 : orderers;
     material =
         new CryptoGenerator(Clock.systemUTC())
             .generate(
@@ -76,11 +77,11 @@ final class OrdererCluster implements NetworkPerClass.TestNetwork {
                     List.of(
                         OrganizationPlan.of("Org1MSP", peers),
                         OrganizationPlan.of("Org2MSP", peers),
-                        OrganizationPlan.of("Org3MSP", 1)),
-                    List.of(OrganizationPlan.of("OrdererMSP", orderers + 1)),
+                        OrganizationPlan.of("Org3MSP", 3)),
+                    List.of(OrganizationPlan.of("OrdererMSP", withSpare)),
                     KeyAlgorithm.P256,
                     List.of()));
-    all = IntStream.rangeClosed(0, orderers).mapToObj(this::orderer).toList();
+    all = IntStream.range(0, withSpare).mapToObj(this::orderer).toList();
     this.orderers = all.subList(0, orderers);
   }
 
@@ -104,13 +105,13 @@ final class OrdererCluster implements NetworkPerClass.TestNetwork {
   }
 
   /**
-   * Starts the orderers. When this method returns, they serve the channel. With Raft, the first one
-   * requires client certificates.
+   * Starts the orderers. When this method returns, they serve the channel. The first of several
+   * Raft orderers requires client certificates.
    */
   @Override
   public void start() {
-    boolean isRaft = consensus == Consensus.RAFT;
-    orderers.forEach(orderer -> start(orderer, isRaft && orderer == orderers.getFirst()));
+    boolean mixed = consensus == Consensus.RAFT && orderers.size() > 1;
+    orderers.forEach(orderer -> start(orderer, mixed && orderer == orderers.getFirst()));
     orderers.forEach(orderer -> orderer.join(CHANNEL, genesisFile()));
   }
 
@@ -149,7 +150,7 @@ final class OrdererCluster implements NetworkPerClass.TestNetwork {
     return read(genesisFile());
   }
 
-  private static Bytes read(Path block) {
+  static Bytes read(Path block) {
     try {
       return Bytes.wrap(Files.readAllBytes(block));
     } catch (IOException e) {
@@ -164,7 +165,7 @@ final class OrdererCluster implements NetworkPerClass.TestNetwork {
 
   /**
    * Replaces an orderer of the channel by the spare one, which creates a block. The other one goes
-   * on running. Possible once, while the configuration is that of the genesis block.
+   * on running. Possible once, with BFT, while the configuration is that of the genesis block.
    */
   void replaceBySpare(FabricOrderer leaving) throws InvalidProtocolBufferException {
     List<FabricOrderer> next = all.stream().filter(orderer -> orderer != leaving).toList();
@@ -201,6 +202,11 @@ final class OrdererCluster implements NetworkPerClass.TestNetwork {
   /** The number of blocks in the channel. */
   long height() {
     return height;
+  }
+
+  /** Counts the block of a transaction that a peer has submitted. */
+  void countBlock() {
+    height++;
   }
 
   /** A client with the certificates of {@code peer}, which is not started. */
@@ -251,7 +257,7 @@ final class OrdererCluster implements NetworkPerClass.TestNetwork {
   }
 
   /** Sends transactions to the first orderer that is running. */
-  private TransactionSender sender() {
+  TransactionSender sender() {
     return senderTo(orderers.stream().filter(FabricOrderer::isAlive).findFirst().orElseThrow());
   }
 

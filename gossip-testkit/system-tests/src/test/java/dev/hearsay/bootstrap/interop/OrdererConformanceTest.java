@@ -22,7 +22,6 @@ import dev.hearsay.testkit.contracts.OrdererRecorder;
 import dev.hearsay.wire.DeliverCodec;
 import dev.hearsay.wire.config.ConfigBlocks;
 import io.grpc.ManagedChannel;
-import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -192,27 +191,11 @@ class OrdererConformanceTest {
     ManagedChannel channel =
         GrpcChannels.to(orderer.endpoint().port(), orderer.tlsRoot(), peer.member()).build();
     try {
-      CompletableFuture<Status> status = new CompletableFuture<>();
+      CompletableFuture<DeliverResponse> response = new CompletableFuture<>();
       AtomicBroadcastGrpc.newStub(channel)
-          .deliver(
-              new StreamObserver<>() {
-                @Override
-                public void onNext(DeliverResponse response) {
-                  status.complete(response.getStatus());
-                }
-
-                @Override
-                public void onError(Throwable failure) {
-                  status.completeExceptionally(failure);
-                }
-
-                @Override
-                public void onCompleted() {
-                  // after the status
-                }
-              })
+          .deliver(GrpcChannels.firstResponse(response))
           .onNext(Envelope.parseFrom(request.toArray()));
-      return status.orTimeout(20, TimeUnit.SECONDS).join();
+      return response.orTimeout(20, TimeUnit.SECONDS).join().getStatus();
     } catch (InvalidProtocolBufferException e) {
       throw new AssertionError(e);
     } finally {

@@ -13,7 +13,6 @@ import dev.hearsay.domain.message.Content.DataUpdate;
 import dev.hearsay.domain.parts.BlockParts;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -34,16 +33,12 @@ class PrefixTreeInteropTest {
 
   private final List<HearsayPeer> nodes = new ArrayList<>();
 
-  /** A Fabric peer that has just restarted warns about every member that it does not know yet. */
-  private final Map<FabricPeer, FabricLog> logsSinceRestart = new HashMap<>();
-
   /** Starts the nodes for the first test, and waits until all know each other in the channel. */
   private void join(FabricNetwork network) {
     while (nodes.size() < NODES) {
       nodes.add(HearsayPeer.of(network, 1, "prefix-tree"));
     }
-    List<FabricPeer> stopped = network.peers().stream().filter(peer -> !peer.isAlive()).toList();
-    stopped.forEach(FabricPeer::start);
+    network.restore();
     int all = network.peers().size() + NODES;
     await("all peers know each other in the channel")
         .atMost(TIMEOUT)
@@ -60,8 +55,7 @@ class PrefixTreeInteropTest {
   private List<String> warnings(FabricNetwork network) {
     List<String> names = nodes.stream().flatMap(node -> node.names().stream()).toList();
     return Stream.of(network.peer(1, 0), network.peer(1, 1))
-        .flatMap(
-            peer -> logsSinceRestart.getOrDefault(peer, peer.log()).warningsAbout(names).stream())
+        .flatMap(peer -> peer.log().warningsAbout(names).stream())
         .toList();
   }
 

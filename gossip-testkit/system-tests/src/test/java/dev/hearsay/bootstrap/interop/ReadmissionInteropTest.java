@@ -1,22 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.interop;
 
+import static dev.hearsay.bootstrap.interop.ConfigUpdateRequest.removing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
-import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.generate.CryptoGenerator;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.crypto.generate.GeneratorSettings;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
 import dev.hearsay.crypto.generate.OrganizationPlan;
-import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.fixtures.NewConfigurations;
-import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.wire.common.ConfigGroup;
-import dev.hearsay.wire.config.NewChannel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -30,8 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ReadmissionInteropTest {
 
-  private static final String APPLICATION = "Application";
-
   @TempDir private Path temporary;
 
   @FabricTest
@@ -39,11 +33,13 @@ class ReadmissionInteropTest {
       throws IOException, InterruptedException {
     Organization first = network.organization(1);
     Organization second = network.organization(2);
-    UnaryOperator<ConfigGroup.Builder> add = adding(network, network.organization(3), "current");
+    UnaryOperator<ConfigGroup.Builder> add =
+        network.adding(network.organization(3), temporary.resolve("current.block"));
     network.addBlocks(3);
-    network.reconfigure(adding(network, thirdWithAnotherCa(), "former"), first, second);
+    network.reconfigure(
+        network.adding(thirdWithAnotherCa(), temporary.resolve("former.block")), first, second);
     network.addBlocks(3);
-    network.reconfigure(ReadmissionInteropTest::removeThird, first, second);
+    network.reconfigure(removing("Org3MSP"), first, second);
 
     network.reconfigure(add, first, second);
     network.addBlocks(3);
@@ -53,7 +49,7 @@ class ReadmissionInteropTest {
       leader.start();
       leader.awaitWholeChain(network.height());
 
-      network.reconfigure(ReadmissionInteropTest::removeThird, first, second);
+      network.reconfigure(removing("Org3MSP"), first, second);
       network.addBlocks(3);
       network.reconfigure(add, first, second);
       network.addBlocks(3);
@@ -78,12 +74,6 @@ class ReadmissionInteropTest {
     return HearsayPeer.in(third, network.genesis(), third.nodes().get(number), role, bootstrap);
   }
 
-  private static ConfigGroup.Builder removeThird(ConfigGroup.Builder root) {
-    return root.putGroups(
-        APPLICATION,
-        root.getGroupsOrThrow(APPLICATION).toBuilder().removeGroups("Org3MSP").build());
-  }
-
   private Organization thirdWithAnotherCa() {
     List<OrganizationPlan> third = List.of(OrganizationPlan.of("Org3MSP", 1));
     return new CryptoGenerator(Clock.systemUTC())
@@ -92,25 +82,5 @@ class ReadmissionInteropTest {
                 temporary.resolve("crypto"), third, List.of(), KeyAlgorithm.P256, List.of()))
         .peerOrganizations()
         .getFirst();
-  }
-
-  /** Returns a change that adds an organization. */
-  private UnaryOperator<ConfigGroup.Builder> adding(
-      FabricNetwork network, Organization organization, String name) {
-    Path draft = temporary.resolve(name + ".block");
-    var _ =
-        ChannelFile.create(
-            draft,
-            new NewChannel(
-                FabricNetwork.CHANNEL,
-                ChannelLevel.V1_4_3,
-                List.of(files(organization).inChannel(List.of())),
-                List.of(files(network.orderers()).ordering(List.of()))));
-    return NewConfigurations.withMembersOf(draft);
-  }
-
-  private static OrganizationFiles files(Organization organization) {
-    return new OrganizationFiles(
-        organization.plan().mspId(), organization.mspFolder().resolveSibling(""));
   }
 }

@@ -2,33 +2,24 @@
 
 package dev.hearsay.bootstrap.interop;
 
-import static dev.hearsay.bootstrap.interop.FabricNetwork.CHANNEL;
+import static dev.hearsay.bootstrap.interop.ConfigUpdateRequest.anchorPeers;
+import static dev.hearsay.bootstrap.interop.ConfigUpdateRequest.in;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.node.NodeView;
-import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.domain.event.GossipEvent;
-import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
-import dev.hearsay.domain.message.Content;
 import dev.hearsay.wire.common.ConfigGroup;
-import dev.hearsay.wire.common.ConfigValue;
-import dev.hearsay.wire.config.ConfigBlocks;
-import dev.hearsay.wire.peer.AnchorPeer;
-import dev.hearsay.wire.peer.AnchorPeers;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
-import org.hyperledger.fabric.protos.common.Status;
 
 /** Configuration updates remove an anchor peer or an organization while a node is running. */
 class RemovalInteropTest {
@@ -42,19 +33,21 @@ class RemovalInteropTest {
   @FabricTest
   void whatAConfigurationRemovesIsGone(FabricNetwork network) throws IOException {
     try (HearsayPeer node = HearsayPeer.of(network, 1)) {
-      Channel channel = new Channel(network, node);
       Set<PkiId> second = Set.of(network.pkiIdOf(2, 0), network.pkiIdOf(2, 1));
       await("the node sees both organizations")
           .atMost(TIMEOUT)
           .until(() -> node.peers().containsAll(second));
 
-      removedAnchorPeerIsNoLongerDialed(network, node, channel);
+      removedAnchorPeerIsNoLongerDialed(network, node);
       assertThat(node.peers()).containsAll(second);
 
-      ConfigGroup removed = removedOrganizationIsForgotten(network, node, channel, second);
+      ConfigGroup removed = removedOrganizationIsForgotten(network, node, second);
 
-      channel.update(
-          application -> application.putGroups(SECOND, removed), network.organization(1));
+      update(
+          network,
+          node,
+          in(APPLICATION, group -> group.putGroups(SECOND, removed)),
+          network.organization(1));
       await("the node and the added organization's Fabric peers see each other")
           .atMost(TIMEOUT)
           .until(() ->
@@ -64,15 +57,15 @@ class RemovalInteropTest {
   }
 
   /** Replaces one unavailable anchor peer with another, whose failures then serve as a clock. */
-  private static void removedAnchorPeerIsNoLongerDialed(
-      FabricNetwork network, HearsayPeer node, Channel channel) throws IOException {
+  private static void removedAnchorPeerIsNoLongerDialed(FabricNetwork network, HearsayPeer node)
+      throws IOException {
     Endpoint running = network.peer(2, 0).endpoint();
     Endpoint removed = Endpoint.of("127.0.0.1", TestPorts.next());
     Endpoint added = Endpoint.of("127.0.0.1", TestPorts.next());
-    channel.update(anchorPeers(running, removed), network.organization(2));
+    update(network, node, anchorPeers(SECOND, running, removed), network.organization(2));
     await().atMost(TIMEOUT).until(() -> failuresOf(removed, node) > 0);
 
-    channel.update(anchorPeers(running, added), network.organization(2));
+    update(network, node, anchorPeers(SECOND, running, added), network.organization(2));
     long failures = failuresOf(removed, node);
     await().atMost(TIMEOUT).until(() -> failuresOf(added, node) >= 5);
 
@@ -92,14 +85,17 @@ class RemovalInteropTest {
 
   /** Returns the group that defined the organization. */
   private static ConfigGroup removedOrganizationIsForgotten(
-      FabricNetwork network, HearsayPeer node, Channel channel, Set<PkiId> second)
-      throws IOException {
+      FabricNetwork network, HearsayPeer node, Set<PkiId> second) throws IOException {
     AtomicReference<ConfigGroup> removed = new AtomicReference<>();
-    channel.update(
-        application -> {
-          removed.set(application.getGroupsOrThrow(SECOND));
-          return application.removeGroups(SECOND);
-        },
+    update(
+        network,
+        node,
+        in(
+            APPLICATION,
+            application -> {
+              removed.set(application.getGroupsOrThrow(SECOND));
+              return application.removeGroups(SECOND);
+            }),
         network.organization(1),
         network.organization(2));
     int failures = node.events(GossipEvent.SeedUnavailable.class).size();
@@ -126,64 +122,17 @@ class RemovalInteropTest {
     return removed.get();
   }
 
-  private static UnaryOperator<ConfigGroup.Builder> anchorPeers(Endpoint... endpoints) {
-    AnchorPeers.Builder anchors = AnchorPeers.newBuilder();
-    for (Endpoint endpoint : endpoints) {
-      anchors.addAnchorPeers(
-          AnchorPeer.newBuilder().setHost(endpoint.host()).setPort(endpoint.port()));
-    }
-    ConfigValue value =
-        ConfigValue.newBuilder()
-            .setModPolicy("Admins")
-            .setValue(anchors.build().toByteString())
-            .build();
-    return in(SECOND, org -> org.putValues("AnchorPeers", value));
-  }
-
-  private static UnaryOperator<ConfigGroup.Builder> in(
-      String group, UnaryOperator<ConfigGroup.Builder> change) {
-    return parent ->
-        parent.putGroups(group, change.apply(parent.getGroupsOrThrow(group).toBuilder()).build());
-  }
-
-  /** The channel's current configuration. */
-  private static final class Channel {
-    private final FabricNetwork network;
-    private final HearsayPeer node;
-    private final AtomicReference<Bytes> newest;
-    private Bytes current;
-    private long sequence;
-
-    Channel(FabricNetwork network, HearsayPeer node) throws IOException {
-      this.network = network;
-      this.node = node;
-      this.current = Bytes.wrap(Files.readAllBytes(network.genesis()));
-      this.newest = new AtomicReference<>(current);
-      node.service()
-          .accept(MessageFilter.blocksOf(CHANNEL))
-          .consume(message -> {
-            if (message.content() instanceof Content.DataMessage(Content.Payload payload)
-                && ConfigBlocks.read(payload.block()).isPresent()) {
-              newest.set(payload.block());
-            }
-          });
-    }
-
-    /** Changes the application group, and waits until the node has applied the change. */
-    void update(UnaryOperator<ConfigGroup.Builder> change, Organization... signers)
-        throws IOException {
-      Path tls = network.orderers().nodes().getFirst().tlsFolder().resolve("ca.crt");
-      try (TransactionSender orderer =
-          new TransactionSender(network.ordererEndpoint().port(), tls, signers[0].admin())) {
-        assertThat(orderer.send(ConfigUpdateRequest.of(current, in(APPLICATION, change), signers)))
-            .isEqualTo(Status.SUCCESS);
-      }
-      sequence++;
-      await("the node applies configuration " + sequence)
-          .atMost(TIMEOUT)
-          .until(() ->
-              node.service().view().channel(CHANNEL).orElseThrow().config().sequence() == sequence);
-      current = await().atMost(TIMEOUT).until(newest::get, block -> !block.equals(current));
-    }
+  /** Changes the configuration, and waits until the node has applied the change. */
+  private static void update(
+      FabricNetwork network,
+      HearsayPeer node,
+      UnaryOperator<ConfigGroup.Builder> change,
+      Organization... signers)
+      throws IOException {
+    long sequence = node.config().sequence() + 1;
+    network.reconfigure(change, signers);
+    await("the node applies configuration " + sequence)
+        .atMost(TIMEOUT)
+        .until(() -> node.config().sequence() == sequence);
   }
 }

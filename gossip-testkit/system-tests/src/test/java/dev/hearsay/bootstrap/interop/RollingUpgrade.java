@@ -141,25 +141,18 @@ final class RollingUpgrade implements AutoCloseable {
   int leaders() throws InterruptedException {
     int leaders = 0;
     for (HearsayPeer node : nodes) {
-      leaders += Boolean.TRUE.equals(channel(node).get("leads")) ? 1 : 0;
+      leaders += Boolean.TRUE.equals(node.channelStatus().get("leads")) ? 1 : 0;
     }
     return leaders;
   }
 
   /** Returns the names of the upgrade's nodes that a node sees in the channel. */
   private List<String> peerNames(HearsayPeer node) throws InterruptedException {
-    List<?> peers = (List<?>) Objects.requireNonNull(channel(node).get("peers"));
+    List<?> peers = (List<?>) Objects.requireNonNull(node.channelStatus().get("peers"));
     return peers.stream()
         .map(peer -> String.valueOf(((Map<?, ?>) peer).get("name")))
         .filter(name -> nodes.stream().anyMatch(other -> other.member().name().equals(name)))
         .toList();
-  }
-
-  private static Map<?, ?> channel(HearsayPeer node) throws InterruptedException {
-    try (AdminClient client = new AdminClient(node.admin())) {
-      List<?> channels = (List<?>) Objects.requireNonNull(client.get("/channels").get("channels"));
-      return (Map<?, ?>) channels.getFirst();
-    }
   }
 
   private static long height(HearsayPeer node) throws InterruptedException {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.TestReporter;
 class StateTransferInteropTest {
   @FabricTest
   void lateFabricPeerGetsAllBlocksFromNodesAlone(FabricNetwork network) {
-    startAll(network);
+    network.restore();
     FabricPeer late = network.peer(1, 1);
     late.stop();
     try (HearsayPeer first = HearsayPeer.of(network, 1);
@@ -29,7 +29,7 @@ class StateTransferInteropTest {
 
   @FabricTest
   void lateNodeGetsAllBlocksFromPeersThatIgnoreLongRequests(FabricNetwork network) {
-    startAll(network);
+    network.restore();
     network.addBlocks(60);
     network.peer(1, 0).stop();
     network.peer(2, 0).stop();
@@ -43,7 +43,7 @@ class StateTransferInteropTest {
   /** Both get the blocks of one Fabric peer. */
   @FabricTest
   void lateNodeIsFasterThanALateFabricPeer(FabricNetwork network, TestReporter reporter) {
-    startAll(network);
+    network.restore();
     FabricPeer late = network.peer(1, 1);
     late.stop();
     network.addBlocks(200);
@@ -68,9 +68,5 @@ class StateTransferInteropTest {
 
   private static Duration since(long nanos) {
     return Duration.ofNanos(System.nanoTime() - nanos);
-  }
-
-  private static void startAll(FabricNetwork network) {
-    network.peers().stream().filter(peer -> !peer.isAlive()).forEach(FabricPeer::start);
   }
 }

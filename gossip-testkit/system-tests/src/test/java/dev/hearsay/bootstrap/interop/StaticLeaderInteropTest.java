@@ -29,7 +29,6 @@ class StaticLeaderInteropTest {
     try (HearsayPeer node =
         HearsayPeer.in(
             network,
-            network.unusedMember(1),
             Role.STATIC_LEADER,
             List.of(fabric.endpoint(), network.peer(1, 1).endpoint()))) {
       node.start();

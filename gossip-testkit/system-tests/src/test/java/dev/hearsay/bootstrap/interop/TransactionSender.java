@@ -13,11 +13,10 @@ import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Sha256;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -74,28 +73,11 @@ final class TransactionSender implements AutoCloseable {
 
   /** Sends an envelope and returns the status of the orderer. */
   Status send(Envelope envelope) {
-    CompletableFuture<Status> result = new CompletableFuture<>();
+    CompletableFuture<BroadcastResponse> result = new CompletableFuture<>();
     StreamObserver<Envelope> stream =
-        AtomicBroadcastGrpc.newStub(orderer)
-            .broadcast(
-                new StreamObserver<>() {
-                  @Override
-                  public void onNext(BroadcastResponse response) {
-                    result.complete(response.getStatus());
-                  }
-
-                  @Override
-                  public void onError(Throwable failure) {
-                    result.completeExceptionally(failure);
-                  }
-
-                  @Override
-                  public void onCompleted() {
-                    result.complete(Status.UNKNOWN);
-                  }
-                });
+        AtomicBroadcastGrpc.newStub(orderer).broadcast(GrpcChannels.firstResponse(result));
     stream.onNext(envelope);
-    Status status = result.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+    Status status = result.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join().getStatus();
     stream.onCompleted();
     return status;
   }
@@ -139,12 +121,7 @@ final class TransactionSender implements AutoCloseable {
   }
 
   private static String transactionId(ByteString nonceAndCreator) {
-    try {
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(nonceAndCreator.toByteArray());
-      return HexFormat.of().formatHex(hash);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+    return HexFormat.of().formatHex(Sha256.digest().digest(nonceAndCreator.toByteArray()));
   }
 
   private ByteString randomBytes(int count) {

@@ -104,7 +104,7 @@ class UpgradeInteropTest {
                   nodes.stream().map(HearsayPeer::endpoint),
                   Stream.of(network.peer(1, 0).endpoint()))
               .toList();
-      nodes.add(HearsayPeer.in(network, network.unusedMember(1), role, bootstrap));
+      nodes.add(HearsayPeer.in(network, role, bootstrap));
     }
     try (RollingUpgrade upgrade = new RollingUpgrade(nodes, network.genesis(), Map.of())) {
       upgrade.run(
