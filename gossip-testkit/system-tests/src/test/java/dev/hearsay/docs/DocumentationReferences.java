@@ -15,13 +15,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What sources and documentation refer to: the targets of links, and sections of the protocol's
- * description. Such a citation is the name of a page, a section sign and a number; several numbers
- * may follow one name. Sections with letters, such as A.8, need no sign.
+ * What sources and documentation refer to: types, the targets of links, and sections of the
+ * protocol's description. Such a citation is the name of a page, a section sign and a number;
+ * several numbers may follow one name. Sections with letters, such as A.8, need no sign.
  *
  * <p>The table in {@code docs/protocol/README.md} says which name stands for which page.
  */
@@ -36,12 +37,14 @@ final class DocumentationReferences {
   private static final String SECTIONS = SECTION + "(?:(?:,? and | to | or |, )" + SECTION + ")*";
   private static final Pattern SEPARATOR = Pattern.compile("§|,? and | to | or |, ");
 
+  private static final Pattern TYPE = Pattern.compile("([a-z.]*[A-Z]\\w*)\\.?(.*)");
   private static final Pattern LINE_BREAK = Pattern.compile("\\s*\\n\\s*(?:\\*|//)?\\s*");
   private static final Pattern LINK_MARKS = Pattern.compile("]\\([^)\\s]+\\)|\\[");
   private static final Pattern OTHER_STANDARD = Pattern.compile("RFC \\d+ §[\\d.]+");
   private static final Pattern OTHER_SITE = Pattern.compile("[a-z][a-z0-9+.-]*:.*");
 
   private final Path root;
+  private final SourceTree sources;
   private final Map<Path, String> texts = new TreeMap<>();
   private final Map<Path, MarkdownPage> pages = new TreeMap<>();
   private final Map<String, MarkdownPage> protocol = new TreeMap<>();
@@ -50,7 +53,7 @@ final class DocumentationReferences {
   /** Reads all Java sources below {@code root}, its README and its folder {@code docs}. */
   DocumentationReferences(Path root) {
     this.root = root;
-    SourceTree sources = SourceTree.below(root);
+    sources = SourceTree.below(root);
     sources.files().stream()
         .filter(file -> !SourceTree.unixPath(file).contains(ABOUT_RULES))
         .forEach(file -> texts.put(file, sources.text(file)));
@@ -95,6 +98,30 @@ final class DocumentationReferences {
                 .filter(link -> !leadsSomewhere(link, page.getKey()))
                 .map(link -> SourceTree.unixPath(page.getKey()) + ": " + link.target()))
         .toList();
+  }
+
+  /** The texts of all pages and sources whose paths contain {@code part}. */
+  List<String> textsOf(String part) {
+    return texts.entrySet().stream()
+        .filter(file -> SourceTree.unixPath(file.getKey()).contains(part))
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  /**
+   * Whether a {@code package.Type}, {@code Type}, {@code Type.Nested} or {@code Type.method}
+   * exists.
+   */
+  boolean hasType(String name) {
+    Matcher parts = TYPE.matcher(name);
+    if (!parts.matches()) {
+      return false;
+    }
+    String file = "/" + parts.group(1).replace('.', '/') + ".java";
+    Pattern member = Pattern.compile("\\b" + parts.group(2) + "\\b");
+    return sources.files().stream()
+        .filter(source -> SourceTree.unixPath(source).endsWith(file))
+        .anyMatch(source -> member.matcher(sources.text(source)).find());
   }
 
   private Stream<MatchResult> citations(String text) {

@@ -8,18 +8,33 @@ import dev.hearsay.bootstrap.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Citations and links lead to something that exists. */
+/** Every section, file, type and test that the documentation cites exists. */
 class DocumentationReferencesTest {
+  private static final Pattern CODE = Pattern.compile("`([a-zA-Z.]+)[^`]*`");
+  private static final Pattern FABRIC_FILE = Pattern.compile("\\[([^]]+\\.(?:go|yaml))](?![(:])");
+  private static final Pattern VECTORS = Pattern.compile("vectors]\\(([^)]+)\\): (`[^\\[]+?`)\\.");
+  private static final Pattern NAME = Pattern.compile("`([^`]+)`");
+  private static final Pattern TEST_CLASS = Pattern.compile("`(\\w+Test)`");
+  private static final Pattern TEST_METHOD = Pattern.compile("`([a-z]+[A-Z]\\w+)`");
+  private static final Pattern CITED_TEST =
+      Pattern.compile("`(\\w+)`\\s+in\\s+\\[\\w+]\\(([^)]+)\\)");
+  private static final Pattern SCENE = Pattern.compile("#scene=(\\w+)");
 
   @Nested
+  @TestInstance(Lifecycle.PER_CLASS)
   class InThisRepository {
     private final DocumentationReferences references = new DocumentationReferences(Repository.ROOT);
+    private final String specification = String.join("", references.textsOf("docs/protocol/"));
 
     @Test
     @Tag("slow")
@@ -32,6 +47,74 @@ class DocumentationReferencesTest {
     @Test
     void everyLinkLeadsToAFileAndHeading() {
       assertThat(references.brokenLinks()).isEmpty();
+    }
+
+    @Test
+    void everyTypeInTheTourExists() {
+      String prose = Repository.read("docs/tour.md").replaceAll("(?s)```.*?```", "");
+
+      assertThat(found(CODE, prose))
+          .filteredOn(name -> name.chars().anyMatch(Character::isUpperCase))
+          .hasSizeGreaterThan(30)
+          .allMatch(references::hasType);
+    }
+
+    @Test
+    void everyTestClassInTheSpecificationExists() {
+      assertThat(found(TEST_CLASS, specification)).isNotEmpty().allMatch(references::hasType);
+    }
+
+    @Test
+    void everyConformanceCaseHasItsTest() {
+      String page = Repository.read("docs/protocol/pitfalls.md");
+      String cases = page.substring(page.indexOf("### B.5"), page.indexOf("### B.6"));
+      String tests = String.join("", references.textsOf("/interop/"));
+
+      assertThat(found(TEST_METHOD, cases))
+          .hasSizeGreaterThanOrEqualTo(20)
+          .allMatch(name -> tests.contains("void " + name + "("));
+    }
+
+    @Test
+    void everyTestThatTheThreatModelCitesExists() {
+      assertThat(CITED_TEST.matcher(Repository.read("SECURITY.md")).results())
+          .hasSizeGreaterThan(25)
+          .allSatisfy(test ->
+              assertThat(Repository.read(test.group(2))).contains(" " + test.group(1) + "("));
+    }
+
+    @Test
+    void everyVectorIsInItsFile() {
+      assertThat(VECTORS.matcher(specification).results())
+          .isNotEmpty()
+          .allSatisfy(list -> {
+            String vectors = Repository.read("docs/protocol/" + list.group(1));
+            assertThat(found(NAME, list.group(2)))
+                .allMatch(name -> vectors.contains('"' + name + '"'));
+          });
+    }
+
+    @Test
+    void everyFabricFileIsLinked() {
+      assertThat(found(FABRIC_FILE, specification)).isNotEmpty();
+      for (String page : references.textsOf("docs/protocol/")) {
+        assertThat(found(FABRIC_FILE, page))
+            .allMatch(
+                file -> page.contains("\n[" + file + "]: https://github.com/hyperledger/fabric/"));
+      }
+    }
+
+    @Test
+    void everySceneInTheLectureExists() {
+      String scenes = Repository.read("gossip-testkit/browser/src/main/page/scenes.js");
+
+      assertThat(found(SCENE, Repository.read("docs/lecture.md")))
+          .isNotEmpty()
+          .allMatch(id -> scenes.contains("id: \"" + id + '"'));
+    }
+
+    private static List<String> found(Pattern pattern, String text) {
+      return pattern.matcher(text).results().map(result -> result.group(1)).distinct().toList();
     }
   }
 
@@ -143,6 +226,15 @@ class DocumentationReferencesTest {
 
       assertThat(references().brokenLinks())
           .containsExactly("docs/page.md: protocol/greeting.md#2-hello");
+    }
+
+    @Test
+    void missingTypesAndMembersAreFound() throws IOException {
+      write("a/node/Input.java", "interface Input { record Tick() {} }");
+
+      assertThat(List.of("Input", "node.Input", "Input.Tick")).allMatch(references()::hasType);
+      assertThat(List.of("Invented", "id.Input", "Input.Invented"))
+          .noneMatch(references()::hasType);
     }
 
     @Test

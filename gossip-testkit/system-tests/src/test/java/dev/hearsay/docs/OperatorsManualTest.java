@@ -14,10 +14,6 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.testkit.contracts.GossipEvents;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +27,6 @@ import org.slf4j.LoggerFactory;
 /** {@code docs/howto/operate.md} explains every alert, every line of the log and every metric. */
 class OperatorsManualTest {
   private static final String PAGE = "docs/howto/operate.md";
-  private static final Path ROOT = Repository.ROOT;
   private static final String LOGGER = "hearsay.test.manual";
 
   private static final Pattern ROW =
@@ -50,7 +45,7 @@ class OperatorsManualTest {
   private static final Pattern METRIC =
       Pattern.compile("(?m)^\\| (`gossip_[^|]+`) \\| ((?:`[^|]+` )?)\\|");
 
-  private final String page = read(PAGE);
+  private final String page = Repository.read(PAGE);
 
   // ---- the log
 
@@ -147,7 +142,7 @@ class OperatorsManualTest {
   @Test
   void everyAlertHasItsSection() {
     List<MatchResult> alerts =
-        ALERT.matcher(read("docs/operate/prometheus-rules.yml")).results().toList();
+        ALERT.matcher(Repository.read("docs/operate/prometheus-rules.yml")).results().toList();
 
     assertThat(alerts)
         .hasSizeGreaterThan(10)
@@ -196,7 +191,7 @@ class OperatorsManualTest {
 
   /** All that a node serves, with its labels. The promises lack the series of certificates. */
   private static List<String> series() {
-    String all = read(PROMISED_SERIES) + "gossip_certificate_remaining_seconds: type\n";
+    String all = Repository.read(PROMISED_SERIES) + "gossip_certificate_remaining_seconds: type\n";
     return SERIES
         .matcher(all)
         .results()
@@ -208,13 +203,5 @@ class OperatorsManualTest {
     Set<String> found = new TreeSet<>();
     pattern.matcher(text).results().map(match -> match.group(1)).forEach(found::add);
     return found;
-  }
-
-  private static String read(String file) {
-    try {
-      return Files.readString(ROOT.resolve(file));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

@@ -14,7 +14,6 @@ import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
 import dev.hearsay.bootstrap.embed.LedgerBlock;
 import dev.hearsay.bootstrap.embed.NodeBuilder;
-import dev.hearsay.bootstrap.howto.HowToPage.Excerpt;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
 import io.grpc.Server;
@@ -65,14 +64,6 @@ class EmbedTest {
   void findFiles() {
     peer = folder.resolve("keys/peerOrganizations/org1/peers/peer0.org1");
     genesis = folder.resolve("mychannel.block");
-  }
-
-  @Test
-  void allCodeIsInItsSource() {
-    assertThat(PAGE.excerpts())
-        .hasSize(PAGE.fences("java").size())
-        .isNotEmpty()
-        .allMatch(Excerpt::isInSource);
   }
 
   @Test

@@ -6,9 +6,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.howto.HowToPage.Excerpt;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HowToPageTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "../../README.md, java",
+    "embed.md, java",
+    "get-the-artifacts.md, xml",
+    "spread-blocks.md, java xml",
+    "swap-an-adapter.md, java xml",
+    "test-with-containers.md, java xml"
+  })
+  void everyCodeBlockIsAnExcerptOfItsSource(String name, String languages) {
+    HowToPage page = HowToPage.of(name);
+
+    assertThat(page.excerpts())
+        .hasSize(Stream.of(languages.split(" ")).mapToInt(each -> page.fences(each).size()).sum())
+        .isNotEmpty()
+        .allMatch(Excerpt::isInSource);
+  }
 
   @Test
   void anExcerptMustBeInItsSourceInTheSameOrder() {

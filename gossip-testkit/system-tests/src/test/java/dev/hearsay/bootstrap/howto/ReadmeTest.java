@@ -4,26 +4,17 @@ package dev.hearsay.bootstrap.howto;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.bootstrap.howto.HowToPage.Excerpt;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The code and the figures in {@code README.md}. */
+/** The figures in {@code README.md}. */
 class ReadmeTest {
   private static final HowToPage README = HowToPage.of("../../README.md");
   private static final HowToPage MEASUREMENTS = HowToPage.of("../measurements.md");
 
   /** The last two cells of a row: Hearsay's figure and Fabric's. */
   private static final Pattern FIGURES = Pattern.compile("(?m)(?:\\| \\d[^|\\n]*){2}\\|$");
-
-  @Test
-  void allCodeIsInItsSource() {
-    assertThat(README.excerpts())
-        .hasSize(README.fences("java").size())
-        .isNotEmpty()
-        .allMatch(Excerpt::isInSource);
-  }
 
   @Test
   void allFiguresAreThoseOfTheMeasurements() {

@@ -5,17 +5,17 @@ package dev.hearsay.bootstrap.howto;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.CommandResult;
-import dev.hearsay.bootstrap.howto.HowToPage.Excerpt;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The code and the commands in {@code swap-an-adapter.md} and {@code spread-blocks.md}. */
+/** The commands in {@code swap-an-adapter.md} and {@code spread-blocks.md}. */
 @Timeout(300)
 @Tag("slow")
 class SwapAnAdapterTest {
@@ -25,31 +25,17 @@ class SwapAnAdapterTest {
 
   @TempDir private Path folder;
 
-  static List<Excerpt> excerpts() {
-    return PAGES.stream().flatMap(page -> page.excerpts().stream()).toList();
-  }
-
   static List<List<String>> commands() {
     return PAGES.stream().flatMap(page -> page.commands().stream()).toList();
   }
 
-  @ParameterizedTest
-  @MethodSource("excerpts")
-  void anExcerptIsInItsSource(Excerpt excerpt) {
-    assertThat(excerpt.isInSource()).as("%s", excerpt).isTrue();
-  }
-
-  static List<HowToPage> pages() {
-    return PAGES;
-  }
-
-  @ParameterizedTest
-  @MethodSource("pages")
-  void allCodeIsAnExcerptAndAllCommandsRunTheProgram(HowToPage page) {
-    assertThat(page.excerpts())
-        .hasSize(page.fences("java").size() + page.fences("xml").size())
-        .isNotEmpty();
-    assertThat(page.commands()).isNotEmpty().allMatch(words -> words.getFirst().equals(PROGRAM));
+  @Test
+  void allCommandsRunHearsay() {
+    assertThat(PAGES)
+        .allSatisfy(page ->
+            assertThat(page.commands())
+                .isNotEmpty()
+                .allMatch(words -> words.getFirst().equals(PROGRAM)));
   }
 
   @ParameterizedTest

@@ -6,40 +6,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.hearsay.bootstrap.Repository;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Parses the commands and options of the documentation. */
 class DocumentedCommandsTest {
-  private static final Path PAGE = Repository.file("docs/howto/simulate.md");
-  private static final Path README = Repository.file("README.md");
-  private static final Pattern COMMAND = Pattern.compile("\\./hearsay simulate ([^`\\n]*)");
-  private static final Pattern OPTION = Pattern.compile("(?m)^\\|.*?\\| `(--[^`]*)`");
-
-  @Test
-  void everyDocumentedCommandAndOptionIsValid() throws IOException {
-    List<String> documented = new ArrayList<>(found(COMMAND, README));
-    documented.addAll(found(COMMAND, PAGE));
-    documented.addAll(found(OPTION, PAGE));
-
-    assertThat(documented).hasSizeGreaterThan(12);
-    for (String words : documented) {
-      assertThatCode(() -> SimulateOptionsTest.parse(words.split(" ", -1)))
-          .as(words)
-          .doesNotThrowAnyException();
-    }
-  }
-
-  private static List<String> found(Pattern pattern, Path page) throws IOException {
-    return pattern
-        .matcher(Files.readString(page))
-        .results()
-        .map(result -> result.group(1))
-        .toList();
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          README.md;              1;  \\./hearsay simulate ([^`\\n]*)
+          docs/howto/simulate.md; 1;  \\./hearsay simulate ([^`\\n]*)
+          docs/howto/simulate.md; 10; (?m)^\\|.*?\\| `(--[^`]*)`
+          docs/lecture.md;        1;  (?m)^hearsay simulate (.*)
+          """)
+  void everyDocumentedCommandAndOptionIsValid(String page, int minimum, String pattern) {
+    assertThat(Pattern.compile(pattern).matcher(Repository.read(page)).results())
+        .map(found -> found.group(1))
+        .hasSizeGreaterThanOrEqualTo(minimum)
+        .allSatisfy(words ->
+            assertThatCode(() -> SimulateOptionsTest.parse(words.split(" ", -1)))
+                .as(words)
+                .doesNotThrowAnyException());
   }
 }
