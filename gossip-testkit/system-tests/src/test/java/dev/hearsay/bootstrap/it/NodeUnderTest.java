@@ -113,7 +113,7 @@ final class NodeUnderTest implements AutoCloseable {
 
   /** Opens a stream with the TLS certificate of a peer. */
   RawStream streamOf(SigningPeer peer) {
-    return RawStream.as(peer.member(), serverRoot, port);
+    return RawStream.open(peer.member(), serverRoot, port);
   }
 
   /** Opens a stream, sends a valid handshake, and waits until the peer is connected. */
@@ -126,7 +126,7 @@ final class NodeUnderTest implements AutoCloseable {
 
   /** Opens a stream without a TLS certificate. */
   RawStream anonymousStream() {
-    return RawStream.anonymous(serverRoot, port);
+    return RawStream.open(null, serverRoot, port);
   }
 
   void clearEvents() {

@@ -21,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** A gossip stream on which a test can send any bytes. */
 final class RawStream implements AutoCloseable {
@@ -48,35 +49,16 @@ final class RawStream implements AutoCloseable {
     call.request(1_000);
   }
 
-  /** Opens a stream with the TLS certificate of {@code member}. */
-  static RawStream as(Member member, Path serverRoot, int port) {
-    Path tls = member.tlsFolder();
-    return open(
-        TlsChannelCredentials.newBuilder(),
-        tls.resolve("server.crt"),
-        tls.resolve("server.key"),
-        serverRoot,
-        port);
-  }
-
-  private static RawStream open(
-      TlsChannelCredentials.Builder tls, Path certificate, Path key, Path serverRoot, int port) {
+  /** Opens a stream with the TLS certificate of {@code member}, or without one if it is null. */
+  static RawStream open(@Nullable Member member, Path serverRoot, int port) {
     try {
-      return new RawStream(
-          port,
-          tls.keyManager(certificate.toFile(), key.toFile())
-              .trustManager(serverRoot.toFile())
-              .build());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  /** Opens a stream without a TLS certificate. */
-  static RawStream anonymous(Path serverRoot, int port) {
-    try {
-      return new RawStream(
-          port, TlsChannelCredentials.newBuilder().trustManager(serverRoot.toFile()).build());
+      TlsChannelCredentials.Builder tls =
+          TlsChannelCredentials.newBuilder().trustManager(serverRoot.toFile());
+      if (member != null) {
+        Path keys = member.tlsFolder();
+        tls.keyManager(keys.resolve("server.crt").toFile(), keys.resolve("server.key").toFile());
+      }
+      return new RawStream(port, tls.build());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -7,15 +7,18 @@ import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureProvider;
+import dev.hearsay.domain.event.GossipEvent.DuplicateIdentity;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PeerIdentity;
-import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.ConnEstablish;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Rejection;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -31,12 +34,14 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Peers with an invalid handshake are rejected, each with its own reason, and the node keeps
- * serving.
+ * A node with the gRPC transport and real certificates rejects invalid handshakes and messages, and
+ * keeps serving. The domain's tests cover each rule in full; these tests cover what depends on the
+ * adapters.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("slow")
 class RejectedPeersTest {
+  private static final Bytes GARBAGE = Bytes.hex("ffffffffffffffffffffff");
 
   private TestPeers peers;
   private NodeUnderTest node;
@@ -79,36 +84,16 @@ class RejectedPeersTest {
   }
 
   Stream<Arguments> firstMessages() {
-    Envelope own = sender.handshake();
-    SigningPeer other = peers.valid();
     PeerIdentity malformed = new PeerIdentity(Bytes.utf8("me"));
     Content claim = new ConnEstablish(sender.self().pkiId(), malformed, sender.tlsHash(), false);
-    Bytes garbage = Bytes.hex("ffffffffffffffffffffff");
     Bytes large = Bytes.wrap(new byte[NodeUnderTest.MAX_RECEIVE_BYTES / 2]);
     Bytes huge = Bytes.wrap(new byte[2 * NodeUnderTest.MAX_RECEIVE_BYTES]);
     return Stream.of(
         row("malformed identity", Rejection.INVALID_IDENTITY, sender.sign(GossipMessage.of(claim))),
-        row("replayed", Rejection.TLS_BINDING_MISMATCH, other.handshake()),
-        row("signature with high S", Rejection.BAD_SIGNATURE, HighS.of(own)),
-        row(
-            "signature of another peer",
-            Rejection.BAD_SIGNATURE,
-            Envelope.signed(own.payload(), other.handshake().signature())),
-        row("no signature", Rejection.MISSING_SIGNATURE, Envelope.unsigned(own.payload())),
-        row(
-            "PKI-ID of another peer",
-            Rejection.PKI_ID_MISMATCH,
-            sender.handshakeAs(other.self().pkiId())),
-        row(
-            "short PKI-ID",
-            Rejection.BAD_PKI_ID_LENGTH,
-            sender.handshakeAs(new PkiId(Bytes.utf8("short")))),
-        row(
-            "no handshake",
-            Rejection.HANDSHAKE_EXPECTED,
-            sender.sign(GossipMessage.of(new Content.Empty()))),
-        row("malformed envelope", Rejection.MALFORMED_MESSAGE, garbage),
-        row("malformed payload", Rejection.MALFORMED_MESSAGE, Envelope.unsigned(garbage)),
+        row("replayed", Rejection.TLS_BINDING_MISMATCH, peers.valid().handshake()),
+        row("signature with high S", Rejection.BAD_SIGNATURE, HighS.of(sender.handshake())),
+        row("malformed envelope", Rejection.MALFORMED_MESSAGE, GARBAGE),
+        row("malformed payload", Rejection.MALFORMED_MESSAGE, Envelope.unsigned(GARBAGE)),
         row("empty", Rejection.EMPTY_PAYLOAD, Bytes.EMPTY),
         row("too large for a handshake", Rejection.OVERSIZED_MESSAGE, Envelope.unsigned(large)),
         row("too large for the transport", Rejection.OVERSIZED_MESSAGE, huge));
@@ -154,6 +139,45 @@ class RejectedPeersTest {
       node.awaitRejection(Rejection.HANDSHAKE_TIMEOUT);
 
       assertThat(stream.awaitEnd().isOk()).isFalse();
+    }
+  }
+
+  /** Every rejection after the first also shows that the stream has stayed open. */
+  @Test
+  @Tag("smoke")
+  void aliveMessageWithTheNodesPkiIdIsRejected() {
+    Content.Member member =
+        new Content.Member(Endpoint.parse("localhost:1"), Bytes.EMPTY, node.pkiId());
+    GossipMessage alive =
+        GossipMessage.of(
+            new Content.AliveMessage(member, new PeerTime(Long.MAX_VALUE, 1), PeerIdentity.NONE));
+    try (RawStream stream = node.connect(sender)) {
+      stream.send(SigningPeer.bytes(sender.sign(alive)));
+      node.awaitRejection(Rejection.BAD_SIGNATURE);
+
+      stream.send(SigningPeer.bytes(peers.copyOfNode().sign(alive)));
+      node.awaitRejection(Rejection.OWN_PKI_ID);
+      node.awaitEvent(DuplicateIdentity.class, event -> true);
+
+      stream.send(SigningPeer.bytes(Envelope.unsigned(SigningPeer.CODEC.encode(alive))));
+      node.awaitRejection(Rejection.MISSING_SIGNATURE);
+    }
+  }
+
+  @Test
+  @Tag("smoke")
+  void malformedPayloadEndsOnlyItsOwnStream() {
+    try (RawStream bystander = node.connect(peers.valid());
+        RawStream stream = node.connect(sender)) {
+      stream.send(SigningPeer.bytes(Envelope.unsigned(GARBAGE)));
+
+      node.awaitRejection(Rejection.MALFORMED_MESSAGE);
+      assertThat(stream.awaitEnd().isOk()).isFalse();
+      Content response = new Content.MembershipResponse(List.of(), List.of());
+      bystander.send(
+          SigningPeer.bytes(
+              Envelope.unsigned(SigningPeer.CODEC.encode(GossipMessage.of(42, response)))));
+      node.awaitRejection(Rejection.UNSOLICITED);
     }
   }
 }

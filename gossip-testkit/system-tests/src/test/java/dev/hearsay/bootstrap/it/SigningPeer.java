@@ -10,7 +10,6 @@ import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.handshake.HandshakeMessages;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
@@ -62,17 +61,8 @@ public record SigningPeer(Member member, MessageCryptoService crypto) {
     return crypto.self();
   }
 
-  /** The same identity with the TLS certificate of another member. */
-  SigningPeer withTlsOf(Member other) {
-    return new SigningPeer(other, crypto);
-  }
-
   /** SHA-256 of its TLS certificate. */
   public Bytes tlsHash() {
-    return tlsHash(member);
-  }
-
-  static Bytes tlsHash(Member member) {
     Path ofClient = member.tlsFolder().resolve("client.crt");
     Path certificate = Files.exists(ofClient) ? ofClient : ofClient.resolveSibling("server.crt");
     try (InputStream file = Files.newInputStream(certificate)) {
@@ -88,13 +78,6 @@ public record SigningPeer(Member member, MessageCryptoService crypto) {
   /** A valid handshake. */
   public Envelope handshake() {
     return sign(HandshakeMessages.own(self(), tlsHash(), false));
-  }
-
-  /** A handshake with the PKI-ID of another peer. */
-  Envelope handshakeAs(PkiId other) {
-    ValidatedIdentity claimed =
-        new ValidatedIdentity(other, self().identity(), self().org(), self().expiresAt());
-    return sign(HandshakeMessages.own(claimed, tlsHash(), false));
   }
 
   public Envelope sign(GossipMessage message) {
