@@ -6,14 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import dev.hearsay.bootstrap.Main;
+import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.testkit.lab.LabCommand;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -34,13 +32,14 @@ class CompareCommandTest {
   private static final String ENDLESS = "(touch '%s'; exec tail -f '%<s')";
 
   @TempDir private Path folder;
-  private final StringWriter out = new StringWriter();
-  private final StringWriter err = new StringWriter();
+  private final LabCommand compare =
+      new LabCommand(
+          "bench compare --blocks=10 --rate=1000 --transport=memory --runs=1 --nodes=3 --warmup=0");
 
   @Test
   void comparesStrategiesAndAnotherProgram() throws IOException {
-    int exitCode =
-        compare(
+    CommandResult run =
+        compare.run(
             "--strategy",
             "fabric-push,flood",
             "--with",
@@ -48,8 +47,7 @@ class CompareCommandTest {
             "--json",
             "-");
 
-    assertThat(exitCode).as(out + "\n" + err).isZero();
-    List<Map<String, Object>> benchmarks = benchmarks();
+    List<Map<String, Object>> benchmarks = benchmarks(run);
     assertThat(benchmarks)
         .extracting(each -> each.get("name"))
         .containsExactly("fabric-push", "flood", "other");
@@ -59,28 +57,33 @@ class CompareCommandTest {
         .containsEntry("blocksPublished", 10);
     assertThat((Map<?, ?>) benchmarks.getLast().get("medians"))
         .isEqualTo(Map.of("cpuSeconds", 1e6, "nodes", 3.0));
-    assertThat(err.toString()).contains("run 1 of 1: flood").contains("cpuSeconds");
+    assertThat(run.err()).contains("run 1 of 1: flood").contains("cpuSeconds");
   }
 
   @Test
   void comparesTransports() throws IOException {
-    assertThat(compare("--transport", "memory,tcp", "--json", "-")).as(out + "\n" + err).isZero();
+    var benchmarks = benchmarks(compare.run("--transport", "memory,tcp", "--json", "-"));
 
-    assertThat(benchmarks()).extracting(each -> each.get("name")).containsExactly("memory", "tcp");
-    assertThat(runs(benchmarks().getLast()).getFirst()).containsEntry("transport", "tcp");
+    assertThat(benchmarks).extracting(each -> each.get("name")).containsExactly("memory", "tcp");
+    assertThat(runs(benchmarks.getLast()).getFirst()).containsEntry("transport", "tcp");
   }
 
   @Test
   void eachMistakeIsReportedBeforeAnythingRuns() {
-    assertThat(errorOf(2)).contains("nothing to compare with").contains("--with");
-    assertThat(errorOf(2, "--strategy", "flood,rumour")).contains("--strategy").contains("rumour");
-    assertThat(errorOf(2, "--transport", "tcp,pigeon")).contains("--transport").contains("pigeon");
-    assertThat(errorOf(2, "--with", "true", "--runs", "0")).contains("--runs 0");
-    assertThat(errorOf(2, "--with", "true", "--nodes", "0")).contains("--nodes 0");
-    assertThat(errorOf(2, "--with", "true", "--warmup", "1h")).contains("--timeout 600 s");
-    assertThat(errorOf(2, "--with", "true", "--stopped-member")).contains("--stopped-member");
-    assertThat(errorOf(2, "--with", "true", "--json", "absent/x")).contains("--json absent/x");
-    assertThat(out.toString()).isEmpty();
+    assertThat(compare.usageError()).contains("nothing to compare with").contains("--with");
+    assertThat(compare.usageError("--strategy", "flood,rumour"))
+        .contains("--strategy")
+        .contains("rumour");
+    assertThat(compare.usageError("--transport", "tcp,pigeon"))
+        .contains("--transport")
+        .contains("pigeon");
+    assertThat(compare.usageError("--with", "true", "--runs", "0")).contains("--runs 0");
+    assertThat(compare.usageError("--with", "true", "--nodes", "0")).contains("--nodes 0");
+    assertThat(compare.usageError("--with", "true", "--warmup", "1h")).contains("--timeout 600 s");
+    assertThat(compare.usageError("--with", "true", "--stopped-member"))
+        .contains("--stopped-member");
+    assertThat(compare.usageError("--with", "true", "--json", "absent/x"))
+        .contains("--json absent/x");
   }
 
   @Test
@@ -110,7 +113,9 @@ class CompareCommandTest {
     AtomicInteger exitCode = new AtomicInteger(-1);
     Thread command =
         Thread.ofPlatform()
-            .start(() -> exitCode.set(compare("--with", ENDLESS.formatted(started) + " | cat")));
+            .start(() ->
+                exitCode.set(
+                    compare.run("--with", ENDLESS.formatted(started) + " | cat").exitCode()));
     await().atMost(Duration.ofSeconds(60)).until(() -> Files.exists(started));
 
     command.interrupt();
@@ -128,9 +133,9 @@ class CompareCommandTest {
   }
 
   @SuppressWarnings("unchecked")
-  private List<Map<String, Object>> benchmarks() throws IOException {
+  private static List<Map<String, Object>> benchmarks(CommandResult run) throws IOException {
     return (List<Map<String, Object>>)
-        JSON.std.mapFrom(out.toString()).getOrDefault("benchmarks", List.of());
+        JSON.std.mapFrom(run.expectSuccess()).getOrDefault("benchmarks", List.of());
   }
 
   @SuppressWarnings("unchecked")
@@ -138,22 +143,7 @@ class CompareCommandTest {
     return (List<Map<String, Object>>) benchmark.getOrDefault("runs", List.of());
   }
 
-  private String errorOf(int exitCode, String... args) {
-    err.getBuffer().setLength(0);
-    assertThat(compare(args)).as(err.toString()).isEqualTo(exitCode);
-    assertThat(err.toString().lines().toList()).singleElement().asString().startsWith("hearsay: ");
-    return err.toString();
-  }
-
-  private int compare(String... more) {
-    List<String> args = new ArrayList<>(List.of("bench", "compare", "--blocks=10", "--rate=1000"));
-    for (String preset : List.of("--transport=memory", "--runs=1", "--nodes=3", "--warmup=0")) {
-      if (!List.of(more).contains(preset.substring(0, preset.indexOf('=')))) {
-        args.add(preset);
-      }
-    }
-    args.addAll(List.of(more));
-    return Main.run(
-        args.toArray(String[]::new), new PrintWriter(out, true), new PrintWriter(err, true));
+  private String errorOf(int exitCode, String... options) {
+    return LabCommand.error(exitCode, compare.run(options));
   }
 }

@@ -4,16 +4,11 @@ package dev.hearsay.testkit.lab.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.jr.ob.JSON;
-import dev.hearsay.bootstrap.Main;
 import dev.hearsay.bootstrap.lab.Lab;
 import dev.hearsay.cli.support.CommandFactory;
 import dev.hearsay.domain.block.BlockSettings;
+import dev.hearsay.testkit.lab.LabCommand;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,17 +22,16 @@ import picocli.CommandLine;
 @Timeout(300)
 @Tag("slow")
 class DisseminationCommandTest {
-  private final StringWriter out = new StringWriter();
-  private final StringWriter err = new StringWriter();
+  private final LabCommand bench =
+      new LabCommand(
+          "bench dissemination --orgs=2 --nodes=4 --blocks=10 --rate=100 --warmup=100ms");
 
   @ParameterizedTest
   @ValueSource(strings = {"fabric-push", "flood"})
   void writesAllJsonFields(String strategy) throws IOException {
-    int exitCode =
-        bench("--transport", "memory", "--strategy", strategy, "--idle", "100ms", "--json", "-");
+    Map<String, Object> result =
+        bench.result("--transport", "memory", "--strategy", strategy, "--idle", "100ms");
 
-    assertThat(exitCode).as(out + "\n" + err).isZero();
-    Map<String, Object> result = JSON.std.mapFrom(lastLine());
     assertThat(result)
         .containsEntry("nodes", 4)
         .containsEntry("orgs", 2)
@@ -71,19 +65,15 @@ class DisseminationCommandTest {
   @Test
   @Tag("smoke")
   void countsPushedCopies() throws IOException {
-    bench("--transport", "memory", "--strategy", "flood", "--json", "-");
+    Map<String, Object> result = bench.result("--transport", "memory", "--strategy", "flood");
 
-    assertThat((Integer) JSON.std.mapFrom(lastLine()).get("blockCopiesSent"))
-        .isGreaterThanOrEqualTo(20);
+    assertThat((Integer) result.get("blockCopiesSent")).isGreaterThanOrEqualTo(20);
   }
 
   @Test
   @EnabledOnOs({OS.LINUX, OS.MAC})
   void othersGetAllBlocksBesideAStoppedMember() throws IOException {
-    int exitCode = bench("--stopped-member", "--json", "-");
-
-    assertThat(exitCode).as(out + "\n" + err).isZero();
-    assertThat(JSON.std.mapFrom(lastLine()))
+    assertThat(bench.result("--stopped-member"))
         .containsEntry("stoppedMember", true)
         .containsEntry("nodes", 4)
         .containsEntry("deliveries", 20)
@@ -102,45 +92,17 @@ class DisseminationCommandTest {
 
   @Test
   void wrongOptionsAreReported() {
-    assertThat(errorOf("--nodes", "0")).contains("--nodes 0");
-    assertThat(errorOf("--nodes", "3")).contains("--orgs 2 does not divide --nodes 3");
-    assertThat(errorOf("--blocks", "0")).contains("--blocks 0");
-    assertThat(errorOf("--strategy", "rumour"))
+    assertThat(bench.usageError("--nodes", "0")).contains("--nodes 0");
+    assertThat(bench.usageError("--nodes", "3")).contains("--orgs 2 does not divide --nodes 3");
+    assertThat(bench.usageError("--blocks", "0")).contains("--blocks 0");
+    assertThat(bench.usageError("--strategy", "rumour"))
         .contains("--strategy: 'rumour' is unknown")
         .contains("fabric-push")
         .contains("flood");
-    assertThat(errorOf("--stopped-member", "--transport", "memory")).contains("--stopped-member");
-    assertThat(errorOf("--kept-blocks", "-1")).contains("--kept-blocks -1");
-    assertThat(errorOf("--warmup", "long")).contains("--warmup");
-    assertThat(errorOf("--json", "absent/result.json")).contains("--json");
-  }
-
-  private String errorOf(String... args) {
-    err.getBuffer().setLength(0);
-    assertThat(bench(args)).isEqualTo(2);
-    assertThat(err.toString().lines().toList()).singleElement().asString().startsWith("hearsay: ");
-    return err.toString();
-  }
-
-  private String lastLine() {
-    return out.toString().lines().reduce("", (before, line) -> line);
-  }
-
-  private int bench(String... more) {
-    List<String> args = new ArrayList<>(List.of("bench", "dissemination", "--orgs", "2"));
-    add(args, more, "--nodes", "4");
-    add(args, more, "--blocks", "10");
-    add(args, more, "--rate", "100");
-    add(args, more, "--warmup", "100ms");
-    args.addAll(List.of(more));
-    return Main.run(
-        args.toArray(String[]::new), new PrintWriter(out, true), new PrintWriter(err, true));
-  }
-
-  /** Adds an option unless the test sets it. */
-  private static void add(List<String> args, String[] more, String option, String value) {
-    if (!List.of(more).contains(option)) {
-      args.addAll(List.of(option, value));
-    }
+    assertThat(bench.usageError("--stopped-member", "--transport", "memory"))
+        .contains("--stopped-member");
+    assertThat(bench.usageError("--kept-blocks", "-1")).contains("--kept-blocks -1");
+    assertThat(bench.usageError("--warmup", "long")).contains("--warmup");
+    assertThat(bench.usageError("--json", "absent/result.json")).contains("--json");
   }
 }
