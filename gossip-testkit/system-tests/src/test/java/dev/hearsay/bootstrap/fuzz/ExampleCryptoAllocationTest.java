@@ -2,6 +2,9 @@
 
 package dev.hearsay.bootstrap.fuzz;
 
+import static dev.hearsay.bootstrap.fuzz.Protobufs.concat;
+import static dev.hearsay.bootstrap.fuzz.Protobufs.field;
+import static dev.hearsay.bootstrap.fuzz.Protobufs.repeat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.CommandResult;
@@ -10,7 +13,6 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.testkit.examples.ed25519.Ed25519Crypto;
 import dev.hearsay.testkit.examples.ed25519.Ed25519Settings;
-import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
@@ -23,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ExampleCryptoAllocationTest {
   private static final AllocationLimit LIMIT = new AllocationLimit(16, 4 << 20);
   private static final int COUNT = 300_000;
-  private static final byte[] NOTHING = {};
 
   private static Ed25519Crypto crypto;
 
@@ -44,59 +45,37 @@ class ExampleCryptoAllocationTest {
     crypto = Ed25519Crypto.open(Ed25519Settings.of(msp, new OrgId("Org1MSP")), Instant.now());
   }
 
-  private static byte[] field(int number, byte[] content) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    for (int rest : new int[] {number << 3 | 2, content.length}) {
-      for (; rest > 0x7f; rest >>>= 7) {
-        out.write(rest | 0x80);
-      }
-      out.write(rest);
-    }
-    out.writeBytes(content);
-    return out.toByteArray();
-  }
-
-  private static byte[] concat(byte[]... parts) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    Arrays.stream(parts).forEach(out::writeBytes);
-    return out.toByteArray();
-  }
-
-  private static byte[] repeat(int count, byte[] part) {
-    byte[][] parts = new byte[count][];
-    Arrays.fill(parts, part);
-    return concat(parts);
-  }
-
-  private static byte[] block(byte[] data, byte[] signatures) {
+  private static Bytes block(Bytes data, Bytes signatures) {
     return concat(field(2, data), field(3, field(1, signatures)));
   }
 
-  private static void check(String shape, byte[] block, boolean isBlock) {
+  private static void check(String shape, Bytes block, boolean isBlock) {
     LIMIT.check(
         "example block: " + shape,
-        block.length,
-        () -> assertThat(crypto.linkOf(Bytes.wrap(block)).isKnown()).isEqualTo(isBlock));
+        block.length(),
+        () -> assertThat(crypto.linkOf(block).isKnown()).isEqualTo(isBlock));
   }
 
   @Test
   void blockWithEmptyTransactions() {
-    check("empty transactions", block(repeat(COUNT, field(1, NOTHING)), NOTHING), true);
+    check("empty transactions", block(repeat(field(1, Bytes.EMPTY), COUNT), Bytes.EMPTY), true);
   }
 
   @Test
   void blockWithDistinctUnknownFields() {
-    byte[][] fields = new byte[COUNT][];
-    Arrays.setAll(fields, i -> field(i + 4, NOTHING));
+    Bytes[] fields = new Bytes[COUNT];
+    Arrays.setAll(fields, i -> field(i + 4, Bytes.EMPTY));
 
-    check("unknown fields", concat(block(field(1, NOTHING), NOTHING), concat(fields)), true);
+    check(
+        "unknown fields", concat(block(field(1, Bytes.EMPTY), Bytes.EMPTY), concat(fields)), true);
   }
 
   @Test
   void blockWithManySignaturesOverLargeMetadata() {
-    byte[] signatures = repeat(256, field(2, NOTHING));
+    Bytes signatures = repeat(field(2, Bytes.EMPTY), 256);
     for (int size : new int[] {8 << 10, 1 << 20}) {
-      byte[] block = block(field(1, NOTHING), concat(field(1, new byte[size]), signatures));
+      Bytes block =
+          block(field(1, Bytes.EMPTY), concat(field(1, Bytes.wrap(new byte[size])), signatures));
 
       check("signed metadata", block, size == 8 << 10);
     }
@@ -104,14 +83,14 @@ class ExampleCryptoAllocationTest {
 
   @Test
   void identityWithDeeplyNestedSequencesIsRejectedOnASmallStack() throws Exception {
-    byte[] nested = repeat(8_000, new byte[] {0x30, (byte) 0x80});
-    PeerIdentity identity = new PeerIdentity(Bytes.wrap(field(2, nested)));
+    Bytes nested = repeat(Bytes.hex("3080"), 8_000);
+    PeerIdentity identity = new PeerIdentity(field(2, nested));
     FutureTask<Void> parsing =
         new FutureTask<>(
             () ->
                 LIMIT.check(
                     "example identity",
-                    nested.length,
+                    nested.length(),
                     () -> assertThat(crypto.pkiIdOf(identity)).isEmpty()),
             null);
 
