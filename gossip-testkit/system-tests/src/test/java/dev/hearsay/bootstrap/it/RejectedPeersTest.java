@@ -142,7 +142,6 @@ class RejectedPeersTest {
     }
   }
 
-  /** Every rejection after the first also shows that the stream has stayed open. */
   @Test
   @Tag("smoke")
   void aliveMessageWithTheNodesPkiIdIsRejected() {
@@ -158,9 +157,7 @@ class RejectedPeersTest {
       stream.send(SigningPeer.bytes(peers.copyOfNode().sign(alive)));
       node.awaitRejection(Rejection.OWN_PKI_ID);
       node.awaitEvent(DuplicateIdentity.class, event -> true);
-
-      stream.send(SigningPeer.bytes(Envelope.unsigned(SigningPeer.CODEC.encode(alive))));
-      node.awaitRejection(Rejection.MISSING_SIGNATURE);
+      assertStillOpen(stream);
     }
   }
 
@@ -173,11 +170,15 @@ class RejectedPeersTest {
 
       node.awaitRejection(Rejection.MALFORMED_MESSAGE);
       assertThat(stream.awaitEnd().isOk()).isFalse();
-      Content response = new Content.MembershipResponse(List.of(), List.of());
-      bystander.send(
-          SigningPeer.bytes(
-              Envelope.unsigned(SigningPeer.CODEC.encode(GossipMessage.of(42, response)))));
-      node.awaitRejection(Rejection.UNSOLICITED);
+      assertStillOpen(bystander);
     }
+  }
+
+  /** The node can reject another message only if it still reads the stream. */
+  private void assertStillOpen(RawStream stream) {
+    Content response = new Content.MembershipResponse(List.of(), List.of());
+    Bytes unsolicited = SigningPeer.CODEC.encode(GossipMessage.of(42, response));
+    stream.send(SigningPeer.bytes(Envelope.unsigned(unsolicited)));
+    node.awaitRejection(Rejection.UNSOLICITED);
   }
 }

@@ -17,8 +17,8 @@ class DocumentedCommandsTest {
       delimiter = ';',
       textBlock =
           """
-          README.md;              1;  \\./hearsay simulate ([^`\\n]*)
-          docs/howto/simulate.md; 1;  \\./hearsay simulate ([^`\\n]*)
+          README.md;              0;  \\./hearsay simulate ([^`\\n]*)
+          docs/howto/simulate.md; 3;  \\./hearsay simulate ([^`\\n]*)
           docs/howto/simulate.md; 10; (?m)^\\|.*?\\| `(--[^`]*)`
           docs/lecture.md;        1;  (?m)^hearsay simulate (.*)
           """)

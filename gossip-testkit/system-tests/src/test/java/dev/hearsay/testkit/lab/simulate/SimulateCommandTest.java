@@ -186,10 +186,12 @@ class SimulateCommandTest {
 
   @Test
   void tooShortDurationForFaultsIsWrongUsage() {
-    assertThat(simulate.usageError("--duration", "20s", "--faults", "all"))
+    assertThat(LabCommand.error(2, simulate.run("--duration", "20s", "--faults", "all")))
         .contains("--duration is too short")
         .contains("seconds are left for 3 faults");
-    assertThat(simulate.usageError("--duration", "20s", "--faults", "all", "--seeds", "1..2"))
+    assertThat(
+            LabCommand.error(
+                2, simulate.run("--duration", "20s", "--faults", "all", "--seeds", "1..2")))
         .contains("--duration is too short");
   }
 
