@@ -15,16 +15,13 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds synchronized blocks, which only the instructions of a method show. */
-final class SynchronizedBlocks {
-  private final int scanned;
-  private final List<String> findings;
-
-  private SynchronizedBlocks(int scanned, List<String> findings) {
-    this.scanned = scanned;
-    this.findings = List.copyOf(findings);
-  }
-
+/**
+ * Finds synchronized blocks, which only the instructions of a method show.
+ *
+ * @param scanned how many classes were searched
+ * @param findings the methods with synchronized blocks, as {@code class.method}
+ */
+record SynchronizedBlocks(int scanned, List<String> findings) {
   /** Searches the classes in packages that begin with {@code prefix}. */
   static SynchronizedBlocks in(JavaClasses classes, String prefix) {
     List<String> findings = new ArrayList<>();
@@ -36,16 +33,6 @@ final class SynchronizedBlocks {
       }
     }
     return new SynchronizedBlocks(scanned, findings);
-  }
-
-  /** How many classes were searched. */
-  int scanned() {
-    return scanned;
-  }
-
-  /** The methods with synchronized blocks, as {@code class.method}. */
-  List<String> findings() {
-    return findings;
   }
 
   private static void scan(JavaClass candidate, List<String> findings) {

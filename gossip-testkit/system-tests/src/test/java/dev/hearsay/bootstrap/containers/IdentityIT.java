@@ -6,25 +6,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.crypto.generate.CertificateRequest;
-import dev.hearsay.crypto.generate.CryptoGenerator;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
-import dev.hearsay.crypto.generate.GeneratorSettings;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
 import dev.hearsay.crypto.generate.KeyPairs;
-import dev.hearsay.crypto.generate.OrganizationPlan;
 import dev.hearsay.crypto.msp.Role;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.testkit.containers.HearsayContainer;
 import dev.hearsay.testkit.containers.HearsayNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -84,20 +80,7 @@ final class IdentityIT {
     HearsayContainer node = network.node(NAME);
     network.awaitMembership();
     Path own = own().mspFolder();
-    Path forged =
-        new CryptoGenerator(Clock.systemUTC())
-            .generate(
-                new GeneratorSettings(
-                    folder,
-                    List.of(OrganizationPlan.of("Org1MSP", 2)),
-                    List.of(),
-                    KeyAlgorithm.P256,
-                    List.of()))
-            .peerOrganizations()
-            .getFirst()
-            .nodes()
-            .get(1)
-            .mspFolder();
+    Path forged = SampleNetwork.withOneOrganization(folder, 2).peer(1).mspFolder();
 
     restartWith(node, forged);
     awaitMembersOfOthers(1);

@@ -126,10 +126,6 @@ final class ManualStream implements AutoCloseable {
     return received.stream().filter(wanted).findFirst().orElseThrow();
   }
 
-  boolean isEnded() {
-    return ended.isDone();
-  }
-
   /** Waits for the end of the stream and returns its status. */
   Status awaitEnd() {
     return ended.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
