@@ -5,15 +5,15 @@ package dev.hearsay.bootstrap.interop;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.bootstrap.Main;
+import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.node.NodeProcess;
 import dev.hearsay.bootstrap.node.StartedNode;
-import dev.hearsay.bootstrap.plugin.PluginJar;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.domain.channel.ChannelPeer;
+import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.id.Bytes;
@@ -27,7 +27,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -112,14 +111,7 @@ final class HearsayPeer implements AutoCloseable {
 
   /** Starts a node that uses the named dissemination strategy. */
   static HearsayPeer of(FabricNetwork network, int org, String strategy) {
-    HearsayPeer peer = create(network, org, strategy, Role.FOLLOWER);
-    peer.start();
-    return peer;
-  }
-
-  /** Starts a node of organization 1 or 2 with the given role. */
-  static HearsayPeer of(FabricNetwork network, int org, Role role) {
-    HearsayPeer peer = create(network, org, PushSettings.defaults().strategy(), role);
+    HearsayPeer peer = create(network, org, strategy);
     peer.start();
     return peer;
   }
@@ -138,7 +130,7 @@ final class HearsayPeer implements AutoCloseable {
   }
 
   private static HearsayPeer unlisted(FabricNetwork network, int org, UnaryOperator<String> edit) {
-    HearsayPeer peer = create(network, org, PushSettings.defaults().strategy(), Role.FOLLOWER);
+    HearsayPeer peer = create(network, org, PushSettings.defaults().strategy());
     try {
       Path file = peer.configuration;
       Files.writeString(file, edit.apply(Files.readString(file)));
@@ -150,13 +142,13 @@ final class HearsayPeer implements AutoCloseable {
     return peer;
   }
 
-  private static HearsayPeer create(FabricNetwork network, int org, String strategy, Role role) {
+  private static HearsayPeer create(FabricNetwork network, int org, String strategy) {
     return new HearsayPeer(
         network.organization(org),
         network.genesis(),
         network.unusedMember(org),
         strategy,
-        role,
+        Role.FOLLOWER,
         List.of(network.peer(org, 0).endpoint(), network.peer(org, 1).endpoint()));
   }
 
@@ -169,8 +161,8 @@ final class HearsayPeer implements AutoCloseable {
    *
    * @param bootstrap peers of the organization
    */
-  static HearsayPeer in(FabricNetwork network, Member member, Role role, List<Endpoint> bootstrap) {
-    return in(network.organization(1), network.genesis(), member, role, bootstrap);
+  static HearsayPeer in(FabricNetwork network, Role role, List<Endpoint> bootstrap) {
+    return in(network.organization(1), network.genesis(), network.unusedMember(1), role, bootstrap);
   }
 
   /**
@@ -186,29 +178,17 @@ final class HearsayPeer implements AutoCloseable {
   }
 
   /** The same node as a process of its own. Do not start both at the same time. */
-  FabricProcess process() {
-    return process(List.of("--channel", channel, "--block-log", blockLog().toString()));
+  ChildProcess process() {
+    return process(ChildProcess.hearsay())
+        .arguments("--channel", channel, "--block-log", blockLog().toString());
   }
 
-  /** Returns the same node as a separate process that has no channel on its command line. */
-  FabricProcess processWithoutChannels() {
-    return process(List.of());
-  }
-
-  private FabricProcess process(List<String> options) {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                PluginJar.programClassPath(),
-                Main.class.getName(),
-                "node",
-                "--config",
-                configuration.toString()));
-    command.addAll(options);
-    return new FabricProcess(command, Map.of(), folder().resolve("node.log"));
+  /** Returns the same node as a process of the given Hearsay build, without any channel. */
+  ChildProcess process(ChildProcess hearsay) {
+    return hearsay
+        .arguments("node", "--config", configuration.toString())
+        .logTo(folder().resolve("node.log"))
+        .onStart(LeftoverProcesses::record);
   }
 
   private Path blockLog() {
@@ -233,11 +213,7 @@ final class HearsayPeer implements AutoCloseable {
   }
 
   GossipService service() {
-    NodeProcess running = node;
-    if (running == null) {
-      throw new IllegalStateException(member.name() + " is stopped");
-    }
-    return running.service();
+    return Objects.requireNonNull(node, member.name() + " is stopped").service();
   }
 
   /** Its keys and certificates. */
@@ -261,6 +237,11 @@ final class HearsayPeer implements AutoCloseable {
 
   PkiId pkiId() {
     return service().selfMembershipInfo().pkiId();
+  }
+
+  /** The channel configuration that is in effect. */
+  ChannelConfig config() {
+    return service().view().channel(FabricNetwork.CHANNEL).orElseThrow().config();
   }
 
   /** The peers that it sees alive in the channel. */
@@ -309,9 +290,19 @@ final class HearsayPeer implements AutoCloseable {
 
   /** The orderer that sends it blocks; {@link Endpoint#NONE} if none does. */
   Endpoint orderer() throws InterruptedException {
+    return new Endpoint(String.valueOf(channelStatus().get("orderer")));
+  }
+
+  /** Returns the number of the first stored block. */
+  long firstBlock() throws InterruptedException {
+    return channelStatus().get("firstBlock") instanceof Number first ? first.longValue() : -1;
+  }
+
+  /** What the admin API reports about the channel. */
+  Map<?, ?> channelStatus() throws InterruptedException {
     try (AdminClient client = new AdminClient(admin)) {
       List<?> channels = (List<?>) Objects.requireNonNull(client.get("/channels").get("channels"));
-      return new Endpoint(String.valueOf(((Map<?, ?>) channels.getFirst()).get("orderer")));
+      return (Map<?, ?>) channels.getFirst();
     }
   }
 
@@ -319,16 +310,6 @@ final class HearsayPeer implements AutoCloseable {
   Bytes lastHash() throws InterruptedException {
     try (AdminClient client = new AdminClient(admin)) {
       return client.ledger(FabricNetwork.CHANNEL).hash();
-    }
-  }
-
-  /** Returns the number of the first stored block. */
-  long firstBlock() throws InterruptedException {
-    try (AdminClient client = new AdminClient(admin)) {
-      List<?> channels = (List<?>) Objects.requireNonNull(client.get("/channels").get("channels"));
-      return ((Map<?, ?>) channels.getFirst()).get("firstBlock") instanceof Number first
-          ? first.longValue()
-          : -1;
     }
   }
 

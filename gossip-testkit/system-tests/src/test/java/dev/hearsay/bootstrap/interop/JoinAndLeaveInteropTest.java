@@ -5,6 +5,7 @@ package dev.hearsay.bootstrap.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
 import java.time.Duration;
@@ -22,12 +23,8 @@ class JoinAndLeaveInteropTest {
     String genesis = network.genesis().toString();
     String channel = FabricNetwork.CHANNEL.toString();
     try (HearsayPeer node =
-            HearsayPeer.in(
-                network,
-                network.unusedMember(1),
-                Role.STATIC_LEADER,
-                List.of(network.peer(1, 0).endpoint()));
-        FabricProcess process = node.processWithoutChannels()) {
+            HearsayPeer.in(network, Role.STATIC_LEADER, List.of(network.peer(1, 0).endpoint()));
+        ChildProcess process = node.process(ChildProcess.hearsay())) {
       network.addBlocks(3);
       start(process, node);
       assertThat(run(node, "channel", "join", genesis).out()).contains(channel + ": joined");
@@ -63,7 +60,7 @@ class JoinAndLeaveInteropTest {
     }
   }
 
-  private static void start(FabricProcess process, HearsayPeer node) {
+  private static void start(ChildProcess process, HearsayPeer node) {
     process.start();
     await("the admin API responds")
         .atMost(TIMEOUT)
