@@ -33,10 +33,6 @@
       <artifactId>gossip-pki</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-metrics</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.fasterxml.jackson.jr</groupId>
       <artifactId>jackson-jr-objects</artifactId>
     </dependency>
@@ -83,7 +79,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>This adapter may depend only on the core modules, the shared libraries, adapter-metrics and Jackson.</message>
+                  <message>This adapter may depend only on the core modules, the shared libraries and Jackson.</message>
                   <searchTransitive>false</searchTransitive>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>
@@ -96,7 +92,6 @@
                     <include>dev.hearsay:gossip-application</include>
                     <include>dev.hearsay:gossip-proto</include>
                     <include>dev.hearsay:gossip-pki</include>
-                    <include>dev.hearsay:adapter-metrics</include>
                     <include>com.fasterxml.jackson.jr:jackson-jr-objects</include>
                     <include>org.slf4j:slf4j-api</include>
                   </includes>

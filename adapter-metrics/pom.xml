@@ -21,6 +21,10 @@
       <artifactId>gossip-domain</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-pki</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-core</artifactId>
     </dependency>
@@ -53,7 +57,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>An adapter may depend only on the domain and its own technology.</message>
+                  <message>An adapter may depend only on the domain, the shared libraries and its own technology.</message>
                   <searchTransitive>false</searchTransitive>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>
@@ -63,6 +67,7 @@
                   <includes>
                     <include>org.jspecify:jspecify</include>
                     <include>dev.hearsay:gossip-domain</include>
+                    <include>dev.hearsay:gossip-pki</include>
                     <include>io.prometheus:*</include>
                     <include>org.slf4j:slf4j-api</include>
                   </includes>

@@ -3,17 +3,21 @@
 package dev.hearsay.metrics;
 
 import com.sun.net.httpserver.HttpHandler;
+import dev.hearsay.wire.http.OperationsServer;
 import io.prometheus.metrics.exporter.httpserver.MetricsHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An HTTP server that exposes a node's metrics at {@code /metrics}. The server owns its threads and
  * stops them when it is closed.
  */
 public final class MetricsEndpoint implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(MetricsEndpoint.class);
   private static final String PATH = "/metrics";
   private static final Duration TIME_LIMIT = Duration.ofSeconds(30);
 
@@ -36,7 +40,8 @@ public final class MetricsEndpoint implements AutoCloseable {
               new InetSocketAddress(settings.host(), settings.port()),
               null,
               TIME_LIMIT,
-              Map.of(PATH, handler(metrics))));
+              Map.of(PATH, handler(metrics)),
+              LOG::warn));
     } catch (IOException e) {
       throw new IOException(
           "cannot serve metrics on %s:%s (%s): choose another address, or port 0 for any free port"

@@ -123,9 +123,6 @@ final class HexagonTest {
           // Exception: the CLI generates, reads and diagnoses Fabric's certificates, block files
           // and gRPC connections, which are these adapters' own technologies.
           .ignoreDependency(in("cli.."), in("crypto..", "grpc..", "ledger.."))
-          // Exception: the HTTP endpoints serve the Prometheus registry on the metrics adapter's
-          // server.
-          .ignoreDependency(in("http.."), in("metrics.."))
           // Exception: a block file's hashes are checked before there is a node with a crypto port.
           .ignoreDependency(named("ledger.ChannelFile"), named("crypto.block.BlockHeadline"))
           .because("each adapter can be replaced without changing another one");

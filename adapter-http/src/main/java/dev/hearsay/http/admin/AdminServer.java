@@ -15,7 +15,7 @@ import dev.hearsay.domain.port.CommException;
 import dev.hearsay.http.operations.HttpSecurity;
 import dev.hearsay.http.operations.JsonResponse;
 import dev.hearsay.http.operations.OperationsTls;
-import dev.hearsay.metrics.OperationsServer;
+import dev.hearsay.wire.http.OperationsServer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,6 +35,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The HTTP server for a running node's admin API. Responses are JSON objects. {@link NodeRoutes}
@@ -58,6 +60,7 @@ import java.util.function.UnaryOperator;
  * can read the {@link AdminToken}.
  */
 public final class AdminServer implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(AdminServer.class);
   private static final String CHANNELS = "/channels/";
   private static final String BLOCKS = "/blocks";
   private static final int MAX_CONCURRENT_BLOCKS = 4;
@@ -154,7 +157,7 @@ public final class AdminServer implements AutoCloseable {
     HttpHandler change = restrict.apply(LocalRequests.withoutOrigin(this::joinOrLeave));
     handlers.put(
         CHANNELS, LocalRequests.withoutForeignOrigin(exchange -> handle(exchange, change)));
-    this.server = OperationsServer.start(address, tls, TIME_LIMIT, handlers);
+    this.server = OperationsServer.start(address, tls, TIME_LIMIT, handlers, LOG::warn);
     if (needsToken) {
       token.writeTo(dataDirectory.get());
     }

@@ -4,16 +4,19 @@ package dev.hearsay.http.admin;
 
 import com.sun.net.httpserver.HttpHandler;
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.metrics.OperationsServer;
+import dev.hearsay.wire.http.OperationsServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Serves the live map of an in-process network to local clients only. */
 public final class MapServer implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(MapServer.class);
   private static final int MAX_PORT = 65_535;
   private static final Duration TIME_LIMIT = Duration.ofSeconds(90);
 
@@ -47,7 +50,8 @@ public final class MapServer implements AutoCloseable {
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     try {
       return new MapServer(
-          OperationsServer.start(address, null, TIME_LIMIT, LocalRequests.only(handlers)));
+          OperationsServer.start(
+              address, null, TIME_LIMIT, LocalRequests.only(handlers), LOG::warn));
     } catch (IOException e) {
       throw new SetupException(
           "--web %s: cannot listen on this port (%s); specify another port, or omit it to use any free port"

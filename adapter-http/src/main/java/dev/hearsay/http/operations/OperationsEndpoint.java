@@ -9,9 +9,7 @@ import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.domain.delivery.Stall;
-import dev.hearsay.metrics.MetricsEndpoint;
-import dev.hearsay.metrics.OperationsServer;
-import dev.hearsay.metrics.PrometheusGossipMetrics;
+import dev.hearsay.wire.http.OperationsServer;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
@@ -52,6 +50,7 @@ public final class OperationsEndpoint implements AutoCloseable {
    * warning instead of failing. Address conflicts are to be expected, because Fabric's sample
    * configuration gives all nodes on a machine the same address.
    *
+   * @param metrics the handler for {@code /metrics}, which is used only if metrics are enabled
    * @param node supplies the current node, or empty if no node is running
    * @param signingProblem supplies the reason why the node cannot sign, or empty if it can
    * @param stalls supplies the channels that make no progress
@@ -62,7 +61,7 @@ public final class OperationsEndpoint implements AutoCloseable {
   public static Optional<OperationsEndpoint> start(
       OperationsSettings settings,
       ProcessInfo process,
-      PrometheusGossipMetrics metrics,
+      HttpHandler metrics,
       Supplier<Optional<GossipService>> node,
       Supplier<Optional<String>> signingProblem,
       Supplier<List<Stall>> stalls) {
@@ -78,7 +77,8 @@ public final class OperationsEndpoint implements AutoCloseable {
               new InetSocketAddress(listen.host(), listen.port()),
               tls,
               TIME_LIMIT,
-              handlers(settings, process, metrics, health, readiness));
+              handlers(settings, process, metrics, health, readiness),
+              LOG::warn);
       readiness.start();
       return Optional.of(new OperationsEndpoint(server, readiness));
     } catch (IOException e) {
@@ -100,7 +100,7 @@ public final class OperationsEndpoint implements AutoCloseable {
   private static Map<String, HttpHandler> handlers(
       OperationsSettings settings,
       ProcessInfo process,
-      PrometheusGossipMetrics metrics,
+      HttpHandler metrics,
       NodeHealth health,
       ReadinessMonitor readiness) {
     OperationsHandlers operations = new OperationsHandlers(health, readiness, process.version());
@@ -110,7 +110,7 @@ public final class OperationsEndpoint implements AutoCloseable {
     handlers.put("/version", operations::version);
     handlers.put("/logspec", withCertificate(new LogSpecHandler(process.logLevels())));
     if (settings.metrics()) {
-      handlers.put("/metrics", withCertificate(MetricsEndpoint.handler(metrics)));
+      handlers.put("/metrics", withCertificate(metrics));
     }
     return handlers;
   }

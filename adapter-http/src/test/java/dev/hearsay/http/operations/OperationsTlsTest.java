@@ -12,7 +12,6 @@ import dev.hearsay.crypto.generate.GeneratorSettings;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
 import dev.hearsay.crypto.generate.OrganizationPlan;
 import dev.hearsay.domain.port.CommException;
-import dev.hearsay.metrics.PrometheusGossipMetrics;
 import dev.hearsay.wire.tls.PemSslContext;
 import java.io.IOException;
 import java.io.InputStream;
@@ -76,7 +75,7 @@ class OperationsTlsTest {
                 true,
                 tls),
             new ProcessInfo(new ProgramVersion("", ""), new StoredLevels()),
-            new PrometheusGossipMetrics(),
+            exchange -> exchange.sendResponseHeaders(200, -1),
             Optional::empty,
             Optional::empty,
             List::of)

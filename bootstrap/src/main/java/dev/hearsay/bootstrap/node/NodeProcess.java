@@ -31,6 +31,7 @@ import dev.hearsay.http.operations.ProgramVersion;
 import dev.hearsay.http.report.ObservedNode;
 import dev.hearsay.http.report.ObservedNodes;
 import dev.hearsay.metrics.CertificateMetrics;
+import dev.hearsay.metrics.MetricsEndpoint;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,7 +108,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
       OperationsEndpoint.start(
               settings.operations(),
               process,
-              metrics,
+              MetricsEndpoint.handler(metrics),
               () -> running().map(ActiveNode::service),
               factory.signing()::problem,
               factory::stalls)

@@ -11,6 +11,7 @@ import dev.hearsay.application.service.GossipService;
 import dev.hearsay.bootstrap.Main;
 import dev.hearsay.bootstrap.log.LogbackLevels;
 import dev.hearsay.fixtures.StubbedNode;
+import dev.hearsay.metrics.MetricsEndpoint;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -54,7 +55,7 @@ class OperationsEndpointTest {
     return OperationsEndpoint.start(
         settings,
         new ProcessInfo(ProgramVersion.of(Main.class), new LogbackLevels()),
-        new PrometheusGossipMetrics(),
+        MetricsEndpoint.handler(new PrometheusGossipMetrics()),
         () -> node,
         Optional::empty,
         List::of);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.metrics;
+package dev.hearsay.wire.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -45,16 +45,20 @@ class OperationsServerTest {
   }
 
   private static OperationsServer start(Duration timeLimit) throws IOException {
-    return start(timeLimit, Map.of("/exact", saying("exact"), "/below/", saying("below")));
+    return start(timeLimit, Map.of("/exact", responding("exact"), "/below/", responding("below")));
   }
 
   private static OperationsServer start(Duration timeLimit, Map<String, HttpHandler> handlers)
       throws IOException {
     return OperationsServer.start(
-        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null, timeLimit, handlers);
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+        null,
+        timeLimit,
+        handlers,
+        (_, _) -> {});
   }
 
-  private static HttpHandler saying(String text) {
+  private static HttpHandler responding(String text) {
     return exchange -> {
       exchange.sendResponseHeaders(200, text.length());
       exchange.getResponseBody().write(text.getBytes(StandardCharsets.US_ASCII));
@@ -155,7 +159,7 @@ class OperationsServerTest {
         exchange -> {
           begun.countDown();
           awaitUninterrupted(closing);
-          saying("late").handle(exchange);
+          responding("late").handle(exchange);
         };
     OperationsServer server = start(LONG, Map.of("/slow", slow));
     var response = client.sendAsync(request(server, "/slow").build(), BodyHandlers.ofString());
@@ -182,7 +186,7 @@ class OperationsServerTest {
     InetSocketAddress unknown = InetSocketAddress.createUnresolved("absent.invalid", 0);
 
     assertThatIOException()
-        .isThrownBy(() -> OperationsServer.start(unknown, null, LONG, Map.of()))
+        .isThrownBy(() -> OperationsServer.start(unknown, null, LONG, Map.of(), (_, _) -> {}))
         .withMessage("unknown host absent.invalid");
   }
 }

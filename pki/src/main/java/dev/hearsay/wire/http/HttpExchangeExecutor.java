@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.metrics;
+package dev.hearsay.wire.http;
 
 import java.time.Duration;
 import java.time.Instant;

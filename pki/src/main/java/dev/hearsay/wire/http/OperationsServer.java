@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.metrics;
+package dev.hearsay.wire.http;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import dev.hearsay.domain.InternalApi;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
@@ -15,9 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * An HTTP server for operators and monitoring systems. Slow clients do not delay other clients, and
@@ -29,9 +27,7 @@ import org.slf4j.LoggerFactory;
  * This class sets {@code sun.net.httpserver.nodelay} to {@code true} unless the application has
  * already set it, because each response would otherwise take 40 ms longer.
  */
-@InternalApi
 public final class OperationsServer implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(OperationsServer.class);
   private static final String NO_DELAY = "sun.net.httpserver.nodelay";
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
   private static final byte[] NOT_FOUND =
@@ -55,13 +51,15 @@ public final class OperationsServer implements AutoCloseable {
    * @param handlers the handlers, keyed by path. A path that ends with a slash matches all paths
    *     below it, and any other path must match exactly. Unmatched requests receive a 404 response.
    *     Handlers are called concurrently and do not need to close the exchange
+   * @param log receives the request and the exception if a handler has a bug
    * @throws IOException if the address cannot be bound
    */
   public static OperationsServer start(
       InetSocketAddress address,
       @Nullable HttpsConfigurator tls,
       Duration timeLimit,
-      Map<String, HttpHandler> handlers)
+      Map<String, HttpHandler> handlers,
+      BiConsumer<String, Throwable> log)
       throws IOException {
     if (address.isUnresolved()) {
       throw new IOException("unknown host " + address.getHostString());
@@ -73,7 +71,8 @@ public final class OperationsServer implements AutoCloseable {
     Map<String, HttpHandler> all = new HashMap<>(handlers);
     all.putIfAbsent("/", OperationsServer::notFound);
     all.forEach((path, handler) ->
-        server.createContext(path, closing(path.endsWith("/") ? handler : exactly(path, handler))));
+        server.createContext(
+            path, closing(path.endsWith("/") ? handler : exactly(path, handler), log)));
     server.start();
     return new OperationsServer(server, threads);
   }
@@ -99,27 +98,23 @@ public final class OperationsServer implements AutoCloseable {
     };
   }
 
-  private static HttpHandler closing(HttpHandler handler) {
+  /**
+   * Wraps a handler so that its exchanges are closed and its exceptions are caught. An uncaught
+   * exception would close the connection without a response or a log entry.
+   */
+  private static HttpHandler closing(HttpHandler handler, BiConsumer<String, Throwable> log) {
     return exchange -> {
-      try (exchange) {
-        handle(handler, exchange);
+      try {
+        handler.handle(exchange);
+      } catch (RuntimeException bug) {
+        log.accept(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " failed", bug);
+        if (exchange.getResponseCode() == -1) {
+          exchange.sendResponseHeaders(HttpURLConnection.HTTP_INTERNAL_ERROR, WITHOUT_BODY);
+        }
+      } finally {
+        exchange.close();
       }
     };
-  }
-
-  /**
-   * Calls a handler and catches its exceptions. An uncaught exception would close the connection
-   * without a response or a log entry.
-   */
-  private static void handle(HttpHandler handler, HttpExchange exchange) throws IOException {
-    try {
-      handler.handle(exchange);
-    } catch (RuntimeException bug) {
-      LOG.warn("{} {} failed", exchange.getRequestMethod(), exchange.getRequestURI(), bug);
-      if (exchange.getResponseCode() == -1) {
-        exchange.sendResponseHeaders(HttpURLConnection.HTTP_INTERNAL_ERROR, WITHOUT_BODY);
-      }
-    }
   }
 
   private static void notFound(HttpExchange exchange) throws IOException {
