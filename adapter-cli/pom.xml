@@ -42,10 +42,6 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-http</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
       <artifactId>adapter-ledger</artifactId>
     </dependency>
     <dependency>
@@ -106,7 +102,6 @@
                     <include>dev.hearsay:gossip-pki</include>
                     <include>dev.hearsay:adapter-crypto-bc</include>
                     <include>dev.hearsay:adapter-grpc</include>
-                    <include>dev.hearsay:adapter-http</include>
                     <include>dev.hearsay:adapter-ledger</include>
                     <include>info.picocli:picocli</include>
                     <include>com.fasterxml.jackson.jr:jackson-jr-objects</include>

@@ -2,6 +2,7 @@
 
 package dev.hearsay.bootstrap;
 
+import dev.hearsay.bootstrap.commands.HttpMapHost;
 import dev.hearsay.bootstrap.lab.Lab;
 import dev.hearsay.bootstrap.log.LogLibrary;
 import dev.hearsay.bootstrap.node.CoreYamlLauncher;
@@ -148,7 +149,8 @@ public final class Main extends CommandGroup {
     CommandLine line =
         new CommandLine(
             new Main(),
-            new CommandFactory(new CoreYamlLauncher(), new PluginAlgorithms(), new Lab()));
+            new CommandFactory(
+                new CoreYamlLauncher(), new PluginAlgorithms(), new HttpMapHost(), new Lab()));
     List<Class<?>> named = COMMANDS.stream().filter(command -> isNamed(command, args)).toList();
     if (named.isEmpty() && !isVersion(args)) {
       COMMANDS.forEach(line::addSubcommand);

@@ -118,8 +118,6 @@ final class HexagonTest {
           .ignoreDependency(alwaysTrue(), in("wire.."))
           // Exception: the WebSocket transport only carries the socket adapter's byte streams.
           .ignoreDependency(in("websocket.."), in("socket.."))
-          // Exception: the CLI is the client of the admin API, and serves the live map.
-          .ignoreDependency(in("cli.."), in("http.."))
           // Exception: the CLI generates, reads and diagnoses Fabric's certificates, block files
           // and gRPC connections, which are these adapters' own technologies.
           .ignoreDependency(in("cli.."), in("crypto..", "grpc..", "ledger.."))

@@ -3,15 +3,13 @@
 package dev.hearsay.cli.client;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import dev.hearsay.application.admin.LedgerInfo;
 import dev.hearsay.application.log.PrintableText;
 import dev.hearsay.application.participation.JoinOutcome;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.http.admin.AdminServer;
-import dev.hearsay.http.admin.AdminToken;
-import dev.hearsay.http.admin.LedgerInfo;
-import dev.hearsay.http.operations.JsonInput;
+import dev.hearsay.wire.http.AdminProof;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -42,12 +40,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** A client for the {@link AdminServer} of a running node. */
+/** A client for the admin API of a running node. */
 public final class AdminClient implements AutoCloseable {
   private static final String DATA = "data: ";
   private static final Set<String> WILDCARD_HOSTS = Set.of("0.0.0.0", "::");
@@ -68,13 +67,10 @@ public final class AdminClient implements AutoCloseable {
   private final String scheme;
   private final HttpClient http;
 
-  /**
-   * The proof derived from the node's {@link AdminToken}, or null if the node has not asked for
-   * one.
-   */
+  /** The proof derived from the node's token file, or null if the node has not asked for one. */
   private volatile @Nullable Proof proof;
 
-  /** A value for {@link AdminToken#HEADER}, and the only address to which it may be sent. */
+  /** A value for {@link AdminProof#HEADER}, and the only address to which it may be sent. */
   private record Proof(Endpoint server, String header) {}
 
   /** Creates a client for the node whose {@code hearsay.adminAddress} is the given endpoint. */
@@ -189,24 +185,22 @@ public final class AdminClient implements AutoCloseable {
    * @throws AdminException if the node does not respond or has not joined the channel
    */
   public LedgerInfo ledger(ChannelId channel) throws InterruptedException {
-    Map<String, Object> json = get("/channels/" + channel);
+    return interpret(
+        get("/channels/" + channel),
+        json ->
+            new LedgerInfo(
+                json.required("height", Number.class).longValue(),
+                Bytes.wrap(HexFormat.of().parseHex(json.required("hash", String.class))),
+                json.required("lastConfig", Number.class).longValue(),
+                json.required("peersHeight", Number.class).longValue()));
+  }
+
+  private <T> T interpret(Map<String, Object> response, Function<JsonObject, T> reader) {
     try {
-      return new LedgerInfo(
-          field(json, "height", Number.class).longValue(),
-          Bytes.wrap(HexFormat.of().parseHex(field(json, "hash", String.class))),
-          field(json, "lastConfig", Number.class).longValue(),
-          field(json, "peersHeight", Number.class).longValue());
+      return reader.apply(new JsonObject(response));
     } catch (IllegalArgumentException e) {
       throw malformed(e);
     }
-  }
-
-  private static <T> T field(Map<String, Object> json, String name, Class<T> type) {
-    Object value = json.get(name);
-    if (!type.isInstance(value)) {
-      throw new IllegalArgumentException("'" + name + "' is missing or has the wrong type");
-    }
-    return type.cast(value);
   }
 
   /**
@@ -253,12 +247,8 @@ public final class AdminClient implements AutoCloseable {
     return flag(send(request("/channels/" + channel).DELETE().build()), "changed");
   }
 
-  private boolean flag(Map<String, Object> json, String name) {
-    try {
-      return field(json, name, Boolean.class);
-    } catch (IllegalArgumentException e) {
-      throw malformed(e);
-    }
+  private boolean flag(Map<String, Object> response, String name) {
+    return interpret(response, json -> json.required(name, Boolean.class));
   }
 
   /**
@@ -271,17 +261,17 @@ public final class AdminClient implements AutoCloseable {
         ? request
         : HttpRequest.newBuilder(request, (name, value) -> true)
             .uri(uri(known.server(), request.uri().getRawPath()))
-            .header(AdminToken.HEADER, known.header())
+            .header(AdminProof.HEADER, known.header())
             .build();
   }
 
   /** Reads the token file that a refusal points to. Returns whether that yields a new proof. */
   private boolean learnProof(Map<String, Object> refusal) {
     Proof before = proof;
-    if (refusal.get(AdminToken.FILE_FIELD) instanceof String file) {
+    if (refusal.get(AdminProof.FILE_FIELD) instanceof String file) {
       InetSocketAddress server = new InetSocketAddress(urlAddress().host(), node.port());
       proof =
-          AdminToken.proofFrom(file, server)
+          AdminProof.fromFile(file, server)
               .map(header ->
                   new Proof(Endpoint.of(server.getAddress().getHostAddress(), node.port()), header))
               .orElse(before);
@@ -353,7 +343,7 @@ public final class AdminClient implements AutoCloseable {
 
   private Map<String, Object> parse(String json) {
     try {
-      return JsonInput.object(json);
+      return JsonObject.parse(json).fields();
     } catch (IllegalArgumentException e) {
       throw malformed(e);
     }

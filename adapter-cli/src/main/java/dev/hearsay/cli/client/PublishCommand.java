@@ -2,6 +2,7 @@
 
 package dev.hearsay.cli.client;
 
+import dev.hearsay.application.admin.LedgerInfo;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.Pacer;
 import dev.hearsay.cli.generate.OrganizationFiles;
@@ -15,7 +16,6 @@ import dev.hearsay.crypto.block.MadeBlock;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.http.admin.LedgerInfo;
 import java.io.PrintWriter;
 import java.security.SecureRandom;
 import java.time.Duration;

@@ -2,11 +2,11 @@
 
 package dev.hearsay.cli.client;
 
+import dev.hearsay.application.admin.LedgerInfo;
 import dev.hearsay.application.base.Pacer;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.http.admin.LedgerInfo;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -2,6 +2,7 @@
 
 package dev.hearsay.cli.doctor;
 
+import dev.hearsay.application.admin.HttpAddress;
 import dev.hearsay.cli.node.ConfigurationOptions;
 import dev.hearsay.cli.node.LocalCertificate;
 import dev.hearsay.cli.node.NodeLauncher;
@@ -15,7 +16,6 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.grpc.TransportSecurity;
 import dev.hearsay.grpc.TransportSecurity.ClientAuth;
 import dev.hearsay.grpc.TransportSecurity.MutualTls;
-import dev.hearsay.http.operations.HttpAddress;
 import dev.hearsay.ledger.ChannelFile;
 import java.io.PrintWriter;
 import java.util.List;

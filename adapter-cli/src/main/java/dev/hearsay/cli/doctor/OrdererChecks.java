@@ -2,6 +2,9 @@
 
 package dev.hearsay.cli.doctor;
 
+import dev.hearsay.application.admin.HttpAddress;
+import dev.hearsay.application.admin.HttpSecurity;
+import dev.hearsay.application.admin.LedgerInfo;
 import dev.hearsay.application.base.Pacer;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.service.HeapLimits;
@@ -22,9 +25,6 @@ import dev.hearsay.domain.port.OrdererListener;
 import dev.hearsay.grpc.GrpcLimits;
 import dev.hearsay.grpc.GrpcOrdererClient;
 import dev.hearsay.grpc.GrpcTransports;
-import dev.hearsay.http.admin.LedgerInfo;
-import dev.hearsay.http.operations.HttpAddress;
-import dev.hearsay.http.operations.HttpSecurity;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.wire.config.ConfigBlocks;
 import java.time.Duration;

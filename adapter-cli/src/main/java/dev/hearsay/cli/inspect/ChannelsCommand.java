@@ -3,6 +3,7 @@
 package dev.hearsay.cli.inspect;
 
 import dev.hearsay.application.log.PrintableText;
+import dev.hearsay.cli.client.JsonObject;
 import dev.hearsay.cli.support.TextTable;
 import java.util.ArrayList;
 import java.util.List;

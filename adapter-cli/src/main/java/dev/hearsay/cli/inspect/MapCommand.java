@@ -9,16 +9,7 @@ import dev.hearsay.cli.client.TlsOptions;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.Termination;
 import dev.hearsay.cli.support.UsageCheck;
-import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.http.admin.MapRoutes;
-import dev.hearsay.http.admin.MapServer;
-import dev.hearsay.http.map.ObservationJson;
-import dev.hearsay.http.report.EventFeed;
-import dev.hearsay.http.report.NetworkReport;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +31,7 @@ import picocli.CommandLine.Spec;
             + " interrupted.",
     mixinStandardHelpOptions = true)
 public final class MapCommand implements Callable<Integer> {
-  private static final int MAX_EVENTS = 20_000;
+  private final MapHost host;
 
   @Parameters(
       arity = "1..*",
@@ -60,32 +51,32 @@ public final class MapCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
+  /** Creates the command. */
+  public MapCommand(MapHost host) {
+    this.host = host;
+  }
+
   @Override
   public Integer call() {
-    UsageCheck.run(spec.commandLine(), () -> MapServer.requirePort(port));
+    UsageCheck.run(spec.commandLine(), () -> UsageCheck.requirePort("--web", port));
     Thread caller = Thread.currentThread();
-    EventFeed feed = new EventFeed(MAX_EVENTS);
     try (Termination termination = Termination.listen(caller::interrupt);
         Closer closer = new Closer()) {
-      List<RemoteNode> nodes = new ArrayList<>();
-      for (String address : addresses) {
-        nodes.add(
-            closer.register(
-                new RemoteNode(
-                    TlsOptions.connect(AdminOptions.parse("HOST:PORT", address, spec), tls),
-                    feed)));
-      }
+      List<RemoteNode> nodes =
+          addresses.stream()
+              .map(address ->
+                  TlsOptions.connect(AdminOptions.parse("HOST:PORT", address, spec), tls))
+              .map(client -> closer.register(new RemoteNode(client)))
+              .toList();
       requireResponse(nodes);
-      MapServer map =
+      MapHost.Page page =
           closer.register(
-              MapServer.start(
+              host.serve(
                   port,
-                  MapRoutes.of(
-                      String.join(", ", addresses),
-                      () -> merge(nodes),
-                      new ObservationJson(PkiId::toString),
-                      feed)));
-      spec.commandLine().getOut().println("live map at " + map.url());
+                  String.join(", ", addresses),
+                  () -> nodes.stream().map(RemoteNode::network).toList()));
+      nodes.forEach(node -> node.follow(page::show));
+      spec.commandLine().getOut().println("live map at " + page.url());
       spec.commandLine().getOut().flush();
       termination.exitWith(ExitCodes.GOAL_MET);
       new CountDownLatch(1).await();
@@ -112,31 +103,6 @@ public final class MapCommand implements Callable<Integer> {
         }
         spec.commandLine().getErr().println("hearsay: " + gone.getMessage() + "; still trying");
       }
-    }
-  }
-
-  /**
-   * Merges the views of all nodes. If several nodes report the same peer, the first description is
-   * used.
-   */
-  private static NetworkReport merge(List<RemoteNode> remotes) {
-    Map<String, Map<String, Object>> nodes = new LinkedHashMap<>();
-    List<Map<String, Object>> views = new ArrayList<>();
-    for (RemoteNode remote : remotes) {
-      refresh(remote);
-      remote.nodes().forEach(node -> nodes.putIfAbsent(node.text("id"), node.fields()));
-      remote.views().forEach(view -> views.add(view.fields()));
-    }
-    return new NetworkReport(List.copyOf(nodes.values()), views);
-  }
-
-  private static void refresh(RemoteNode remote) {
-    try {
-      remote.refresh();
-    } catch (AdminException gone) {
-      // Keep the node's last known state and try again later.
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
     }
   }
 }

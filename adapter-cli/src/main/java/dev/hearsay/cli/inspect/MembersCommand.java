@@ -2,6 +2,7 @@
 
 package dev.hearsay.cli.inspect;
 
+import dev.hearsay.cli.client.JsonObject;
 import dev.hearsay.cli.support.TextTable;
 import java.util.List;
 import picocli.CommandLine.Command;

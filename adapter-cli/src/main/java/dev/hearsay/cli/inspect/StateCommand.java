@@ -5,6 +5,7 @@ package dev.hearsay.cli.inspect;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminException;
 import dev.hearsay.cli.client.AdminOptions;
+import dev.hearsay.cli.client.JsonObject;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.OutputTarget;
 import java.util.LinkedHashMap;

@@ -3,6 +3,7 @@
 package dev.hearsay.cli.inspect;
 
 import dev.hearsay.application.log.PrintableText;
+import dev.hearsay.cli.client.JsonObject;
 import java.util.List;
 import picocli.CommandLine.Command;
 

@@ -6,6 +6,7 @@ import dev.hearsay.application.log.PrintableText;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminException;
 import dev.hearsay.cli.client.AdminOptions;
+import dev.hearsay.cli.client.JsonObject;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.Termination;
 import java.io.PrintWriter;

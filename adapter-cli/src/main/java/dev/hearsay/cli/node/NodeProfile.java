@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.cli.node;
 
+import dev.hearsay.application.admin.AdminSettings;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.NodeEndpoints;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.grpc.GrpcOrdererSettings;
 import dev.hearsay.grpc.GrpcSettings;
-import dev.hearsay.http.admin.AdminSettings;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -4,6 +4,7 @@ package dev.hearsay.cli.support;
 
 import dev.hearsay.application.base.SetupException;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
@@ -12,6 +13,8 @@ import picocli.CommandLine.ParameterException;
  * Violations are reported the same way as parser errors.
  */
 public final class UsageCheck {
+  private static final int MAX_PORT = 65_535;
+
   private UsageCheck() {}
 
   /**
@@ -63,5 +66,15 @@ public final class UsageCheck {
       throw new IllegalArgumentException(
           option + " " + value + " must be between " + least + " and " + most);
     }
+  }
+
+  /**
+   * Checks that an option's value, unless it is null, is a port or 0.
+   *
+   * @throws IllegalArgumentException if it is not; the one-line message identifies the option
+   */
+  public static void requirePort(String option, @Nullable Integer port) {
+    require(
+        port == null || (port >= 0 && port <= MAX_PORT), option + " " + port + " is not a port");
   }
 }

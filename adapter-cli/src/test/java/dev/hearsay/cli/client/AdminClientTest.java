@@ -5,11 +5,11 @@ package dev.hearsay.cli.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.jr.ob.JSON;
 import com.sun.net.httpserver.HttpServer;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.http.admin.AdminToken;
-import dev.hearsay.http.operations.JsonResponse;
+import dev.hearsay.wire.http.AdminProof;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -232,11 +232,13 @@ class AdminClientTest {
         "/",
         exchange -> {
           try (exchange) {
-            if (exchange.getRequestHeaders().containsKey(AdminToken.HEADER)) {
+            if (exchange.getRequestHeaders().containsKey(AdminProof.HEADER)) {
               hostsWithProof.add(exchange.getRequestHeaders().getFirst("Host"));
-              JsonResponse.send(exchange, 200, Map.of());
+              exchange.sendResponseHeaders(200, -1);
             } else {
-              JsonResponse.send(exchange, 403, Map.of(AdminToken.FILE_FIELD, token.toString()));
+              exchange.sendResponseHeaders(403, 0);
+              JSON.std.write(
+                  Map.of(AdminProof.FILE_FIELD, token.toString()), exchange.getResponseBody());
             }
           }
         });

@@ -10,30 +10,15 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Serves the live map of an in-process network to local clients only. */
 public final class MapServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MapServer.class);
-  private static final int MAX_PORT = 65_535;
   private static final Duration TIME_LIMIT = Duration.ofSeconds(90);
 
   private final OperationsServer server;
-
-  /**
-   * Validates the value of {@code --web}.
-   *
-   * @param port the port, or null if the option is not set
-   * @throws IllegalArgumentException if the port is invalid; the one-line message includes the
-   *     option
-   */
-  public static void requirePort(@Nullable Integer port) {
-    if (port != null && (port < 0 || port > MAX_PORT)) {
-      throw new IllegalArgumentException("--web " + port + " is not a port");
-    }
-  }
 
   private MapServer(OperationsServer server) {
     this.server = server;

@@ -2,6 +2,9 @@
 
 package dev.hearsay.http.operations;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.jr.ob.JSON;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import java.io.IOException;
@@ -9,6 +12,7 @@ import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +21,17 @@ import org.slf4j.LoggerFactory;
 public final class LogSpecHandler implements HttpHandler {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
   private static final int MAX_SPEC_BYTES = 64 << 10;
+  private static final int MAX_DEPTH = 50;
+
+  private static final JSON PARSER =
+      JSON.builder(
+              JsonFactory.builder()
+                  // Otherwise, the parser retains the field names of earlier inputs.
+                  .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+                  .streamReadConstraints(
+                      StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
+                  .build())
+          .build();
 
   private final @Nullable LogLevels levels;
 
@@ -72,10 +87,12 @@ public final class LogSpecHandler implements HttpHandler {
   /**
    * Returns the {@code spec} field of a JSON object, matched case-insensitively, or an empty string
    * if it is missing.
+   *
+   * @throws IllegalArgumentException if the text is not such an object; the message is one line
    */
-  private static String specIn(String json) {
+  public static String specIn(String json) {
     Object spec =
-        JsonInput.object(json).entrySet().stream()
+        fieldsOf(json).entrySet().stream()
             .filter(field -> field.getKey().equalsIgnoreCase("spec"))
             .map(Map.Entry::getValue)
             .filter(Objects::nonNull)
@@ -85,5 +102,15 @@ public final class LogSpecHandler implements HttpHandler {
       return text;
     }
     throw new IllegalArgumentException("spec is " + spec + ", not a string");
+  }
+
+  private static Map<String, Object> fieldsOf(String json) {
+    try {
+      return Optional.ofNullable(PARSER.mapFrom(json))
+          .orElseThrow(() -> new IllegalArgumentException("not a JSON object: null"));
+    } catch (IOException malformed) {
+      String reason = String.valueOf(malformed.getMessage()).lines().findFirst().orElse("");
+      throw new IllegalArgumentException("not a JSON object: " + reason, malformed);
+    }
   }
 }

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.http.operations;
 
+import dev.hearsay.application.admin.HttpAddress;
+import dev.hearsay.application.admin.HttpSecurity;
+
 /**
  * The settings of the server for monitoring and log levels.
  *

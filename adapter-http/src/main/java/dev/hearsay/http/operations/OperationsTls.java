@@ -4,6 +4,7 @@ package dev.hearsay.http.operations;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
+import dev.hearsay.application.admin.HttpSecurity;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.CommException;
 import dev.hearsay.wire.der.PemFile;

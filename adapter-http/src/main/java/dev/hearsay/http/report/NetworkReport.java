@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Several nodes' views of their network, as JSON objects for the live map.
@@ -31,6 +32,29 @@ public record NetworkReport(List<Map<String, Object>> nodes, List<Map<String, Ob
     Nodes known = new Nodes();
     List<Map<String, Object>> views = observed.stream().map(known::view).toList();
     return new NetworkReport(List.copyOf(known.nodes.values()), views);
+  }
+
+  /**
+   * Merges the reports of other processes. If several report the same node, the first description
+   * is used.
+   *
+   * @param reports JSON objects with the fields {@code nodes} and {@code views}
+   */
+  public static NetworkReport merge(List<Map<String, Object>> reports) {
+    Map<String, Map<String, Object>> nodes = new LinkedHashMap<>();
+    objectsIn(reports, "nodes")
+        .forEach(node -> nodes.putIfAbsent(String.valueOf(node.get("id")), node));
+    return new NetworkReport(List.copyOf(nodes.values()), objectsIn(reports, "views").toList());
+  }
+
+  @SuppressWarnings("unchecked") // JSON objects have string keys.
+  private static Stream<Map<String, Object>> objectsIn(
+      List<Map<String, Object>> reports, String field) {
+    return reports.stream()
+        .flatMap(
+            report -> report.get(field) instanceof List<?> list ? list.stream() : Stream.empty())
+        .filter(Map.class::isInstance)
+        .map(object -> (Map<String, Object>) object);
   }
 
   /** Collects the known nodes while the views are converted to JSON. */

@@ -4,11 +4,12 @@ package dev.hearsay.http.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.application.admin.HttpSecurity;
+import dev.hearsay.application.admin.LedgerInfo;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.participation.JoinOutcome;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.http.operations.HttpSecurity;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

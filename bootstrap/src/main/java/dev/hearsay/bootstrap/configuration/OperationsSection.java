@@ -2,11 +2,11 @@
 
 package dev.hearsay.bootstrap.configuration;
 
+import dev.hearsay.application.admin.AdminSettings;
+import dev.hearsay.application.admin.HttpAddress;
+import dev.hearsay.application.admin.HttpSecurity;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.http.admin.AdminSettings;
-import dev.hearsay.http.operations.HttpAddress;
-import dev.hearsay.http.operations.HttpSecurity;
 import dev.hearsay.http.operations.OperationsSettings;
 import java.nio.file.Path;
 import java.util.List;

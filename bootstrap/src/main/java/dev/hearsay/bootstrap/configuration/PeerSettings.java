@@ -2,6 +2,7 @@
 
 package dev.hearsay.bootstrap.configuration;
 
+import dev.hearsay.application.admin.AdminSettings;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.NodeEndpoints;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
@@ -11,7 +12,6 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.grpc.GrpcOrdererSettings;
 import dev.hearsay.grpc.GrpcSettings;
-import dev.hearsay.http.admin.AdminSettings;
 import dev.hearsay.http.operations.OperationsSettings;
 import dev.hearsay.pkcs11.TokenSettings;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@
 
 package dev.hearsay.bootstrap.node;
 
+import dev.hearsay.application.admin.LedgerInfo;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.JoinBlock;
@@ -14,7 +15,6 @@ import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.http.admin.AdminServer;
-import dev.hearsay.http.admin.LedgerInfo;
 import dev.hearsay.ledger.ChannelFile;
 import java.util.Optional;
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.node;
 
+import dev.hearsay.application.admin.HttpAddress;
+import dev.hearsay.application.admin.HttpSecurity;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
@@ -14,8 +16,6 @@ import dev.hearsay.cli.node.NodeProfile;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
-import dev.hearsay.http.operations.HttpAddress;
-import dev.hearsay.http.operations.HttpSecurity;
 import dev.hearsay.http.operations.OperationsTls;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.metrics.PrometheusGossipMetrics;

@@ -4,14 +4,14 @@ package dev.hearsay.bootstrap.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.application.admin.AdminSettings;
+import dev.hearsay.application.admin.HttpAddress;
+import dev.hearsay.application.admin.HttpSecurity;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.grpc.TransportSecurity.KeyFiles;
 import dev.hearsay.grpc.TransportSecurity.MutualTls;
-import dev.hearsay.http.admin.AdminSettings;
-import dev.hearsay.http.operations.HttpAddress;
-import dev.hearsay.http.operations.HttpSecurity;
 import dev.hearsay.http.operations.OperationsSettings;
 import java.nio.file.Path;
 import java.time.Duration;

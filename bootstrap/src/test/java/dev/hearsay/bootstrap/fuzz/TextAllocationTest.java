@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import dev.hearsay.bootstrap.configuration.InMemoryConfiguration;
-import dev.hearsay.http.operations.JsonInput;
+import dev.hearsay.cli.client.JsonObject;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -89,7 +89,7 @@ class TextAllocationTest {
         text.length(),
         () -> {
           try {
-            JsonInput.object(text);
+            JsonObject.parse(text);
           } catch (IllegalArgumentException rejected) {
             // the documented rejection
           }
@@ -99,7 +99,7 @@ class TextAllocationTest {
   @Test
   void jsonWithMoreThanAMillionTokensIsRejected() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> JsonInput.object("{\"a\":[" + "0,".repeat(1_000_000) + "0]}"))
+        .isThrownBy(() -> JsonObject.parse("{\"a\":[" + "0,".repeat(1_000_000) + "0]}"))
         .withMessageContaining("Token count");
   }
 

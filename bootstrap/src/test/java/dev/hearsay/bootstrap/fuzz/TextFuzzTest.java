@@ -10,9 +10,10 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.bootstrap.configuration.InMemoryConfiguration;
 import dev.hearsay.bootstrap.log.LogbackLevels;
+import dev.hearsay.cli.client.JsonObject;
 import dev.hearsay.cli.support.GoDuration;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.http.operations.JsonInput;
+import dev.hearsay.http.operations.LogSpecHandler;
 import dev.hearsay.testkit.scenario.Script;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -40,7 +41,10 @@ class TextFuzzTest {
     ADDRESS(TextFuzzTest::address),
     DURATION(TextFuzzTest::duration),
     SCRIPT(TextFuzzTest::script),
-    JSON(text -> unlessRejected(() -> JsonInput.object(text)));
+    JSON(text -> {
+      unlessRejected(() -> JsonObject.parse(text));
+      unlessRejected(() -> LogSpecHandler.specIn(text));
+    });
 
     @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
     private final Consumer<String> check;

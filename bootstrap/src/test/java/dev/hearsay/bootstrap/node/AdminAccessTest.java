@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.bootstrap.TestPorts;
-import dev.hearsay.http.admin.AdminToken;
+import dev.hearsay.wire.http.AdminProof;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -84,7 +84,7 @@ class AdminAccessTest {
     try (CommandInThread _ = node();
         HttpClient client = HttpClient.newHttpClient()) {
       String forAnotherAddress =
-          AdminToken.proofFrom(
+          AdminProof.fromFile(
                   token().toString(),
                   new InetSocketAddress(InetAddress.getLoopbackAddress(), port + 1))
               .orElseThrow();
@@ -98,7 +98,7 @@ class AdminAccessTest {
           String[] words = request.split(" ", 2);
           HttpRequest sent =
               HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + words[1]))
-                  .header(AdminToken.HEADER, proof)
+                  .header(AdminProof.HEADER, proof)
                   .method(words[0], BodyPublishers.noBody())
                   .build();
           assertThat(client.send(sent, BodyHandlers.discarding()).statusCode())
@@ -126,7 +126,7 @@ class AdminAccessTest {
     Path key = Files.write(temporary.resolve("key"), new byte[32]);
 
     assertThat(
-            AdminToken.proofFrom(
+            AdminProof.fromFile(
                 key.toString(), new InetSocketAddress(InetAddress.getLoopbackAddress(), port)))
         .isEmpty();
   }

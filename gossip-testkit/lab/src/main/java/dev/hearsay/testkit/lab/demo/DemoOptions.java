@@ -7,7 +7,6 @@ import dev.hearsay.cli.support.DurationConverter;
 import dev.hearsay.cli.support.JsonOption;
 import dev.hearsay.cli.support.OutputTarget;
 import dev.hearsay.cli.support.UsageCheck;
-import dev.hearsay.http.admin.MapServer;
 import dev.hearsay.testkit.lab.load.WorkloadOptions;
 import dev.hearsay.testkit.lab.network.LabHost;
 import dev.hearsay.testkit.lab.network.LocalNetworkOptions;
@@ -138,7 +137,7 @@ final class DemoOptions {
           "--orgs %s --peers %s: more than %s nodes".formatted(orgs, peers, NetworkPlan.MAX_NODES));
     }
     network.checkPorts(nodes());
-    MapServer.requirePort(web);
+    UsageCheck.requirePort("--web", web);
     if (!duration().isPositive()) {
       throw new IllegalArgumentException("--duration must be positive");
     }

@@ -6,7 +6,6 @@ import dev.hearsay.cli.support.DurationConverter;
 import dev.hearsay.cli.support.JsonOption;
 import dev.hearsay.cli.support.OutputTarget;
 import dev.hearsay.cli.support.UsageCheck;
-import dev.hearsay.http.admin.MapServer;
 import dev.hearsay.testkit.lab.network.LabHost;
 import dev.hearsay.testkit.scenario.ScenarioSettings;
 import dev.hearsay.testkit.scenario.Script;
@@ -131,7 +130,7 @@ final class SimulateOptions {
       UsageCheck.require(
           has(List.of("--script", "--duration", "--map", "--web", "--json")),
           "--script determines the network: use only --duration, --map, --web and --json with it");
-      MapServer.requirePort(web);
+      UsageCheck.requirePort("--web", web);
     } else {
       checkScenario();
     }
@@ -152,7 +151,7 @@ final class SimulateOptions {
     UsageCheck.require(single || plot == null, "--plot shows a single run; use --seed");
     UsageCheck.require(single || !map, "--map shows a single run; use --seed");
     UsageCheck.require(single || web == null, "--web shows a single run; use --seed");
-    MapServer.requirePort(web);
+    UsageCheck.requirePort("--web", web);
     if (plot() instanceof OutputTarget.File(var ignored, Path file)) {
       UsageCheck.require(
           !OTHER_FORMAT.matcher(file.toString()).matches(),

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.http.operations;
+package dev.hearsay.application.admin;
 
 import dev.hearsay.application.base.ListenAddress;
 

@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.http.admin;
-
-import dev.hearsay.http.operations.HttpAddress;
-import dev.hearsay.http.operations.HttpSecurity;
+package dev.hearsay.application.admin;
 
 /**
  * The settings of the admin API.

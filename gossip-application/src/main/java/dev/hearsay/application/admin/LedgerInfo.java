@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.http.admin;
+package dev.hearsay.application.admin;
 
 import dev.hearsay.domain.id.Bytes;
 
