@@ -2,11 +2,12 @@
 
 package dev.hearsay.bootstrap;
 
+import dev.hearsay.bootstrap.commands.BcCertificateFiles;
+import dev.hearsay.bootstrap.commands.FabricBlockFiles;
 import dev.hearsay.bootstrap.commands.HttpMapHost;
 import dev.hearsay.bootstrap.lab.Lab;
 import dev.hearsay.bootstrap.log.LogLibrary;
 import dev.hearsay.bootstrap.node.CoreYamlLauncher;
-import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
 import dev.hearsay.cli.channel.ChannelCommand;
 import dev.hearsay.cli.client.PublishCommand;
 import dev.hearsay.cli.doctor.CheckCommand;
@@ -29,6 +30,7 @@ import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.OneLineErrors;
 import dev.hearsay.cli.support.PathConverter;
 import dev.hearsay.cli.support.ResultStream;
+import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.http.operations.ProgramVersion;
 import dev.hearsay.pkcs11.TokenException;
 import dev.hearsay.testkit.lab.bench.BenchCommand;
@@ -150,7 +152,11 @@ public final class Main extends CommandGroup {
         new CommandLine(
             new Main(),
             new CommandFactory(
-                new CoreYamlLauncher(), new PluginAlgorithms(), new HttpMapHost(), new Lab()));
+                new CoreYamlLauncher(),
+                new BcCertificateFiles(),
+                new FabricBlockFiles(),
+                new HttpMapHost(),
+                new Lab()));
     List<Class<?>> named = COMMANDS.stream().filter(command -> isNamed(command, args)).toList();
     if (named.isEmpty() && !isVersion(args)) {
       COMMANDS.forEach(line::addSubcommand);
@@ -158,7 +164,9 @@ public final class Main extends CommandGroup {
     } else {
       named.forEach(line::addSubcommand);
     }
-    OneLineErrors errors = new OneLineErrors(TokenException.class::isInstance);
+    OneLineErrors errors =
+        new OneLineErrors(
+            CryptoConfigurationException.class::isInstance, TokenException.class::isInstance);
     return line.registerConverter(Path.class, new PathConverter())
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setExecutionStrategy(errors)

@@ -6,8 +6,8 @@ import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminException;
 import dev.hearsay.cli.client.AdminOptions;
+import dev.hearsay.cli.generate.BlockFiles;
 import dev.hearsay.cli.support.ExitCodes;
-import dev.hearsay.ledger.ChannelFile;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -34,12 +34,16 @@ public final class ChannelJoinCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
+  private final BlockFiles blocks;
+
+  /** Creates the command. */
+  public ChannelJoinCommand(BlockFiles blocks) {
+    this.blocks = blocks;
+  }
+
   @Override
   public Integer call() throws InterruptedException {
-    JoinBlock start =
-        file.toString().equals("-")
-            ? ChannelFile.load("standard input", System.in)
-            : ChannelFile.load(file);
+    JoinBlock start = blocks.read(file);
     try (AdminClient client = node.connect()) {
       String outcome =
           switch (client.join(start.channel(), start.block())) {

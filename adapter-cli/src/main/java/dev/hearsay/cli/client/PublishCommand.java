@@ -5,24 +5,22 @@ package dev.hearsay.cli.client;
 import dev.hearsay.application.admin.LedgerInfo;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.Pacer;
-import dev.hearsay.cli.generate.OrganizationFiles;
-import dev.hearsay.cli.generate.SignatureAlgorithms;
+import dev.hearsay.cli.generate.BlockFiles;
 import dev.hearsay.cli.support.BlockSizeOption;
 import dev.hearsay.cli.support.DurationConverter;
 import dev.hearsay.cli.support.ExitCodes;
+import dev.hearsay.cli.support.Quantity;
 import dev.hearsay.cli.support.UsageCheck;
-import dev.hearsay.crypto.block.BlockMaker;
-import dev.hearsay.crypto.block.MadeBlock;
-import dev.hearsay.crypto.msp.SigningIdentity;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import java.io.PrintWriter;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -105,12 +103,12 @@ public final class PublishCommand implements Callable<Integer> {
   @ArgGroup(exclusive = false)
   private @Nullable TlsOptions tls;
 
-  private final SignatureAlgorithms algorithms;
+  private final BlockFiles files;
   @Spec private CommandSpec spec = CommandSpec.create();
 
   /** Creates the command. */
-  public PublishCommand(SignatureAlgorithms algorithms) {
-    this.algorithms = algorithms;
+  public PublishCommand(BlockFiles files) {
+    this.files = files;
   }
 
   @Override
@@ -142,21 +140,18 @@ public final class PublishCommand implements Callable<Integer> {
 
   private void publish(ChannelId name, Workload workload, List<PublishTarget> targets)
       throws InterruptedException {
-    SigningIdentity signer = OrganizationFiles.named("--orderer", orderer).firstOrderer(algorithms);
+    BlockFiles.Signer signer = files.signer(name, orderer);
     for (PublishTarget target : targets) {
       target.check();
     }
-    LedgerInfo ledger = commonLedger(targets);
-    long next = ledger.height();
-    BlockMaker maker = continuing(ledger, new BlockMaker(name, signer, new SecureRandom()));
+    Chain chain = new Chain(signer, commonLedger(targets));
     long begin = System.nanoTime();
     for (int i = 0; i < workload.blocks(); i++) {
       Pacer.pause(Duration.ofNanos(begin + workload.dueNanos(i) - System.nanoTime()));
-      MadeBlock block = publishNext(workload, maker, targets.getFirst());
+      Bytes block = chain.publishNext(workload.blockBytes(), targets.getFirst());
       for (PublishTarget target : targets.subList(1, targets.size())) {
-        target.publishLater(block.serialized());
+        target.publishLater(block);
       }
-      next = block.number() + 1;
     }
     for (PublishTarget target : targets) {
       target.flush();
@@ -164,34 +159,42 @@ public final class PublishCommand implements Callable<Integer> {
     spec.commandLine()
         .getOut()
         .printf(
-            "%s: %s %s published, next block number %s%n",
-            name,
-            workload.blocks(),
-            workload.blocks() == 1 ? "block" : "blocks",
-            Long.toUnsignedString(next));
+            "%s: %s published, next block number %s%n",
+            name, Quantity.of(workload.blocks(), "block"), Long.toUnsignedString(chain.height));
   }
 
-  private static BlockMaker continuing(LedgerInfo ledger, BlockMaker maker) {
-    return maker.after(ledger.height() - 1, ledger.hash(), ledger.lastConfig());
-  }
+  /** The end of the chain that this command continues. */
+  private static final class Chain {
+    private final BlockFiles.Signer signer;
+    private IntFunction<Bytes> blocks;
+    private long height;
 
-  /**
-   * Publishes the next block through the first node, which acts as the arbiter. If another
-   * publisher gets there first, the block is recreated on top of that publisher's block.
-   */
-  private static MadeBlock publishNext(Workload workload, BlockMaker maker, PublishTarget first)
-      throws InterruptedException {
-    for (long attempt = 0; ; attempt++) {
-      MadeBlock block = maker.next(workload.blockBytes());
-      try {
-        first.publish(block.serialized());
-        return block;
-      } catch (AdminException.Overtaken overtaken) {
-        if (attempt == SYNC_TIMEOUT.dividedBy(RETRY_INTERVAL)) {
-          throw overtaken;
+    Chain(BlockFiles.Signer signer, LedgerInfo ledger) {
+      this.signer = signer;
+      this.blocks = signer.after(ledger);
+      this.height = ledger.height();
+    }
+
+    /**
+     * Publishes the next block through the arbiter. If another publisher gets there first, the
+     * block is recreated on top of that publisher's block.
+     */
+    Bytes publishNext(int payloadBytes, PublishTarget arbiter) throws InterruptedException {
+      for (long attempt = 0; ; attempt++) {
+        Bytes block = blocks.apply(payloadBytes);
+        try {
+          arbiter.publish(block);
+          height++;
+          return block;
+        } catch (AdminException.Overtaken overtaken) {
+          if (attempt == SYNC_TIMEOUT.dividedBy(RETRY_INTERVAL)) {
+            throw overtaken;
+          }
+          Pacer.await(RETRY_INTERVAL.toNanos());
+          LedgerInfo ledger = arbiter.ledger();
+          blocks = signer.after(ledger);
+          height = ledger.height();
         }
-        Pacer.await(RETRY_INTERVAL.toNanos());
-        var ignored = continuing(first.ledger(), maker);
       }
     }
   }

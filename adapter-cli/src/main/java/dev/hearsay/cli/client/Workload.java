@@ -3,7 +3,6 @@
 package dev.hearsay.cli.client;
 
 import dev.hearsay.cli.support.UsageCheck;
-import dev.hearsay.crypto.block.BlockMaker;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -11,13 +10,16 @@ import java.util.concurrent.TimeUnit;
  * A series of blocks to be published at a steady rate.
  *
  * @param blocks the number of blocks, 0 or more
- * @param blockBytes the payload size of each block, from 0 to {@link BlockMaker#MAX_PAYLOAD_BYTES}
+ * @param blockBytes the payload size of each block, from 0 to 64 MiB
  * @param perSecond the rate in blocks per second, greater than 0 and at most {@value
  *     #MAX_PER_SECOND}
  */
 public record Workload(int blocks, int blockBytes, double perSecond) {
   /** The maximum rate in blocks per second. */
   public static final int MAX_PER_SECOND = 100_000;
+
+  /** Peers reject blocks that are much larger. */
+  private static final int MAX_BLOCK_BYTES = 64 << 20;
 
   /**
    * Checks that the values are in range.
@@ -29,7 +31,7 @@ public record Workload(int blocks, int blockBytes, double perSecond) {
     if (blocks < 0) {
       throw new IllegalArgumentException("--blocks " + blocks + " is negative");
     }
-    UsageCheck.requireRange("--block-size", blockBytes, 0, BlockMaker.MAX_PAYLOAD_BYTES);
+    UsageCheck.requireRange("--block-size", blockBytes, 0, MAX_BLOCK_BYTES);
     if (!(perSecond > 0 && perSecond <= MAX_PER_SECOND)) {
       throw new IllegalArgumentException(
           "--rate " + perSecond + " must be greater than 0 and at most " + MAX_PER_SECOND);

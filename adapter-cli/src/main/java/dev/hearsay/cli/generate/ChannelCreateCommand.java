@@ -3,27 +3,21 @@
 package dev.hearsay.cli.generate;
 
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.cli.generate.BlockFiles.Genesis;
+import dev.hearsay.cli.generate.BlockFiles.Participant;
 import dev.hearsay.cli.support.ExitCodes;
-import dev.hearsay.crypto.signature.SignatureAlgorithm;
-import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.ledger.ChannelFile;
-import dev.hearsay.wire.config.NewChannel;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -78,7 +72,7 @@ public final class ChannelCreateCommand implements Callable<Integer> {
       description = "succeeds without writing anything if the file exists")
   private boolean ifMissing;
 
-  private final SignatureAlgorithms algorithms;
+  private final BlockFiles blocks;
   @Spec private CommandSpec spec = CommandSpec.create();
 
   /** The highest capability that the channel requires. */
@@ -136,8 +130,8 @@ public final class ChannelCreateCommand implements Callable<Integer> {
   }
 
   /** Creates the command. */
-  public ChannelCreateCommand(SignatureAlgorithms algorithms) {
-    this.algorithms = algorithms;
+  public ChannelCreateCommand(BlockFiles blocks) {
+    this.blocks = blocks;
   }
 
   @Override
@@ -153,32 +147,14 @@ public final class ChannelCreateCommand implements Callable<Integer> {
           "--out %s: directory %s does not exist; create it first".formatted(out, folder));
     }
     try {
-      Set<String> newerKeys = organizationsWithNewerKeys();
-      if (!newerKeys.isEmpty()
-          && !spec.commandLine().getParseResult().hasMatchedOption(CAPABILITY)) {
-        capability = Capability.V3_0;
-      }
-      Optional<SignatureAlgorithm> algorithm =
-          organizations().flatMap(each -> each.neededAlgorithm(algorithms).stream()).findFirst();
-      SignatureProvider signatures = SignatureAlgorithms.provider(algorithm);
-      ChannelFile written =
-          ChannelFile.create(out, channel(capability.level, signatures), signatures.hash());
-      PrintWriter text = spec.commandLine().getOut();
-      text.printf("%s: genesis block %s of %s%n", out, written.headline().hash().toHex(), name);
-      if (!newerKeys.isEmpty()) {
-        text.printf(
-            capability == Capability.V3_0
-                ? "capability V3_0, required by the Ed25519 keys of %s%n"
-                : "capability V2_0, so the Ed25519 keys of %s will be rejected: they require"
-                    + " V3_0%n",
-            String.join(" and ", newerKeys));
-      }
-      algorithm.ifPresent(needed ->
-          text.printf(
-              "hearsay.crypto must be %s on every node to support the channel's keys%n", needed));
-      written.config().applicationOrgs().stream()
-          .map(ChannelCreateCommand::anchors)
-          .forEach(text::println);
+      boolean hasLevel = spec.commandLine().getParseResult().hasMatchedOption(CAPABILITY);
+      print(
+          blocks.create(
+              out,
+              ChannelId.of(name),
+              hasLevel ? capability.level : null,
+              members.stream().map(org -> participant(org.folder, org.anchors)).toList(),
+              orderers.stream().map(org -> participant(org.folder, org.addresses)).toList()));
       return ExitCodes.GOAL_MET;
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
@@ -211,45 +187,31 @@ public final class ChannelCreateCommand implements Callable<Integer> {
     }
   }
 
-  private Stream<OrganizationFiles> organizations() {
-    return Stream.concat(
-        members.stream().map(member -> OrganizationFiles.named("--org", member.folder)),
-        orderers.stream()
-            .map(ordering -> OrganizationFiles.named("--orderer-org", ordering.folder)));
-  }
-
-  private Set<String> organizationsWithNewerKeys() {
-    return organizations()
-        .filter(organization -> organization.requiredLevel() == ChannelLevel.V3_0)
-        .map(OrganizationFiles::mspId)
-        .collect(Collectors.toCollection(LinkedHashSet::new));
-  }
-
   private int nothingWritten() {
     spec.commandLine().getOut().println(out + ": exists, nothing written");
     return ExitCodes.GOAL_MET;
   }
 
-  private NewChannel channel(ChannelLevel level, SignatureProvider provider) {
-    return new NewChannel(
-        ChannelId.of(name),
-        level,
-        members.stream()
-            .map(member ->
-                OrganizationFiles.named("--org", member.folder)
-                    .verified(level, provider)
-                    .inChannel(endpoints(member.anchors)))
-            .toList(),
-        orderers.stream()
-            .map(ordering ->
-                OrganizationFiles.named("--orderer-org", ordering.folder)
-                    .verified(level, provider)
-                    .ordering(endpoints(ordering.addresses)))
-            .toList());
+  private static Participant participant(String directory, String[] addresses) {
+    return new Participant(directory, Arrays.stream(addresses).map(Endpoint::parse).toList());
   }
 
-  private static List<Endpoint> endpoints(String[] texts) {
-    return Arrays.stream(texts).map(Endpoint::parse).toList();
+  private void print(Genesis block) {
+    PrintWriter text = spec.commandLine().getOut();
+    text.printf("%s: genesis block %s of %s%n", out, block.hash().toHex(), name);
+    if (!block.withEd25519Keys().isEmpty()) {
+      text.printf(
+          block.config().rules().level() == ChannelLevel.V3_0
+              ? "capability V3_0, required by the Ed25519 keys of %s%n"
+              : "capability V2_0, so the Ed25519 keys of %s will be rejected: they require V3_0%n",
+          String.join(" and ", block.withEd25519Keys()));
+    }
+    if (block.crypto() != null) {
+      text.printf(
+          "hearsay.crypto must be %s on every node to support the channel's keys%n",
+          block.crypto());
+    }
+    block.config().applicationOrgs().forEach(org -> text.println(anchors(org)));
   }
 
   /**

@@ -2,25 +2,15 @@
 
 package dev.hearsay.cli.generate;
 
+import dev.hearsay.cli.generate.CertificateFiles.Peers;
+import dev.hearsay.cli.generate.CertificateFiles.Request;
 import dev.hearsay.cli.support.ExitCodes;
-import dev.hearsay.cli.support.UsageCheck;
-import dev.hearsay.crypto.base.CryptoConfigurationException;
-import dev.hearsay.crypto.generate.CryptoGenerator;
-import dev.hearsay.crypto.generate.GeneratedNetwork;
-import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
-import dev.hearsay.crypto.generate.GeneratorSettings;
-import dev.hearsay.crypto.generate.KeyAlgorithm;
-import dev.hearsay.crypto.generate.NodeHosts;
-import dev.hearsay.crypto.generate.OrganizationPlan;
-import dev.hearsay.crypto.signature.SignatureAlgorithm;
-import dev.hearsay.crypto.x509.Certificate;
+import dev.hearsay.cli.support.Quantity;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -42,7 +32,6 @@ import picocli.CommandLine.TypeConversionException;
     description = "Writes keys and certificates for development in Fabric's directory layout.",
     mixinStandardHelpOptions = true)
 public final class CryptoGenerateCommand implements Callable<Integer> {
-  private static final int ORDERERS = 1;
 
   @Option(
       names = "--out",
@@ -58,7 +47,7 @@ public final class CryptoGenerateCommand implements Callable<Integer> {
       required = true,
       converter = OrganizationConverter.class,
       description = "an organization and its number of peers, such as Org1MSP:3; repeatable")
-  private List<OrganizationPlan> orgs = List.of();
+  private List<Peers> orgs = List.of();
 
   @Option(
       names = "--orderer-org",
@@ -70,7 +59,7 @@ public final class CryptoGenerateCommand implements Callable<Integer> {
       names = "--algorithm",
       paramLabel = "NAME",
       defaultValue = "p256",
-      completionCandidates = SignatureAlgorithms.class,
+      completionCandidates = CertificateFiles.class,
       description =
           "the algorithm for identity keys: ${COMPLETION-CANDIDATES}, or one provided by a plugin"
               + " (default: ${DEFAULT-VALUE})")
@@ -103,115 +92,70 @@ public final class CryptoGenerateCommand implements Callable<Integer> {
               + " host names; repeatable")
   private List<String> renew = List.of();
 
-  private final SignatureAlgorithms algorithms;
+  private final CertificateFiles files;
   @Spec private CommandSpec spec = CommandSpec.create();
 
   /** A converter for values such as {@code Org1MSP:3}. */
-  static final class OrganizationConverter implements ITypeConverter<OrganizationPlan> {
+  static final class OrganizationConverter implements ITypeConverter<Peers> {
     private static final Pattern FORMAT = Pattern.compile("([^:]+):(\\d{1,6})");
 
     @Override
-    public OrganizationPlan convert(String text) {
+    public Peers convert(String text) {
       Matcher parts = FORMAT.matcher(text);
       if (!parts.matches()) {
         throw new TypeConversionException(
             "'" + text + "' is not an MSP ID and a peer count such as Org1MSP:3");
       }
-      try {
-        return OrganizationPlan.of(parts.group(1), Integer.parseInt(parts.group(2)));
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(String.valueOf(e.getMessage()));
-      }
+      return new Peers(parts.group(1), Integer.parseInt(parts.group(2)));
     }
   }
 
   /** Creates the command. */
-  public CryptoGenerateCommand(SignatureAlgorithms algorithms) {
-    this.algorithms = algorithms;
+  public CryptoGenerateCommand(CertificateFiles files) {
+    this.files = files;
   }
 
   @Override
   public Integer call() {
-    PrintWriter terminal = spec.commandLine().getOut();
-    SignatureAlgorithm keys = algorithms.named("--algorithm", algorithm);
     if (Stream.of(ifMissing, extend, !renew.isEmpty()).filter(isSet -> isSet).count() > 1) {
       throw new ParameterException(
           spec.commandLine(), "specify only one of --if-missing, --extend and --renew");
     }
-    GeneratorSettings settings = settings();
-    NodeHosts names = UsageCheck.get(spec.commandLine(), () -> NodeHosts.parse(hosts, settings));
-    CryptoGenerator generator = new CryptoGenerator(Clock.systemUTC());
+    Request network = new Request(out, orgs, ordererOrg, algorithm, hosts);
+    try {
+      write(network, spec.commandLine().getOut());
+      return ExitCodes.GOAL_MET;
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private void write(Request network, PrintWriter text) {
     if (extend) {
-      List<Member> added = generator.extend(settings, keys, names, this::pluginAlgorithm);
-      print(terminal, added, "added");
+      Map<String, Path> added = files.extend(network);
+      added.forEach((node, directory) -> text.println(node + ": added in " + directory));
       if (added.isEmpty()) {
-        terminal.println(out + ": all nodes exist, nothing written");
+        text.println(out + ": all nodes exist, nothing written");
       }
     } else if (!renew.isEmpty()) {
-      List<Member> renewed =
-          UsageCheck.get(
-              spec.commandLine(),
-              () -> generator.renew(settings, renew, names, this::pluginAlgorithm));
-      print(terminal, renewed, "renewed");
+      files
+          .renew(network, renew)
+          .forEach((node, directory) -> text.println(node + ": renewed in " + directory));
     } else {
-      generate(terminal, () -> generator.generate(settings, keys, names));
-    }
-    return ExitCodes.GOAL_MET;
-  }
-
-  private Optional<SignatureAlgorithm> pluginAlgorithm(Certificate authority) {
-    return algorithms.neededFor(List.of(authority));
-  }
-
-  private void generate(PrintWriter terminal, Supplier<GeneratedNetwork> generator) {
-    try {
-      if (!ifMissing || !CryptoGenerator.isFilled(out)) {
-        print(terminal, generator.get());
-        return;
+      Map<String, Path> written = files.generate(network, ifMissing);
+      written.forEach((org, directory) ->
+          text.printf("%s: %s and an administrator in %s%n", org, nodesOf(org), directory));
+      if (written.isEmpty()) {
+        text.println(out + ": not empty, nothing written");
       }
-    } catch (CryptoConfigurationException e) {
-      if (!ifMissing || !CryptoGenerator.isFilled(out)) {
-        throw e;
-      }
-      // Another process filled the directory first.
-    }
-    terminal.println(out + ": not empty, nothing written");
-  }
-
-  private static void print(PrintWriter terminal, List<Member> nodes, String action) {
-    for (Member node : nodes) {
-      terminal.printf(
-          "%s: %s in %s%n", node.name(), action, node.mspFolder().resolveSibling("").normalize());
     }
   }
 
-  private static void print(PrintWriter terminal, GeneratedNetwork network) {
-    network.peerOrganizations().forEach(org -> print(terminal, org, "peer"));
-    network.ordererOrganizations().forEach(org -> print(terminal, org, "orderer"));
-  }
-
-  private GeneratorSettings settings() {
-    return UsageCheck.get(
-        spec.commandLine(),
-        () ->
-            new GeneratorSettings(
-                out,
-                orgs,
-                Optional.ofNullable(ordererOrg)
-                    .map(name -> OrganizationPlan.of(name, ORDERERS))
-                    .stream()
-                    .toList(),
-                KeyAlgorithm.P256,
-                List.of()));
-  }
-
-  private static void print(PrintWriter out, GeneratedNetwork.Organization org, String node) {
-    int count = org.nodes().size();
-    out.printf(
-        "%s: %s %s and an administrator in %s%n",
-        org.plan().mspId(),
-        count,
-        count == 1 ? node : node + "s",
-        org.mspFolder().resolveSibling("").normalize());
+  private String nodesOf(String mspId) {
+    return orgs.stream()
+        .filter(org -> org.mspId().equals(mspId))
+        .findFirst()
+        .map(org -> Quantity.of(org.count(), "peer"))
+        .orElse("1 orderer");
   }
 }

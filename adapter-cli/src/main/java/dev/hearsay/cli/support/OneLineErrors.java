@@ -3,7 +3,6 @@
 package dev.hearsay.cli.support;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.domain.port.CommException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -27,15 +26,19 @@ import picocli.CommandLine.UnmatchedArgumentException;
  */
 public final class OneLineErrors
     implements IExecutionStrategy, IParameterExceptionHandler, IExecutionExceptionHandler {
+  private final Predicate<Throwable> isUserError;
   private final Predicate<Throwable> isTransient;
 
   /**
    * Creates the handler.
    *
+   * @param isUserError a predicate that recognizes the exceptions with which adapters report
+   *     unusable settings or files
    * @param isTransient a predicate that recognizes failures that may go away on retry, such as HSM
    *     failures
    */
-  public OneLineErrors(Predicate<Throwable> isTransient) {
+  public OneLineErrors(Predicate<Throwable> isUserError, Predicate<Throwable> isTransient) {
+    this.isUserError = isUserError;
     this.isTransient = isTransient;
   }
 
@@ -85,9 +88,10 @@ public final class OneLineErrors
       throws Exception {
     return switch (e) {
       case SetupException settings -> print(command, String.valueOf(e.getMessage()));
-      case CryptoConfigurationException crypto -> print(command, String.valueOf(e.getMessage()));
       case CommException transport -> print(command, String.valueOf(e.getMessage()));
       case LostOutputException lost -> lost.report(command.getErr());
+      case Exception adapter when isUserError.test(adapter) ->
+          print(command, String.valueOf(e.getMessage()));
       default -> {
         Throwable hsm = transientCauseOf(e).orElseThrow(() -> e);
         command.getErr().println("hearsay: " + oneLine(String.valueOf(hsm.getMessage())));

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.plugin;
 
-import dev.hearsay.cli.generate.SignatureAlgorithms;
 import dev.hearsay.crypto.SignatureAlgorithmProvider;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
+import dev.hearsay.crypto.generate.SignatureAlgorithms;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.domain.provider.CryptoProvider;
-import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -24,12 +23,12 @@ public final class PluginAlgorithms implements SignatureAlgorithms {
     return choice;
   }
 
-  @Override
-  public Iterator<String> iterator() {
-    return choice().names().iterator();
+  /** Returns the names of all algorithms. */
+  public List<String> names() {
+    return choice().names();
   }
 
-  @Override
+  /** Looks up an algorithm by the name that an option specifies. */
   public SignatureAlgorithm named(String option, String name) {
     return choice().find(option, name).create();
   }

@@ -4,11 +4,11 @@ package dev.hearsay.bootstrap.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
-import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.generate.CryptoGenerator;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.crypto.generate.GeneratorSettings;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
+import dev.hearsay.crypto.generate.OrganizationFiles;
 import dev.hearsay.crypto.generate.OrganizationPlan;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;

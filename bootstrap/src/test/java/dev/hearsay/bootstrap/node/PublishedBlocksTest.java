@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
-import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.crypto.generate.OrganizationFiles;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.fixtures.ForwardingService;

@@ -171,7 +171,7 @@ class DemoOptionsTest {
   private int run(String... args) {
     return new CommandLine(new Probe(), new CommandFactory(new Lab()))
         .setCaseInsensitiveEnumValuesAllowed(true)
-        .setParameterExceptionHandler(new OneLineErrors(failure -> false))
+        .setParameterExceptionHandler(new OneLineErrors(_ -> false, _ -> false))
         .setErr(new PrintWriter(err, true))
         .execute(args);
   }

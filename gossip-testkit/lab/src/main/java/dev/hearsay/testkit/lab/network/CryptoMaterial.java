@@ -2,7 +2,6 @@
 
 package dev.hearsay.testkit.lab.network;
 
-import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.cli.support.TemporaryDirectory;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
@@ -12,6 +11,7 @@ import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.crypto.generate.GeneratorSettings;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
+import dev.hearsay.crypto.generate.OrganizationFiles;
 import dev.hearsay.crypto.generate.OrganizationPlan;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.crypto.signature.ProviderPreference;

@@ -1,29 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.cli.generate;
+package dev.hearsay.crypto.generate;
 
 import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.crypto.x509.CertificateSignatureVerifier;
+import dev.hearsay.domain.InternalApi;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The identity key algorithms available to commands, both Fabric's and those added by plugins.
- * Iterating over this object yields the algorithm names, for use in help text.
- */
-public interface SignatureAlgorithms extends Iterable<String> {
-
-  /**
-   * Looks up an algorithm by name.
-   *
-   * @param option the option that specified the name, used in error messages
-   * @throws dev.hearsay.application.base.SetupException if there is no algorithm with this name
-   */
-  SignatureAlgorithm named(String option, String name);
-
+/** The identity key algorithms that plugins add to Fabric's algorithms. */
+@InternalApi
+public interface SignatureAlgorithms {
   /** Returns the algorithms that plugins add. */
   List<SignatureAlgorithm> ofPlugins();
 

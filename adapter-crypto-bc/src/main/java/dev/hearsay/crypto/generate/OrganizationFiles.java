@@ -1,24 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.cli.generate;
+package dev.hearsay.crypto.generate;
 
-import dev.hearsay.application.base.SetupException;
-import dev.hearsay.cli.support.HomeDirectory;
-import dev.hearsay.cli.support.Quantity;
-import dev.hearsay.crypto.generate.GeneratedNetwork;
+import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.msp.ChannelOrganizations;
 import dev.hearsay.crypto.msp.Msp;
 import dev.hearsay.crypto.msp.MspFolder;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.crypto.signature.SignatureProvider;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.ledger.WholeFile;
 import dev.hearsay.wire.config.NewChannel.Orderer;
 import dev.hearsay.wire.config.NewChannel.Ordering;
+import dev.hearsay.wire.der.PemFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +34,7 @@ import java.util.stream.Stream;
  * @param mspId the MSP ID
  * @param folder the directory of the organization or of one of its nodes, or an MSP directory
  */
+@InternalApi
 public record OrganizationFiles(String mspId, Path folder) {
   private static final int DEFAULT_PORT = 7050;
 
@@ -46,37 +45,16 @@ public record OrganizationFiles(String mspId, Path folder) {
   private static final int LEVELS_ABOVE_MSP = 3;
 
   /**
-   * Parses an option argument of the form {@code Org1MSP=DIR}, or just {@code DIR} if {@code
-   * hearsay crypto generate} created the directory.
-   *
-   * @throws SetupException if the directory does not exist, or if neither the argument nor the
-   *     directory provides the MSP ID
+   * Returns the organization to which a directory belongs, or empty if the MSP ID is unknown. Only
+   * {@link CryptoGenerator} stores the MSP ID.
    */
-  public static OrganizationFiles named(String option, String text) {
-    int equals = text.indexOf('=');
-    Path folder = HomeDirectory.expand(equals > 0 ? text.substring(equals + 1) : text);
-    if (!Files.isDirectory(folder)) {
-      throw new SetupException(
-          "%s %s: directory '%s' does not exist; specify an organization's directory"
-              .formatted(option, text, folder));
-    }
-    return new OrganizationFiles(
-        equals > 0 ? text.substring(0, equals) : mspIdIn(option, folder), folder);
-  }
-
-  private static String mspIdIn(String option, Path folder) {
+  public static Optional<OrganizationFiles> at(Path folder) {
     Path organization = folder.toAbsolutePath().normalize();
     for (int i = 0; i < LEVELS_ABOVE_MSP && !hasMspIdFile(organization); i++) {
       organization = organization.resolveSibling("");
     }
-    try {
-      return read(organization.resolve(GeneratedNetwork.MSP_ID_FILE)).toUtf8().strip();
-    } catch (IOException unnamed) {
-      throw new SetupException(
-          "%s %s: the organization's MSP ID is unknown; put it before the directory, as in %s Org1MSP=%s"
-              .formatted(option, folder, option, folder),
-          unnamed);
-    }
+    return read(organization.resolve(GeneratedNetwork.MSP_ID_FILE))
+        .map(mspId -> new OrganizationFiles(mspId.toUtf8().strip(), folder));
   }
 
   private static boolean hasMspIdFile(Path folder) {
@@ -93,9 +71,9 @@ public record OrganizationFiles(String mspId, Path folder) {
    * Returns the capability level that a channel needs to support the keys of the organization and
    * of all members found in its directory.
    *
-   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a directory cannot be read
+   * @throws CryptoConfigurationException if a directory cannot be read
    */
-  ChannelLevel requiredLevel() {
+  public ChannelLevel requiredLevel() {
     return Stream.concat(
             Stream.of(msp()),
             Stream.of("peers", "orderers", "users")
@@ -109,30 +87,26 @@ public record OrganizationFiles(String mspId, Path folder) {
   /**
    * Returns the non-Fabric algorithm, if any, that nodes need for this organization's keys.
    *
-   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a directory cannot be read
+   * @throws CryptoConfigurationException if a directory cannot be read
    */
-  Optional<SignatureAlgorithm> neededAlgorithm(SignatureAlgorithms algorithms) {
+  public Optional<SignatureAlgorithm> neededAlgorithm(SignatureAlgorithms algorithms) {
     return algorithms.neededFor(ChannelOrganizations.roots(msp()));
   }
 
   /**
    * Validates the MSP the way every node in a channel will.
    *
-   * @return this object
-   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if the MSP is invalid; the message
-   *     identifies the file
+   * @throws CryptoConfigurationException if the MSP is invalid; the message identifies the file
    */
-  OrganizationFiles verified(ChannelLevel level, SignatureProvider provider) {
+  public void verify(ChannelLevel level, SignatureProvider provider) {
     var ignored = Msp.of(MspFolder.organization(msp(), mspId), level, provider);
-    return this;
   }
 
   /**
    * Returns this organization as an entry for a channel configuration.
    *
    * @param anchors the organization's anchor peers
-   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a file cannot be read; the
-   *     message identifies the file
+   * @throws CryptoConfigurationException if a file cannot be read; the message identifies the file
    */
   public Organization inChannel(List<Endpoint> anchors) {
     return ChannelOrganizations.read(msp(), mspId, anchors);
@@ -143,16 +117,19 @@ public record OrganizationFiles(String mspId, Path folder) {
    *
    * @param endpoints the addresses of its orderers, in the order of the orderers' names; if the
    *     list is empty, each orderer's address is its name with port {@value #DEFAULT_PORT}
-   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if an MSP file cannot be read
-   * @throws SetupException if there are no orderers or the number of endpoints is wrong
+   * @throws CryptoConfigurationException if a file cannot be read, there are no orderers, or the
+   *     number of endpoints is wrong
    */
   public Ordering ordering(List<Endpoint> endpoints) {
     Organization organization = inChannel(List.of());
     List<Path> nodes = orderers();
     if (!endpoints.isEmpty() && endpoints.size() != nodes.size()) {
-      throw new SetupException(
-          "%s has %s, but %s addresses were given; specify one per orderer, or none"
-              .formatted(folder, Quantity.of(nodes.size(), "orderer"), endpoints.size()));
+      throw new CryptoConfigurationException(
+          folder.toString(),
+          "has %s %s, but %s addresses were given"
+              .formatted(
+                  nodes.size(), nodes.size() == 1 ? "orderer" : "orderers", endpoints.size()),
+          "specify one per orderer, or none");
     }
     List<Orderer> orderers = new ArrayList<>();
     for (Path node : nodes) {
@@ -169,9 +146,8 @@ public record OrganizationFiles(String mspId, Path folder) {
    * Returns the identity that signs blocks. This is the organization's first orderer or, if the
    * directory belongs to a node, that node.
    *
-   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if the key or certificate cannot
+   * @throws CryptoConfigurationException if there are no orderers, or the key or certificate cannot
    *     be used; the message identifies the file
-   * @throws SetupException if there are no orderers
    */
   public SigningIdentity firstOrderer(SignatureAlgorithms algorithms) {
     boolean isNode = Files.isDirectory(msp().resolve("keystore"));
@@ -186,10 +162,10 @@ public record OrganizationFiles(String mspId, Path folder) {
     Path all = folder.resolve("orderers");
     List<Path> found = folders(all);
     if (found.isEmpty()) {
-      throw new SetupException(
-          all
-              + ": no orderers found; specify the directory of an orderer organization, not just"
-              + " its MSP directory");
+      throw new CryptoConfigurationException(
+          all.toString(),
+          "no orderers found",
+          "specify the directory of an orderer organization, not just its MSP directory");
     }
     return found;
   }
@@ -205,17 +181,17 @@ public record OrganizationFiles(String mspId, Path folder) {
 
   private static Bytes tlsCertificate(Path orderer) {
     Path file = orderer.resolve("tls").resolve("server.crt");
-    try {
-      return read(file);
-    } catch (IOException unreadable) {
-      throw new SetupException(
-          file + ": cannot read the TLS certificate of the orderer", unreadable);
-    }
+    return read(file)
+        .orElseThrow(() ->
+            new CryptoConfigurationException(
+                file.toString(),
+                "cannot read the TLS certificate of the orderer",
+                "check the file and its permissions"));
   }
 
-  private static Bytes read(Path file) throws IOException {
-    return WholeFile.read(file, MAX_BYTES)
-        .map(Bytes::wrap)
-        .orElseThrow(() -> new IOException("larger than " + MAX_BYTES + " bytes"));
+  /** Returns a file's content, or empty if the file is unreadable, empty or too large. */
+  private static Optional<Bytes> read(Path file) {
+    return Optional.of(PemFile.read(file))
+        .filter(content -> !content.isEmpty() && content.length() <= MAX_BYTES);
   }
 }

@@ -4,10 +4,7 @@ package dev.hearsay.cli.generate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.cli.support.CommandFactory;
-import dev.hearsay.cli.support.OneLineErrors;
-import dev.hearsay.crypto.generate.KeyAlgorithm;
-import dev.hearsay.crypto.signature.SignatureAlgorithm;
+import dev.hearsay.bootstrap.Main;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -17,7 +14,6 @@ import java.nio.file.Path;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
 
 @Isolated("changes the default locale")
 class CryptoGenerateCommandTest {
@@ -264,30 +259,8 @@ class CryptoGenerateCommandTest {
   }
 
   private int run(String... args) {
-    OneLineErrors errors = new OneLineErrors(failure -> false);
-    return new CommandLine(CryptoGenerateCommand.class, new CommandFactory(new FabricAlgorithms()))
-        .setParameterExceptionHandler(errors)
-        .setExecutionExceptionHandler(errors)
-        .setOut(new PrintWriter(out, true))
-        .setErr(new PrintWriter(err, true))
-        .execute(args);
-  }
-
-  /** The algorithms that are available without plugins. */
-  private static final class FabricAlgorithms implements SignatureAlgorithms {
-    @Override
-    public SignatureAlgorithm named(String option, String name) {
-      return KeyAlgorithm.parse(option, name).algorithm();
-    }
-
-    @Override
-    public List<SignatureAlgorithm> ofPlugins() {
-      return List.of();
-    }
-
-    @Override
-    public Iterator<String> iterator() {
-      return Stream.of(KeyAlgorithm.values()).map(KeyAlgorithm::option).iterator();
-    }
+    String[] all =
+        Stream.concat(Stream.of("crypto", "generate"), Stream.of(args)).toArray(String[]::new);
+    return Main.run(all, new PrintWriter(out, true), new PrintWriter(err, true));
   }
 }
