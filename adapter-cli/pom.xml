@@ -31,18 +31,11 @@
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-crypto-bc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-grpc</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-pki</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-ledger</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -100,9 +93,6 @@
                     <include>dev.hearsay:gossip-application</include>
                     <include>dev.hearsay:gossip-proto</include>
                     <include>dev.hearsay:gossip-pki</include>
-                    <include>dev.hearsay:adapter-crypto-bc</include>
-                    <include>dev.hearsay:adapter-grpc</include>
-                    <include>dev.hearsay:adapter-ledger</include>
                     <include>info.picocli:picocli</include>
                     <include>com.fasterxml.jackson.jr:jackson-jr-objects</include>
                     <include>org.slf4j:slf4j-api</include>

@@ -6,7 +6,9 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
+import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.wire.DeliverCodec.Response;
+import dev.hearsay.wire.tls.FailureText;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
@@ -36,6 +38,8 @@ final class DeliverCall {
     void received(Bytes block);
 
     void receiving(int bytes);
+
+    void tlsFailed(TlsFailure cause);
 
     /** Called exactly once as the last event, unless the delivery is canceled. */
     void ended(DeliveryEnd cause, String detail);
@@ -233,6 +237,7 @@ final class DeliverCall {
       if (ended) {
         return;
       }
+      FailureText.tlsFailure(status.getCause()).ifPresent(events::tlsFailed);
       if (StatusText.isMessageTooLarge(status)) {
         end(DeliveryEnd.BLOCK_TOO_LARGE, StatusText.of(status));
       } else if (established) {

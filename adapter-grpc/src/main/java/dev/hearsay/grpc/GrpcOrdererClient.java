@@ -8,6 +8,7 @@ import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererListener;
+import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.wire.DeliverCodec;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -176,6 +177,11 @@ public final class GrpcOrdererClient implements OrdererClient {
     @Override
     public void receiving(int bytes) {
       listener.report(target -> target.receiving(delivery, bytes));
+    }
+
+    @Override
+    public void tlsFailed(TlsFailure cause) {
+      listener.report(target -> target.tlsFailed(delivery, cause));
     }
 
     @Override

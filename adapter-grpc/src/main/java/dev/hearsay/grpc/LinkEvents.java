@@ -6,6 +6,8 @@ import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.LinkInfo;
+import dev.hearsay.wire.tls.FailureText;
+import io.grpc.Status;
 import io.grpc.SynchronizationContext;
 import java.util.function.Consumer;
 
@@ -70,6 +72,13 @@ final class LinkEvents {
    */
   void downOrDialFailed(LinkEnd cause, String detail) {
     calls.execute(() -> reportDown(up ? cause : LinkEnd.DIAL_FAILED, detail));
+  }
+
+  /** Reports the link as down like {@link #downOrDialFailed}, because its call has ended. */
+  void ended(LinkEnd cause, Status status) {
+    FailureText.tlsFailure(status.getCause())
+        .ifPresent(tls -> report(target -> target.tlsFailed(link, tls)));
+    downOrDialFailed(cause, StatusText.of(status));
   }
 
   private void reportDown(LinkEnd cause, String detail) {

@@ -44,7 +44,7 @@ final class OutboundLink extends GrpcLink {
             sends().execute(this::openStream);
           } else {
             channel.shutdownNow();
-            events().downOrDialFailed(LinkEnd.DIAL_FAILED, StatusText.of(status));
+            events().ended(LinkEnd.DIAL_FAILED, status);
           }
         });
   }
@@ -145,7 +145,7 @@ final class OutboundLink extends GrpcLink {
       if (isClosing()) {
         events().down(LinkEnd.CLOSED_HERE, "finished");
       } else {
-        events().downOrDialFailed(causeOf(status), StatusText.of(status));
+        events().ended(causeOf(status), status);
       }
     }
 

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.socket;
 
+import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.socket.StreamTransport.Connection;
 import dev.hearsay.wire.tls.FailureText;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
@@ -30,6 +32,7 @@ final class Session {
   private @Nullable Thread dialer;
   private @Nullable ChannelSocket socket;
   private volatile @Nullable String endDetail;
+  private volatile @Nullable TlsFailure tlsFailure;
 
   /**
    * The deadline is {@code timeout} after the {@link System#nanoTime} that {@code since} returns.
@@ -80,7 +83,13 @@ final class Session {
 
   /** Ends the session because of a failure, which may itself be a result of an earlier end. */
   String end(Exception failure) {
+    FailureText.tlsFailure(failure).ifPresent(cause -> tlsFailure = cause);
     return end(describe(failure));
+  }
+
+  /** Returns the TLS failure that was passed to {@link #end}, if any. */
+  Optional<TlsFailure> tlsFailure() {
+    return Optional.ofNullable(tlsFailure);
   }
 
   boolean hasEnded() {

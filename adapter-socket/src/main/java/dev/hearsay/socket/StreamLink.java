@@ -163,6 +163,7 @@ final class StreamLink {
       state = State.DOWN;
       sendable.signal();
       onDown.run();
+      session.tlsFailure().ifPresent(tls -> events.report(node -> node.tlsFailed(id, tls)));
       events.report(node -> node.linkDown(id, cause, FailureText.oneLine(detail)));
     }
   }
@@ -179,7 +180,7 @@ final class StreamLink {
       }
       detail = "the other side closed the connection";
     } catch (IOException | RuntimeException e) {
-      detail = Session.describe(e);
+      detail = session.end(e);
     } finally {
       onDisconnect(session.end(detail));
     }

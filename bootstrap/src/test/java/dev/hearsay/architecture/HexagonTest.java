@@ -118,9 +118,6 @@ final class HexagonTest {
           .ignoreDependency(alwaysTrue(), in("wire.."))
           // Exception: the WebSocket transport only carries the socket adapter's byte streams.
           .ignoreDependency(in("websocket.."), in("socket.."))
-          // Exception: the CLI generates, reads and diagnoses Fabric's certificates, block files
-          // and gRPC connections, which are these adapters' own technologies.
-          .ignoreDependency(in("cli.."), in("crypto..", "grpc..", "ledger.."))
           // Exception: a block file's hashes are checked before there is a node with a crypto port.
           .ignoreDependency(named("ledger.ChannelFile"), named("crypto.block.BlockHeadline"))
           .because("each adapter can be replaced without changing another one");

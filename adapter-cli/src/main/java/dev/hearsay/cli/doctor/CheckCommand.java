@@ -3,6 +3,7 @@
 package dev.hearsay.cli.doctor;
 
 import dev.hearsay.application.admin.HttpAddress;
+import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.cli.node.ConfigurationOptions;
 import dev.hearsay.cli.node.LocalCertificate;
 import dev.hearsay.cli.node.NodeLauncher;
@@ -13,10 +14,6 @@ import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.grpc.TransportSecurity;
-import dev.hearsay.grpc.TransportSecurity.ClientAuth;
-import dev.hearsay.grpc.TransportSecurity.MutualTls;
-import dev.hearsay.ledger.ChannelFile;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -51,7 +48,7 @@ public final class CheckCommand implements Callable<Integer> {
   public Integer call() {
     NodeLauncher.Definition definition =
         options.read(launcher, spec.commandLine().getErr()::println);
-    try (NodePreview node = definition.preview(options.channels())) {
+    try (NodePreview node = definition.preview(options.channels(launcher))) {
       print(node, spec.commandLine().getOut());
     }
     return ExitCodes.GOAL_MET;
@@ -68,7 +65,7 @@ public final class CheckCommand implements Callable<Integer> {
         "external",
         orNone(settings.endpoints().external(), "none: hidden from other organizations"));
     line(out, "bootstrap", joined(settings.endpoints().bootstrap(), "none"));
-    line(out, "TLS", describe(settings.transport().security()));
+    line(out, "TLS", describeTls(settings));
     for (LocalCertificate certificate : settings.certificates()) {
       line(
           out,
@@ -76,8 +73,8 @@ public final class CheckCommand implements Callable<Integer> {
           "%s, until %s, in %s"
               .formatted(certificate.use().words(), certificate.end(), certificate.file()));
     }
-    for (ChannelFile channel : node.channels()) {
-      line(out, "channel", describe(channel));
+    for (JoinBlock channel : node.channels()) {
+      line(out, "channel", describe(channel, node.numberOf(channel)));
     }
     if (node.channels().isEmpty()) {
       line(out, "channel", "none");
@@ -113,21 +110,18 @@ public final class CheckCommand implements Callable<Integer> {
     };
   }
 
-  private static String describe(TransportSecurity security) {
-    return switch (security) {
-      case TransportSecurity.Plaintext ignored -> "off";
-      case MutualTls tls ->
-          tls.clientAuth() instanceof ClientAuth.Required
-              ? "on; clients need a certificate from a trusted CA"
-              : "on";
-    };
+  private static String describeTls(NodeProfile settings) {
+    if (settings.tls() == null) {
+      return "off";
+    }
+    return settings.verifiesClients() ? "on; clients need a certificate from a trusted CA" : "on";
   }
 
-  private static String describe(ChannelFile channel) {
+  private static String describe(JoinBlock channel, long number) {
     return "%s, from block %s, with members %s"
         .formatted(
             channel.channel(),
-            Long.toUnsignedString(channel.headline().number()),
+            Long.toUnsignedString(number),
             channel.config().applicationOrgs().stream()
                 .map(Organization::org)
                 .map(String::valueOf)

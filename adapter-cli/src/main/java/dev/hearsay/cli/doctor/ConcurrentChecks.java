@@ -55,8 +55,11 @@ final class ConcurrentChecks {
       } finally {
         threads.shutdownNow();
       }
-    } catch (ExecutionException bug) {
-      throw new IllegalStateException("a check has failed", bug.getCause());
+    } catch (ExecutionException failed) {
+      // A transport that cannot start is reported like any other configuration error.
+      throw failed.getCause() instanceof RuntimeException cause
+          ? cause
+          : new IllegalStateException("a check has failed", failed.getCause());
     }
     return answers;
   }

@@ -2,7 +2,7 @@
 
 package dev.hearsay.cli.doctor;
 
-import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.cli.node.ConfigurationOptions;
 import dev.hearsay.cli.node.JdkBugs;
 import dev.hearsay.cli.node.LocalCertificate;
@@ -12,7 +12,6 @@ import dev.hearsay.cli.node.NodeProfile;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.OutputTarget;
 import dev.hearsay.cli.support.Quantity;
-import dev.hearsay.ledger.ChannelFile;
 import java.io.PrintWriter;
 import java.time.Clock;
 import java.time.InstantSource;
@@ -96,31 +95,25 @@ public final class DoctorCommand implements Callable<Integer> {
     target.check();
     NodeLauncher.Definition definition =
         options.read(launcher, spec.commandLine().getErr()::println);
-    Result result = examine(definition, options.channels());
+    Result result = examine(definition, options.channels(launcher));
     Optional<String> javaFaults = JdkBugs.describe(java);
     print(result, javaFaults, OutputTarget.report(spec.commandLine(), target));
     target.writeJson(result.toJson(javaFaults), spec.commandLine().getOut());
     return result.findings().isEmpty() ? ExitCodes.GOAL_MET : ExitCodes.GOAL_MISSED;
   }
 
-  private Result examine(NodeLauncher.Definition definition, List<ChannelFile> channels)
+  private Result examine(NodeLauncher.Definition definition, List<JoinBlock> channels)
       throws InterruptedException {
     NodeProfile settings = definition.profile();
-    String transport = settings.transportName();
-    if (!transport.equalsIgnoreCase("grpc")) {
-      throw new SetupException(
-          "hearsay.transport is '%s', but hearsay doctor supports only gRPC; use hearsay check"
-              .formatted(transport));
-    }
     FileChecks files = new FileChecks(settings, clock.instant());
     files.checkCertificates();
     Listing listing = Listing.of(settings.endpoints());
     if (hasExpiredIdentity(settings)) {
       return new Result("a node that cannot start", listing, List.of(), files.findings());
     }
-    try (NodePreview node = definition.preview(channels);
-        PeerChecks peers = new PeerChecks(node, clock);
-        OrdererChecks orderers = new OrdererChecks(node, clock)) {
+    try (NodePreview node = definition.preview(channels)) {
+      PeerChecks peers = new PeerChecks(node, clock);
+      OrdererChecks orderers = new OrdererChecks(node);
       files.checkConfiguration(node);
       List<Finding> findings = new ArrayList<>(files.findings());
       ConcurrentChecks.ask(List.<Search>of(peers::find, orderers::find), Search::find)

@@ -3,11 +3,11 @@
 package dev.hearsay.cli.doctor;
 
 import dev.hearsay.application.base.NodeEndpoints;
+import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.cli.node.LocalCertificate;
 import dev.hearsay.cli.node.NodePreview;
 import dev.hearsay.cli.node.NodeProfile;
-import dev.hearsay.crypto.msp.ChannelOrganizations;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.id.Bytes;
@@ -16,9 +16,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SecurityCheck;
-import dev.hearsay.grpc.GrpcKeepalive;
-import dev.hearsay.grpc.TransportSecurity.MutualTls;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.wire.config.ConfigBlocks;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,14 +42,12 @@ final class FileChecks {
     this.now = now;
   }
 
-  private void add(Problem mistake, String evidence) {
-    findings.add(new Finding(mistake, evidence));
+  private void add(Problem problem, String evidence) {
+    findings.add(new Finding(problem, evidence));
   }
 
-  private Optional<MutualTls> tls() {
-    return settings.transport().security() instanceof MutualTls tls
-        ? Optional.of(tls)
-        : Optional.empty();
+  private Optional<TlsCredentials> tls() {
+    return Optional.ofNullable(settings.tls());
   }
 
   /** Returns the findings so far. */
@@ -66,7 +62,7 @@ final class FileChecks {
       checkDates(name, certificate.file(), certificate.noticeDate());
     }
     tls()
-        .map(MutualTls::roots)
+        .map(TlsCredentials::roots)
         .orElse(List.of())
         .forEach(file -> checkDates("the TLS CA certificate", file, now));
   }
@@ -99,9 +95,8 @@ final class FileChecks {
   /** Checks the configuration of a node that is able to start. */
   void checkConfiguration(NodePreview node) {
     checkCrypto(node.crypto());
-    checkKeepalive(settings.transport().keepalive());
-    Optional<TlsCertificate> server =
-        tls().flatMap(tls -> TlsCertificate.in(tls.server().certificate()));
+    checkKeepalive();
+    Optional<TlsCertificate> server = tls().flatMap(tls -> TlsCertificate.in(tls.certificate()));
     server.ifPresent(this::checkHosts);
     server
         .filter(certificate -> !certificate.isForServers())
@@ -111,9 +106,9 @@ final class FileChecks {
                 "the node's TLS certificate is not valid for server authentication: "
                     + certificate));
     node.unusableBlocks().forEach(reason -> add(Problem.JOIN_BLOCK_UNUSABLE, reason));
-    for (ChannelFile channel : node.channels()) {
+    for (JoinBlock channel : node.channels()) {
       ConfigBlocks.creationTime(channel.block())
-          .ifPresent(time -> checkClock(time, channel.file() + " was created at"));
+          .ifPresent(time -> checkClock(time, channel.source() + " was created at"));
       ConfigBlocks.maxBlockBytes(channel.block())
           .ifPresent(bytes -> checkBlockSize(channel.channel(), bytes));
       if (isMember(channel.config(), node.crypto())) {
@@ -126,27 +121,25 @@ final class FileChecks {
         add(
             Problem.OTHER_CONFIGURATION,
             "%s does not list %s, so the node can join only if a later block adds the organization"
-                .formatted(channel.file(), own()));
-      } else if (ChannelOrganizations.requiredLevel(settings.mspFolder())
-              .compareTo(channel.config().rules().level())
-          > 0) {
+                .formatted(channel.source(), own()));
+      } else if (node.adapters().requiredLevel().compareTo(channel.config().rules().level()) > 0) {
         add(
             Problem.OTHER_CONFIGURATION,
             "%s does not accept this node's certificate: its key is Ed25519, which requires the channel capability V3_0"
-                .formatted(channel.file()));
+                .formatted(channel.source()));
       } else {
         add(
             Problem.OTHER_CONFIGURATION,
             ("%s does not accept this node's certificate: the CAs that it lists for %s differ from"
                     + " the CAs in %s, or the organization's peers do not have read access")
-                .formatted(channel.file(), own(), settings.mspFolder()));
+                .formatted(channel.source(), own(), settings.mspFolder()));
       }
     }
   }
 
   private void checkBlockSize(ChannelId channel, long allowedBytes) {
     HeapLimits heap = HeapLimits.ofThisProcess();
-    int configured = settings.transport().limits().sizes().receive();
+    int configured = settings.maxMessageBytes();
     int accepted = heap.largestBlock(configured);
     if (accepted < allowedBytes) {
       add(
@@ -168,15 +161,15 @@ final class FileChecks {
         .forEach(check -> add(Problem.SECURITY_CHECK_MISSING, check.warning()));
   }
 
-  private void checkKeepalive(GrpcKeepalive keepalive) {
-    if (keepalive.clientInterval().compareTo(keepalive.minInterval()) < 0) {
+  private void checkKeepalive() {
+    if (settings.pingInterval().compareTo(settings.minPingInterval()) < 0) {
       add(
           Problem.KEEPALIVE_TOO_FREQUENT,
           ("this node sends a keepalive ping every %s s (peer.keepalive.client.interval); peers"
                   + " with the same configuration allow only one every %s s"
                   + " (peer.keepalive.minInterval)")
               .formatted(
-                  keepalive.clientInterval().toSeconds(), keepalive.minInterval().toSeconds()));
+                  settings.pingInterval().toSeconds(), settings.minPingInterval().toSeconds()));
     }
   }
 

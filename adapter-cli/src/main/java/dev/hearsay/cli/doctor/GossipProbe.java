@@ -2,6 +2,7 @@
 
 package dev.hearsay.cli.doctor;
 
+import dev.hearsay.cli.node.NodePreview;
 import dev.hearsay.domain.handshake.HandshakeMessages;
 import dev.hearsay.domain.handshake.HandshakeResult;
 import dev.hearsay.domain.handshake.HandshakeVerifier;
@@ -13,34 +14,30 @@ import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.LinkInfo;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.TlsFailure;
+import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.domain.trust.MessageSigner;
-import dev.hearsay.grpc.GrpcComm;
-import dev.hearsay.grpc.GrpcSettings;
-import dev.hearsay.grpc.GrpcTransports;
-import dev.hearsay.grpc.Listen;
-import dev.hearsay.wire.ProtobufCodec;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A probe that asks peers for their identity, using the same handshake that Fabric peers use for
+ * A probe that asks a peer for its identity, using the same handshake that Fabric peers use for
  * bootstrap and anchor peers (wire §7.1). A probed peer neither keeps the connection nor treats
  * this process as a member, so probing does not affect a running node that has the same identity as
- * the probe. Thread-safe, so several peers can be probed concurrently.
+ * the probe. Each probe has a transport of its own, because a transport must be used from a single
+ * thread.
  */
 final class GossipProbe implements AutoCloseable {
   /**
@@ -49,22 +46,22 @@ final class GossipProbe implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
   private final MessageCryptoService crypto;
+  private final MessageCodec codec;
   private final InstantSource clock;
-  private final MessageCodec codec = new ProtobufCodec();
-  private final GrpcComm comm;
-  private final AtomicLong links = new AtomicLong();
-
-  /** The pending events of each link, consumed by the probing thread. */
-  private final Map<LinkId, BlockingQueue<Event>> events = new ConcurrentHashMap<>();
+  private final Endpoint endpoint;
+  private final TransportAdapter transport;
+  private final Comm comm;
+  private volatile Attempt attempt = new Attempt(0);
 
   /** The result of probing a peer. */
   sealed interface Answer {
-
-    /** No connection could be made, because nothing is listening or TLS failed. */
-    record NoConnection(String detail) implements Answer {}
-
-    /** The connection was closed before the remote side identified itself. */
-    record NoHandshake(String detail) implements Answer {}
+    /**
+     * The remote side did not identify itself.
+     *
+     * @param connected whether a connection was established
+     * @param tls the cause if the transport reported a TLS failure, or null
+     */
+    record Failed(boolean connected, String detail, @Nullable TlsFailure tls) implements Answer {}
 
     /**
      * The remote side identified itself.
@@ -85,76 +82,76 @@ final class GossipProbe implements AutoCloseable {
     record Down(LinkEnd end, String detail) implements Event {}
   }
 
-  /**
-   * Creates a probe that uses a node's identity and TLS files.
-   *
-   * @param settings the node's settings; the probe does not listen on the node's address
-   * @param tlsRoots the CAs whose TLS certificates are accepted
-   */
-  GossipProbe(
-      GrpcSettings settings,
-      GrpcTransports transports,
-      List<Bytes> tlsRoots,
-      MessageCryptoService crypto,
-      InstantSource clock) {
-    this.crypto = crypto;
+  /** One link, and its pending events. */
+  private static final class Attempt {
+    private final long number;
+    private final LinkId link;
+    private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
+    private volatile @Nullable TlsFailure tls;
+
+    Attempt(long number) {
+      this.number = number;
+      this.link = LinkId.outbound(number);
+    }
+  }
+
+  /** Creates a probe that uses a node's identity, transport adapter and trusted CAs. */
+  GossipProbe(NodePreview node, InstantSource clock, Endpoint endpoint) {
+    this.crypto = node.crypto();
+    this.codec = node.adapters().codec();
     this.clock = clock;
-    this.comm =
-        new GrpcComm(
-            new GrpcSettings(
-                new Listen.EmbeddersServer(),
-                settings.security(),
-                settings.timeouts(),
-                settings.keepalive(),
-                settings.limits()),
-            transports);
-    comm.replaceTrusted(tlsRoots);
-    comm.start(new Queue());
+    this.endpoint = endpoint;
+    this.transport = node.adapters().newTransport();
+    this.comm = transport.comm();
+    transport.trust().replaceTrusted(node.tlsRoots());
+    comm.start(new Listener());
   }
 
   /**
-   * Connects to a peer and presents this node's identity, to find out whether the peer accepts it.
+   * Connects to the peer and presents this node's identity, to find out whether the peer accepts
+   * it.
    */
-  Answer contact(Endpoint endpoint) throws InterruptedException {
-    return ask(endpoint, true);
+  Answer contact() throws InterruptedException {
+    return ask(true);
   }
 
   /**
-   * Connects to a peer, waits for its first message, and then disconnects without sending anything.
+   * Connects to the peer, waits for its first message, and then disconnects without sending
+   * anything.
+   *
+   * @param certificate the only TLS certificate that this probe trusts from now on
    */
-  Answer listen(Endpoint endpoint) throws InterruptedException {
-    return ask(endpoint, false);
+  Answer listen(Bytes certificate) throws InterruptedException {
+    transport.trust().replaceTrusted(List.of(certificate));
+    return ask(false);
   }
 
-  private Answer ask(Endpoint endpoint, boolean introduce) throws InterruptedException {
-    LinkId link = LinkId.outbound(links.incrementAndGet());
-    events.put(link, new LinkedBlockingQueue<>());
+  private Answer ask(boolean introduce) throws InterruptedException {
+    attempt = new Attempt(attempt.number + 1);
     try {
-      comm.dial(link, endpoint);
-      return switch (next(link)) {
-        case Event.Up(LinkInfo info) -> handshake(link, info, introduce);
-        case Event.Down down -> new Answer.NoConnection(down.detail());
+      comm.dial(attempt.link, endpoint);
+      return switch (next()) {
+        case Event.Up(LinkInfo info) -> handshake(info, introduce);
+        case Event.Down down -> new Answer.Failed(false, down.detail(), attempt.tls);
         case Event.Received ignored -> throw new IllegalStateException("received before linkUp");
       };
     } finally {
-      comm.abort(link, "the handshake is over");
-      events.remove(link);
+      comm.abort(attempt.link, "the handshake is over");
     }
   }
 
-  private Answer handshake(LinkId link, LinkInfo info, boolean introduce)
-      throws InterruptedException {
+  private Answer handshake(LinkInfo info, boolean introduce) throws InterruptedException {
     if (introduce) {
-      var ignored = comm.write(link, ownHandshake(info));
+      var ignored = comm.write(attempt.link, ownHandshake(info));
     }
-    comm.request(link, 1);
-    return switch (next(link)) {
+    comm.request(attempt.link, 1);
+    return switch (next()) {
       case Event.Received(Envelope envelope) ->
           codec.decode(envelope) instanceof Decoded.Value<SignedMessage>(SignedMessage first)
                   && first.content() instanceof ConnEstablish claim
-              ? new Answer.Handshake(claim, verify(first, info), introduce ? refusal(link) : "")
-              : new Answer.NoHandshake("its first message is not a handshake");
-      case Event.Down down -> new Answer.NoHandshake(down.detail());
+              ? new Answer.Handshake(claim, verify(first, info), introduce ? refusal() : "")
+              : new Answer.Failed(true, "its first message is not a handshake", null);
+      case Event.Down down -> new Answer.Failed(true, down.detail(), attempt.tls);
       case Event.Up ignored -> throw new IllegalStateException("linkUp twice");
     };
   }
@@ -174,16 +171,13 @@ final class GossipProbe implements AutoCloseable {
    * reject it. A peer that accepts a probe closes the stream normally. A peer that rejects a probe
    * closes the stream with an error that gives the reason.
    */
-  private String refusal(LinkId link) throws InterruptedException {
-    return next(link) instanceof Event.Down down && down.end() == LinkEnd.FAILED
-        ? down.detail()
-        : "";
+  private String refusal() throws InterruptedException {
+    return next() instanceof Event.Down down && down.end() == LinkEnd.FAILED ? down.detail() : "";
   }
 
-  /** Returns the next event of a link, or a link-down event on timeout. */
-  private Event next(LinkId link) throws InterruptedException {
-    Event event =
-        Objects.requireNonNull(events.get(link)).poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+  /** Returns the next event of the link, or a link-down event on timeout. */
+  private Event next() throws InterruptedException {
+    Event event = attempt.events.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     return event == null
         ? new Event.Down(LinkEnd.CLOSED_HERE, "no response within " + TIMEOUT.toSeconds() + " s")
         : event;
@@ -194,12 +188,20 @@ final class GossipProbe implements AutoCloseable {
     comm.close();
   }
 
-  private final class Queue implements CommListener {
-    /** Queues an event, or drops it if the probe has already finished. */
+  private final class Listener implements CommListener {
+    /** Queues an event, or drops it if it does not belong to the current attempt. */
     private void add(LinkId link, Event event) {
-      BlockingQueue<Event> waiting = events.get(link);
-      if (waiting != null) {
-        waiting.add(event);
+      Attempt current = attempt;
+      if (link.equals(current.link)) {
+        current.events.add(event);
+      }
+    }
+
+    @Override
+    public void tlsFailed(LinkId link, TlsFailure cause) {
+      Attempt current = attempt;
+      if (link.equals(current.link)) {
+        current.tls = cause;
       }
     }
 
@@ -230,7 +232,7 @@ final class GossipProbe implements AutoCloseable {
 
     @Override
     public void refused(Rejection reason, String remoteHost, String detail) {
-      // This process accepts no connections.
+      // The probe ignores inbound connections.
     }
   }
 }

@@ -6,29 +6,25 @@ import dev.hearsay.application.admin.HttpAddress;
 import dev.hearsay.application.admin.HttpSecurity;
 import dev.hearsay.application.admin.LedgerInfo;
 import dev.hearsay.application.base.Pacer;
+import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
-import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminException;
+import dev.hearsay.cli.client.JsonObject;
 import dev.hearsay.cli.node.NodePreview;
-import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.DeliveryEnd;
-import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
+import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.OrdererListener;
-import dev.hearsay.grpc.GrpcLimits;
-import dev.hearsay.grpc.GrpcOrdererClient;
-import dev.hearsay.grpc.GrpcTransports;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.wire.config.ConfigBlocks;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -39,10 +35,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * running on this machine and never acts as leader, the checks also verify that the node receives
  * that block from another peer.
  */
-final class OrdererChecks implements AutoCloseable {
+final class OrdererChecks {
   /** How long to wait for a response after connecting. */
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
@@ -63,35 +57,28 @@ final class OrdererChecks implements AutoCloseable {
   /** How long a new block may take to reach the node if peers have to pull the block. */
   private static final Duration TRANSFER = Duration.ofSeconds(15);
 
+  /** Each client is used for a single delivery. */
+  private static final long DELIVERY = 1;
+
   private static final Duration POLLING = Duration.ofMillis(500);
 
   private static final Set<DeliveryEnd> WITHOUT_ANSWER =
       EnumSet.of(DeliveryEnd.UNREACHABLE, DeliveryEnd.CONNECTION_LOST, DeliveryEnd.LAGGING);
 
   private final NodePreview node;
-  private final GrpcTransports transports = new GrpcTransports(1);
-  private final GrpcOrdererClient client;
-  private final AtomicLong deliveries = new AtomicLong();
-
-  /** The pending answers for each delivery, consumed by the requesting thread. */
-  private final Map<Long, BlockingQueue<Answer>> answers = new ConcurrentHashMap<>();
 
   /** For each channel, the orderers whose answers were evaluated. */
   private final Map<ChannelId, Set<String>> contacts = new LinkedHashMap<>();
 
-  /**
-   * A response received for a delivery.
-   *
-   * @param block the block, or empty if no block arrived
-   * @param end the failure that ended the delivery, or null if it did not fail
-   */
-  private record Answer(Bytes block, @Nullable Failure end) {
-    static Answer failed(DeliveryEnd cause, String detail) {
-      return new Answer(Bytes.EMPTY, new Failure(cause, detail));
-    }
-  }
+  /** An orderer's response. */
+  private sealed interface Answer {}
 
-  private record Failure(DeliveryEnd cause, String detail) {}
+  /** The header of a block, or no bytes if the block does not exist yet. */
+  private record Block(Bytes header) implements Answer {}
+
+  /** The end of a delivery, with its cause if the client reported a TLS failure. */
+  private record Failure(DeliveryEnd cause, String detail, @Nullable TlsFailure tls)
+      implements Answer {}
 
   /**
    * The state that the node reports if it is running on this machine.
@@ -101,17 +88,8 @@ final class OrdererChecks implements AutoCloseable {
    */
   private record Running(LedgerInfo ledger, boolean hasFile) {}
 
-  OrdererChecks(NodePreview node, InstantSource clock) {
+  OrdererChecks(NodePreview node) {
     this.node = node;
-    this.client =
-        new GrpcOrdererClient(
-            node.settings().ordererTransport(),
-            transports,
-            node.crypto().self().identity(),
-            node.crypto()::sign,
-            clock,
-            GrpcLimits.DEFAULTS.capReceive(HeapLimits.ofThisProcess()::largestMessage).sizes());
-    client.start(new Queue());
   }
 
   /**
@@ -130,7 +108,7 @@ final class OrdererChecks implements AutoCloseable {
         .toList();
   }
 
-  private Optional<Finding> find(ChannelFile channel) throws InterruptedException {
+  private Optional<Finding> find(JoinBlock channel) throws InterruptedException {
     Optional<Running> running = running(channel);
     if (node.settings().delivery().leadership() != Leadership.NONE) {
       return check(channel, running);
@@ -142,7 +120,7 @@ final class OrdererChecks implements AutoCloseable {
    * Returns the node's state, or empty if it is not running on this machine or its admin API
    * requires TLS.
    */
-  private Optional<Running> running(ChannelFile channel) throws InterruptedException {
+  private Optional<Running> running(JoinBlock channel) throws InterruptedException {
     Optional<Endpoint> admin = admin().filter(Endpoint::isDialable);
     if (admin.isEmpty()) {
       return Optional.empty();
@@ -152,21 +130,19 @@ final class OrdererChecks implements AutoCloseable {
       return self.equals(client.get("/node").get("id"))
           ? Optional.of(
               new Running(
-                  client.ledger(channel.channel()), isInEffect(channel, client.get("/channels"))))
+                  client.ledger(channel.channel()),
+                  isInEffect(channel, new JsonObject(client.get("/channels")))))
           : Optional.empty();
     } catch (AdminException notRunning) {
       return Optional.empty();
     }
   }
 
-  private static boolean isInEffect(ChannelFile channel, Map<String, Object> state) {
-    return state.get("channels") instanceof List<?> channels
-        && channels.stream()
-            .anyMatch(one ->
-                one instanceof Map<?, ?> found
-                    && channel.channel().toString().equals(found.get("name"))
-                    && found.get("configuration") instanceof Number sequence
-                    && sequence.longValue() == channel.config().sequence());
+  private static boolean isInEffect(JoinBlock channel, JsonObject state) {
+    return state.objects("channels").stream()
+        .filter(found -> found.text("name").equals(channel.channel().toString()))
+        .anyMatch(found ->
+            found.text("configuration").equals(Long.toString(channel.config().sequence())));
   }
 
   /**
@@ -184,7 +160,7 @@ final class OrdererChecks implements AutoCloseable {
     };
   }
 
-  private Optional<Finding> checkFollower(ChannelFile channel, Running running)
+  private Optional<Finding> checkFollower(JoinBlock channel, Running running)
       throws InterruptedException {
     long next = running.ledger().height();
     if (!isOrdered(next, channel)) {
@@ -211,10 +187,10 @@ final class OrdererChecks implements AutoCloseable {
   }
 
   /** Returns whether the first reachable orderer has the given block. */
-  private boolean isOrdered(long number, ChannelFile channel) throws InterruptedException {
+  private boolean isOrdered(long number, JoinBlock channel) throws InterruptedException {
     List<Answer> all =
-        askUntil(channel, orderer -> ask(orderer, channel, number), answer -> answer.end() == null);
-    return !all.isEmpty() && !all.getLast().block().isEmpty();
+        askUntil(channel, orderer -> ask(orderer, channel, number), Block.class::isInstance);
+    return !all.isEmpty() && all.getLast() instanceof Block(Bytes header) && !header.isEmpty();
   }
 
   /**
@@ -222,7 +198,7 @@ final class OrdererChecks implements AutoCloseable {
    * isEnough}.
    */
   private <R> List<R> askUntil(
-      ChannelFile channel, ConcurrentChecks.Question<Orderer, R> question, Predicate<R> isEnough)
+      JoinBlock channel, ConcurrentChecks.Question<Orderer, R> question, Predicate<R> isEnough)
       throws InterruptedException {
     List<Orderer> orderers = orderersOf(channel);
     List<R> all = ConcurrentChecks.askUntil(orderers, question, isEnough);
@@ -231,7 +207,7 @@ final class OrdererChecks implements AutoCloseable {
     return all;
   }
 
-  private List<Orderer> orderersOf(ChannelFile channel) {
+  private List<Orderer> orderersOf(JoinBlock channel) {
     return ConfigBlocks.orderingService(channel.block())
         .map(node.settings().delivery()::overridden)
         .orElseThrow()
@@ -239,7 +215,7 @@ final class OrdererChecks implements AutoCloseable {
   }
 
   /** Checks that the node would receive and accept blocks if it were a leader. */
-  private Optional<Finding> check(ChannelFile channel, Optional<Running> running)
+  private Optional<Finding> check(JoinBlock channel, Optional<Running> running)
       throws InterruptedException {
     LedgerInfo end = startingPoint(channel, running);
     List<Optional<Finding>> all =
@@ -256,26 +232,30 @@ final class OrdererChecks implements AutoCloseable {
   }
 
   /** Returns the problem with an orderer, or empty if it sends blocks that the node accepts. */
-  private Optional<Finding> check(Orderer orderer, ChannelFile channel, LedgerInfo end)
+  private Optional<Finding> check(Orderer orderer, JoinBlock channel, LedgerInfo end)
       throws InterruptedException {
-    Answer answer = ask(orderer, channel, end.height());
-    if (answer.end() instanceof Failure(DeliveryEnd cause, String detail)) {
-      return Optional.of(
-          new Finding(problemFor(cause, detail), orderer.endpoint() + ": " + detail));
-    }
-    return rejection(channel, end, answer.block())
-        .map(reason ->
-            new Finding(
-                Problem.BLOCKS_REJECTED,
-                "%s: block %s: %s"
-                    .formatted(orderer.endpoint(), Long.toUnsignedString(end.height()), reason)));
+    return switch (ask(orderer, channel, end.height())) {
+      case Failure failure ->
+          Optional.of(
+              new Finding(problemFor(failure), orderer.endpoint() + ": " + failure.detail()));
+      case Block(Bytes header) ->
+          rejection(channel, end, header)
+              .map(reason ->
+                  new Finding(
+                      Problem.BLOCKS_REJECTED,
+                      "%s: block %s: %s"
+                          .formatted(
+                              orderer.endpoint(), Long.toUnsignedString(end.height()), reason)));
+    };
   }
 
-  private Problem problemFor(DeliveryEnd cause, String detail) {
-    if (TlsCertificate.isRefusedAsClient(node.settings().transport().security(), detail)) {
+  private Problem problemFor(Failure failure) {
+    if (TlsCertificate.isRefusedAsClient(node.settings().tls(), failure.tls())) {
       return Problem.CERTIFICATE_PURPOSE;
     }
-    return WITHOUT_ANSWER.contains(cause) ? Problem.ORDERERS_UNREACHABLE : Problem.ORDERERS_REFUSE;
+    return WITHOUT_ANSWER.contains(failure.cause())
+        ? Problem.ORDERERS_UNREACHABLE
+        : Problem.ORDERERS_REFUSE;
   }
 
   /**
@@ -283,12 +263,12 @@ final class OrdererChecks implements AutoCloseable {
    * configuration from the channel's block file, this position is the end of the node's ledger.
    * Otherwise, it is the position immediately after the block in that file.
    */
-  private static LedgerInfo startingPoint(ChannelFile channel, Optional<Running> running) {
-    BlockHeadline file = channel.headline();
-    return running
-        .filter(Running::hasFile)
-        .map(Running::ledger)
-        .orElseGet(() -> new LedgerInfo(file.number() + 1, file.hash(), file.number(), 0));
+  private LedgerInfo startingPoint(JoinBlock channel, Optional<Running> running) {
+    if (running.filter(Running::hasFile).isPresent()) {
+      return running.get().ledger();
+    }
+    long number = node.numberOf(channel);
+    return new LedgerInfo(number + 1, node.crypto().linkOf(channel.block()).hash(), number, 0);
   }
 
   /**
@@ -297,12 +277,11 @@ final class OrdererChecks implements AutoCloseable {
    *
    * @param header the block's header, or empty if the block does not exist yet
    */
-  private Optional<String> rejection(ChannelFile channel, LedgerInfo end, Bytes header) {
+  private Optional<String> rejection(JoinBlock channel, LedgerInfo end, Bytes header) {
     if (header.isEmpty()) {
       return Optional.empty();
     }
-    BlockLink link = node.crypto().linkOf(header);
-    if (link.isKnown() && !link.previousHash().equals(end.hash())) {
+    if (!node.crypto().linkOf(header).follows(end.height(), end.hash())) {
       return Optional.of("it does not extend the node's ledger");
     }
     return node.crypto().verifyHeader(channel.channel(), end.height(), header)
@@ -317,66 +296,49 @@ final class OrdererChecks implements AutoCloseable {
    *
    * @return a failure, or the requested block, which is empty if it does not exist yet
    */
-  private Answer ask(Orderer orderer, ChannelFile channel, long number)
-      throws InterruptedException {
-    long delivery = deliveries.incrementAndGet();
-    answers.put(delivery, new LinkedBlockingQueue<>());
-    try {
-      return ask(
-          delivery, orderer, new DeliverRequest(channel.channel(), number - 1, Content.HEADERS));
-    } finally {
-      client.cancel(delivery);
-      answers.remove(delivery);
+  private Answer ask(Orderer orderer, JoinBlock channel, long number) throws InterruptedException {
+    Answers answers = new Answers();
+    try (OrdererClient client = node.adapters().newOrdererClient()) {
+      client.start(answers);
+      client.deliver(
+          DELIVERY, orderer, new DeliverRequest(channel.channel(), number - 1, Content.HEADERS));
+      client.request(DELIVERY, 2);
+      Duration timeout =
+          node.settings().delivery().patience().connectTimeout().plus(RESPONSE_TIMEOUT);
+      return switch (answers.next(timeout)) {
+        case null ->
+            new Failure(
+                DeliveryEnd.LAGGING, "no response within " + timeout.toSeconds() + " s", null);
+        case Failure failure -> failure;
+        case Block preceding ->
+            answers.next(NEXT_BLOCK) instanceof Block block ? block : new Block(Bytes.EMPTY);
+      };
     }
   }
 
-  private Answer ask(long delivery, Orderer orderer, DeliverRequest request)
-      throws InterruptedException {
-    client.deliver(delivery, orderer, request);
-    client.request(delivery, 2);
-    Duration patience =
-        node.settings().delivery().patience().connectTimeout().plus(RESPONSE_TIMEOUT);
-    Answer before =
-        await(delivery, patience)
-            .orElseGet(() ->
-                Answer.failed(
-                    DeliveryEnd.LAGGING, "no response within " + patience.toSeconds() + " s"));
-    return before.end() == null
-        ? await(delivery, NEXT_BLOCK)
-            .filter(next -> next.end() == null)
-            .orElseGet(() -> new Answer(Bytes.EMPTY, null))
-        : before;
-  }
+  /** The pending answers of one delivery. */
+  private static final class Answers implements OrdererListener {
+    private final BlockingQueue<Answer> queue = new LinkedBlockingQueue<>();
+    private volatile @Nullable TlsFailure tls;
 
-  private Optional<Answer> await(long delivery, Duration patience) throws InterruptedException {
-    return Optional.ofNullable(
-        Objects.requireNonNull(answers.get(delivery))
-            .poll(patience.toMillis(), TimeUnit.MILLISECONDS));
-  }
-
-  @Override
-  public void close() {
-    client.close();
-    transports.close();
-  }
-
-  private final class Queue implements OrdererListener {
-    /** Queues an answer, or drops it if the request has already finished. */
-    private void add(long delivery, Answer answer) {
-      BlockingQueue<Answer> waiting = answers.get(delivery);
-      if (waiting != null) {
-        waiting.add(answer);
-      }
+    /** Returns the next answer, or null on timeout. */
+    @Nullable Answer next(Duration timeout) throws InterruptedException {
+      return queue.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     @Override
     public void received(long delivery, Bytes block) {
-      add(delivery, new Answer(block, null));
+      queue.add(new Block(block));
+    }
+
+    @Override
+    public void tlsFailed(long delivery, TlsFailure cause) {
+      tls = cause;
     }
 
     @Override
     public void ended(long delivery, DeliveryEnd cause, String detail) {
-      add(delivery, Answer.failed(cause, detail));
+      queue.add(new Failure(cause, detail, tls));
     }
   }
 }

@@ -3,8 +3,8 @@
 package dev.hearsay.cli.doctor;
 
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.grpc.TransportSecurity;
-import dev.hearsay.grpc.TransportSecurity.MutualTls;
+import dev.hearsay.domain.port.TlsFailure;
+import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.wire.HashFunction;
 import dev.hearsay.wire.der.PemFile;
 import dev.hearsay.wire.tls.FabricTrustManager;
@@ -21,12 +21,12 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A TLS certificate that was read from a file or presented by a server.
@@ -42,15 +42,6 @@ record TlsCertificate(List<X509Certificate> chain) {
 
   private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
   private static final String ANY_USAGE = "2.5.29.37.0";
-
-  /**
-   * Matches the errors for a rejected client certificate. Some libraries report an internal error
-   * if the certificate was issued for the wrong purpose.
-   */
-  private static final Pattern REFUSED =
-      Pattern.compile(
-          "does not accept this node's TLS certificate|aborted the handshake because of an internal"
-              + " error");
 
   /** Copies the list. */
   TlsCertificate {
@@ -182,23 +173,14 @@ record TlsCertificate(List<X509Certificate> chain) {
     return hasUsage(SERVER_AUTH);
   }
 
-  /** Returns whether this certificate is valid for client authentication. */
-  boolean isForClients() {
-    return hasUsage(CLIENT_AUTH);
-  }
-
   /**
    * Returns whether the remote side closed a TLS connection because this node presented a
    * server-only certificate.
-   *
-   * @param detail the transport's description of the failure
    */
-  static boolean isRefusedAsClient(TransportSecurity security, String detail) {
-    return REFUSED.matcher(detail).find()
-        && security instanceof MutualTls tls
-        && in(tls.client().certificate())
-            .filter(certificate -> !certificate.isForClients())
-            .isPresent();
+  static boolean isRefusedAsClient(@Nullable TlsCredentials tls, @Nullable TlsFailure failure) {
+    return (failure == TlsFailure.CERTIFICATE_REJECTED || failure == TlsFailure.REMOTE_ERROR)
+        && tls != null
+        && in(tls.clientCertificate()).filter(own -> !own.hasUsage(CLIENT_AUTH)).isPresent();
   }
 
   private boolean hasUsage(String usage) {

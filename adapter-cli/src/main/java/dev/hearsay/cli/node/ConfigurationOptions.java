@@ -2,8 +2,8 @@
 
 package dev.hearsay.cli.node;
 
+import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.cli.support.HomeDirectory;
-import dev.hearsay.ledger.ChannelFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -42,13 +42,14 @@ public final class ConfigurationOptions {
   }
 
   /** Reads the block file of each channel. */
-  public List<ChannelFile> channels() {
-    return channels.stream().map(ConfigurationOptions::channel).toList();
+  public List<JoinBlock> channels(NodeLauncher launcher) {
+    return channels.stream()
+        .map(argument -> launcher.readChannel("--channel", expanded(argument)))
+        .toList();
   }
 
-  private static ChannelFile channel(String argument) {
+  private static String expanded(String argument) {
     int file = argument.indexOf('=') + 1;
-    return ChannelFile.named(
-        "--channel", argument.substring(0, file) + HomeDirectory.expand(argument.substring(file)));
+    return argument.substring(0, file) + HomeDirectory.expand(argument.substring(file));
   }
 }

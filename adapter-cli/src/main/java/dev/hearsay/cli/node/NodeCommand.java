@@ -139,7 +139,7 @@ public final class NodeCommand implements Callable<Integer> {
 
   private NodeOptions options(CompletableFuture<Void> end) {
     return new NodeOptions(
-        configuration.channels(),
+        configuration.channels(launcher),
         blockLog,
         recording,
         tail ? List.of(new BlockTail(this::printBlock)) : List.of(),

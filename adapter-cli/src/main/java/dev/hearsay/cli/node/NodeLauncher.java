@@ -2,7 +2,7 @@
 package dev.hearsay.cli.node;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.application.commit.JoinBlock;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -19,6 +19,13 @@ public interface NodeLauncher {
    * @throws SetupException if the configuration is invalid
    */
   Definition read(Path configuration);
+
+  /**
+   * Reads the join block that an argument of the form {@code NAME=FILE} specifies.
+   *
+   * @throws SetupException if the file does not contain a configuration block of that channel
+   */
+  JoinBlock readChannel(String option, String argument);
 
   /** Waits briefly for pending log lines to be written before the process halts. */
   void flushLog();
@@ -37,7 +44,7 @@ public interface NodeLauncher {
      *
      * @throws RuntimeException in the same cases as {@link #start}
      */
-    NodePreview preview(List<ChannelFile> channels);
+    NodePreview preview(List<JoinBlock> channels);
 
     /**
      * Starts the node. When this method returns, the node is serving and has joined its channels.

@@ -3,8 +3,8 @@
 package dev.hearsay.cli.node;
 
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.ledger.ChannelFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *     waiting for an HSM at that point, startup is abandoned
  */
 public record NodeOptions(
-    List<ChannelFile> channels,
+    List<JoinBlock> channels,
     @Nullable Path blockLog,
     @Nullable Path recording,
     List<BlockTail> tails,
@@ -40,7 +40,7 @@ public record NodeOptions(
     channels = List.copyOf(channels);
     tails = List.copyOf(tails);
     Set<ChannelId> names = new TreeSet<>();
-    for (ChannelFile channel : channels) {
+    for (JoinBlock channel : channels) {
       if (!names.add(channel.channel())) {
         throw new SetupException(
             "--channel: %s is specified twice; specify one block per channel"
@@ -56,7 +56,7 @@ public record NodeOptions(
 
   /** Creates options for a process that is never told to stop. */
   public NodeOptions(
-      List<ChannelFile> channels,
+      List<JoinBlock> channels,
       @Nullable Path blockLog,
       @Nullable Path recording,
       List<BlockTail> tails) {
@@ -77,7 +77,7 @@ public record NodeOptions(
   }
 
   /** Returns options that only join the given channels, with no block log, recording or output. */
-  public static NodeOptions joining(List<ChannelFile> channels) {
-    return new NodeOptions(channels, null, null, List.of());
+  public static NodeOptions joining(List<? extends JoinBlock> channels) {
+    return new NodeOptions(List.copyOf(channels), null, null, List.of());
   }
 }

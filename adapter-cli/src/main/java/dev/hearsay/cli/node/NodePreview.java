@@ -1,11 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.cli.node;
 
-import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.id.PeerIdentity;
+import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.domain.port.OrdererClient;
+import dev.hearsay.domain.provider.TransportAdapter;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A node that has read all its files but is never started. It trusts the organizations of its
@@ -16,16 +23,48 @@ import java.util.List;
  * @param unusableBlocks one line for each stored or discovered join block that the node would skip
  * @param crypto the node's identity and its view of other identities
  * @param tlsRoots the PEM-encoded CAs whose TLS certificates the node accepts
- * @param adapters the adapters to close along with this preview
+ * @param adapters the node's other adapters, which are closed along with this preview
  */
 public record NodePreview(
     NodeProfile settings,
-    List<ChannelFile> channels,
+    List<JoinBlock> channels,
     List<String> unusableBlocks,
     MessageCryptoService crypto,
     List<Bytes> tlsRoots,
-    Closer adapters)
+    Adapters adapters)
     implements AutoCloseable {
+  /** The adapters that the node's configuration selects. Thread-safe. */
+  public interface Adapters extends AutoCloseable {
+    /** Returns the codec for gossip messages. */
+    MessageCodec codec();
+
+    /** Returns the parser for blocks. */
+    BlockFormat blockFormat();
+
+    /**
+     * Creates a transport for contacting peers, which the caller starts and closes. The transport
+     * does not listen on the node's address.
+     */
+    TransportAdapter newTransport();
+
+    /** Creates an orderer client, which the caller starts and closes. */
+    OrdererClient newOrdererClient();
+
+    /** Returns the organization that an identity claims, whether or not the node trusts it. */
+    Optional<OrgId> claimedOrg(PeerIdentity identity);
+
+    /** Returns the capability level that a channel needs to support the node's keys. */
+    ChannelLevel requiredLevel();
+
+    @Override
+    void close();
+  }
+
+  /** Returns the unsigned number of a channel's join block. */
+  public long numberOf(JoinBlock channel) {
+    return adapters.blockFormat().summarize(channel.block()).orElseThrow().number();
+  }
+
   @Override
   public void close() {
     adapters.close();

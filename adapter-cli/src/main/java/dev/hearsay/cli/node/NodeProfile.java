@@ -6,10 +6,11 @@ import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.NodeEndpoints;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.domain.id.OrgId;
-import dev.hearsay.grpc.GrpcOrdererSettings;
-import dev.hearsay.grpc.GrpcSettings;
+import dev.hearsay.domain.provider.TlsCredentials;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a node's configuration that {@code check} and {@code doctor} examine.
@@ -19,10 +20,13 @@ import java.util.List;
  * @param certificates the node's own certificates, excluding any that are unreadable
  * @param listen the address on which the node listens for peers
  * @param endpoints the node's own endpoints and its bootstrap peers
- * @param transportName the name of the transport adapter
- * @param transport the settings for connections to peers
+ * @param tls the TLS files, or null if TLS is off
+ * @param verifiesClients whether clients need a TLS certificate from a trusted CA
+ * @param dialTimeout how long the node waits for a connection to a peer
+ * @param maxMessageBytes the configured size limit for received messages
+ * @param pingInterval the interval of the keepalive pings that the node sends
+ * @param minPingInterval the shortest such interval that the node allows, or zero if it allows any
  * @param delivery whether and how the node fetches blocks from orderers
- * @param ordererTransport the settings for connections to orderers
  * @param admin the settings of the admin API
  */
 public record NodeProfile(
@@ -31,10 +35,13 @@ public record NodeProfile(
     List<LocalCertificate> certificates,
     ListenAddress listen,
     NodeEndpoints endpoints,
-    String transportName,
-    GrpcSettings transport,
+    @Nullable TlsCredentials tls,
+    boolean verifiesClients,
+    Duration dialTimeout,
+    int maxMessageBytes,
+    Duration pingInterval,
+    Duration minPingInterval,
     DeliveryClientSettings delivery,
-    GrpcOrdererSettings ordererTransport,
     AdminSettings admin) {
   /** Makes an unmodifiable copy of the list. */
   public NodeProfile {

@@ -33,8 +33,10 @@ import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.domain.provider.CryptoProvider;
 import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.domain.provider.TransientStoreProvider;
+import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.domain.provider.TransportProvider;
 import dev.hearsay.domain.routing.StrategyProvider;
+import dev.hearsay.grpc.GrpcComm;
 import dev.hearsay.grpc.GrpcSettings;
 import dev.hearsay.grpc.GrpcTransports;
 import dev.hearsay.grpc.Listen;
@@ -90,16 +92,16 @@ final class AdapterModules {
   }
 
   private ConfiguredNode node() {
-    return node(settings.listen().port());
+    return node(settings.listen().host(), settings.listen().port());
   }
 
-  private ConfiguredNode node(int port) {
+  private ConfiguredNode node(String host, int port) {
     PeerSettings.PrivateData privateData = settings.privateData();
     return new PluginContext(
         new OrgId(settings.msp().id()),
         settings.msp().folder(),
         settings.msp().keystore(),
-        settings.listen().host(),
+        host,
         port,
         credentials(),
         largestMessage(),
@@ -149,12 +151,30 @@ final class AdapterModules {
         .find("hearsay.transport", name);
   }
 
+  /**
+   * Returns a source of transports that only dial, for {@code hearsay doctor}. A plugin's transport
+   * has to listen somewhere, so it gets a free port on the loopback interface.
+   */
+  Supplier<TransportAdapter> dialers() {
+    return AdapterCatalog.of(
+                TransportProvider.class, plugin -> Plugins.create(plugin, node("127.0.0.1", 0)))
+            .or(
+                AdapterNames.DEFAULTS.transport(),
+                () ->
+                    TransportAdapter.of(
+                        new GrpcComm(grpc(new Listen.EmbeddersServer()), transports), () -> 0))
+            .find("hearsay.transport", settings.adapters().transport())
+        ::create;
+  }
+
   private IntFunction<Module> transportOf(TransportProvider plugin) {
-    return port -> new TransportAdapterModule(Plugins.create(plugin, node(port)));
+    return port ->
+        new TransportAdapterModule(Plugins.create(plugin, node(settings.listen().host(), port)));
   }
 
   private Module grpcTransport(int port) {
-    return new GrpcTransportModule(grpc(port), transports);
+    return new GrpcTransportModule(
+        grpc(new Listen.OwnServer(settings.listen().host(), port)), transports);
   }
 
   /**
@@ -164,10 +184,10 @@ final class AdapterModules {
     return new GrpcOrdererModule(settings.ordererTransport(), transports);
   }
 
-  private GrpcSettings grpc(int port) {
+  private GrpcSettings grpc(Listen listen) {
     GrpcSettings configured = settings.transport();
     return new GrpcSettings(
-        new Listen.OwnServer(settings.listen().host(), port),
+        listen,
         configured.security(),
         configured.timeouts(),
         configured.keepalive(),

@@ -4,6 +4,7 @@ package dev.hearsay.bootstrap.node;
 import dev.hearsay.application.admin.HttpAddress;
 import dev.hearsay.application.admin.HttpSecurity;
 import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
@@ -16,10 +17,15 @@ import dev.hearsay.cli.node.NodeProfile;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.provider.TlsCredentials;
+import dev.hearsay.grpc.GrpcSettings;
+import dev.hearsay.grpc.TransportSecurity;
+import dev.hearsay.grpc.TransportSecurity.MutualTls;
 import dev.hearsay.http.operations.OperationsTls;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -43,6 +49,11 @@ public final class CoreYamlLauncher implements NodeLauncher {
   }
 
   @Override
+  public JoinBlock readChannel(String option, String argument) {
+    return ChannelFile.named(option, argument);
+  }
+
+  @Override
   public void flushLog() {
     LogLibrary.flush();
   }
@@ -61,21 +72,39 @@ public final class CoreYamlLauncher implements NodeLauncher {
 
     @Override
     public NodeProfile profile() {
+      GrpcSettings transport = settings.transport();
+      MutualTls tls = transport.security() instanceof MutualTls files ? files : null;
+      // Other transports ignore peer.keepalive.
+      boolean isGrpc =
+          settings
+              .adapters()
+              .transport()
+              .equalsIgnoreCase(PeerSettings.AdapterNames.DEFAULTS.transport());
       return new NodeProfile(
           new OrgId(settings.msp().id()),
           settings.msp().folder(),
           new CredentialFiles(settings).ownCertificates(),
           settings.listen(),
           settings.endpoints(),
-          settings.adapters().transport(),
-          settings.transport(),
+          tls == null
+              ? null
+              : new TlsCredentials(
+                  tls.server().certificate(),
+                  tls.server().key(),
+                  tls.client().certificate(),
+                  tls.client().key(),
+                  tls.roots()),
+          tls != null && tls.clientAuth() instanceof TransportSecurity.ClientAuth.Required,
+          transport.timeouts().dial(),
+          transport.limits().sizes().receive(),
+          transport.keepalive().clientInterval(),
+          isGrpc ? transport.keepalive().minInterval() : Duration.ZERO,
           settings.delivery(),
-          settings.ordererTransport(),
           settings.admin());
     }
 
     @Override
-    public NodePreview preview(List<ChannelFile> channels) {
+    public NodePreview preview(List<JoinBlock> channels) {
       NodeOptions options = NodeOptions.joining(channels);
       Closer closer = new Closer();
       try {
@@ -96,7 +125,13 @@ public final class CoreYamlLauncher implements NodeLauncher {
           checkFiles(settings.admin().security());
         }
         return new NodePreview(
-            profile(), joined.files(), unusable, ports.crypto(), List.copyOf(tlsRoots), closer);
+            profile(),
+            joined.files(),
+            unusable,
+            ports.crypto(),
+            List.copyOf(tlsRoots),
+            new PreviewedAdapters(
+                node.injector(), factory.adapters().dialers(), settings.msp().folder(), closer));
       } catch (RuntimeException e) {
         closer.close();
         throw e;

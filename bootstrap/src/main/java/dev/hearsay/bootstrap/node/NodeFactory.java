@@ -148,6 +148,11 @@ final class NodeFactory implements AutoCloseable {
         : LedgerModule.none();
   }
 
+  /** Returns the configured adapters. */
+  AdapterModules adapters() {
+    return adapters;
+  }
+
   /** Returns the event feed that all nodes share. */
   EventFeed events() {
     return events;
@@ -211,10 +216,18 @@ final class NodeFactory implements AutoCloseable {
     private final NodeStartup startup;
     private final TransportAdapter transport;
 
+    private final Injector injector;
+
     private Prepared(Injector injector) {
+      this.injector = injector;
       this.assembled = injector.getInstance(AssembledNode.class);
       this.startup = injector.getInstance(NodeStartup.class);
       this.transport = injector.getInstance(TransportAdapter.class);
+    }
+
+    /** Returns the injector that created the adapters. */
+    Injector injector() {
+      return injector;
     }
 
     /** Returns the adapters of the gossip node. */

@@ -65,7 +65,7 @@ final class PreviewedChannels implements ChannelHost {
   }
 
   /** Returns the channels that the node would join. All of their blocks come from files. */
-  List<ChannelFile> files() {
-    return channels.values().stream().map(ChannelFile.class::cast).toList();
+  List<JoinBlock> files() {
+    return List.copyOf(channels.values());
   }
 }

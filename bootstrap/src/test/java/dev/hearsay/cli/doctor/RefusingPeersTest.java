@@ -3,7 +3,9 @@
 package dev.hearsay.cli.doctor;
 
 import dev.hearsay.bootstrap.node.NodeFolder;
+import dev.hearsay.bootstrap.node.NodeProcess;
 import dev.hearsay.bootstrap.node.RenewedFiles;
+import dev.hearsay.bootstrap.node.StartedNode;
 import dev.hearsay.bootstrap.node.StubOrderer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The mistakes because of which a peer and the node refuse each other. */
 @Tag("slow")
@@ -48,6 +52,28 @@ class RefusingPeersTest {
     network
         .examine(Clock.systemUTC())
         .assertFound(Problem.CLIENT_CERTIFICATE_REFUSED, network.second().text());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"tcp", "websocket"})
+  void contactsPeersThroughTheConfiguredTransport(String transport) {
+    NodeFolder folder =
+        network
+            .folder()
+            .with("hearsay.transport", transport)
+            .without("peer.gossip.externalEndpoint");
+    Path second = folder.configureSecondPeer().write("second.yaml");
+    String address = folder.value("peer.gossip.endpoint");
+    folder.configureFirstPeer().with("peer.gossip.bootstrap", address);
+    network.examine(Clock.systemUTC()).assertFound(Problem.PEER_UNREACHABLE, address);
+
+    try (NodeProcess _ = StartedNode.of(second, ownChannel())) {
+      network.examine(Clock.systemUTC()).assertHealthy();
+
+      Path otherTls = folder.secondOrgPeer().tlsFolder();
+      folder.with("peer.tls.rootcert.file", otherTls.resolve("ca.crt").toString());
+      network.examine(Clock.systemUTC()).assertFound(Problem.TLS_ROOTS_MISSING, address);
+    }
   }
 
   @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.port;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Rejection;
@@ -42,6 +43,13 @@ public interface CommListener {
 
   /** Reports that the link is writable again after {@link Comm#write} returned false. */
   void writable(LinkId link);
+
+  /**
+   * Reports that a link is about to go down because of TLS. This report is optional. It makes the
+   * diagnoses of {@code hearsay doctor} more precise.
+   */
+  @InternalApi
+  default void tlsFailed(LinkId link, TlsFailure cause) {}
 
   /**
    * Reports that a link has closed or a dial has failed.

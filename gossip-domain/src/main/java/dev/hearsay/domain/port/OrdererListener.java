@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.port;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 
 /**
@@ -21,6 +22,12 @@ public interface OrdererListener {
    * for a link. Without these reports, an orderer that is sending a large block seems to be silent.
    */
   default void receiving(long delivery, int bytes) {}
+
+  /**
+   * Reports that a delivery is about to end because of TLS, like {@link CommListener#tlsFailed}.
+   */
+  @InternalApi
+  default void tlsFailed(long delivery, TlsFailure cause) {}
 
   /**
    * Reports that a delivery has ended or failed to start. Called once per delivery, unless the

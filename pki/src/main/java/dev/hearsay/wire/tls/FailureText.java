@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire.tls;
 
+import dev.hearsay.domain.port.TlsFailure;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** A formatter that describes connection failures, especially TLS failures, for the log. */
 public final class FailureText {
@@ -51,6 +54,20 @@ public final class FailureText {
     Throwable root = root(cause);
     String message = root.getMessage();
     return message == null ? root.getClass().getSimpleName() : explained(message);
+  }
+
+  /** Classifies a failure, or returns empty if there is none or it is not a known TLS failure. */
+  public static Optional<TlsFailure> tlsFailure(@Nullable Throwable failure) {
+    String message = failure == null ? "" : String.valueOf(root(failure).getMessage());
+    if (UNKNOWN_AUTHORITY.matcher(message).find()) {
+      return Optional.of(TlsFailure.UNTRUSTED_CERTIFICATE);
+    }
+    if (INTERNAL_ERROR.matcher(message).find()) {
+      return Optional.of(TlsFailure.REMOTE_ERROR);
+    }
+    return CERTIFICATE_REFUSED.matcher(message).find()
+        ? Optional.of(TlsFailure.CERTIFICATE_REJECTED)
+        : Optional.empty();
   }
 
   static Throwable root(Throwable cause) {
