@@ -4,7 +4,6 @@ package dev.hearsay.cli.channel;
 
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.cli.client.AdminClient;
-import dev.hearsay.cli.client.AdminException;
 import dev.hearsay.cli.client.AdminOptions;
 import dev.hearsay.cli.generate.BlockFiles;
 import dev.hearsay.cli.support.ExitCodes;
@@ -55,8 +54,6 @@ public final class ChannelJoinCommand implements Callable<Integer> {
           };
       spec.commandLine().getOut().println(start.channel() + ": " + outcome);
       return ExitCodes.GOAL_MET;
-    } catch (AdminException e) {
-      return e.report(spec.commandLine().getErr());
     }
   }
 }

@@ -4,7 +4,6 @@ package dev.hearsay.cli.channel;
 
 import dev.hearsay.application.log.PrintableText;
 import dev.hearsay.cli.client.AdminClient;
-import dev.hearsay.cli.client.AdminException;
 import dev.hearsay.cli.client.AdminOptions;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.domain.id.ChannelId;
@@ -45,8 +44,6 @@ public final class ChannelLeaveCommand implements Callable<Integer> {
       String outcome = client.leave(channel) ? "left; its stored data is kept" : "already left";
       spec.commandLine().getOut().println(channel + ": " + outcome);
       return ExitCodes.GOAL_MET;
-    } catch (AdminException e) {
-      return e.report(spec.commandLine().getErr());
     }
   }
 }

@@ -49,6 +49,8 @@ import org.jspecify.annotations.Nullable;
 /** A client for the admin API of a running node. */
 public final class AdminClient implements AutoCloseable {
   private static final String DATA = "data: ";
+  private static final String CHECK_ADDRESS =
+      "; pass the hearsay.adminAddress of a running node to --admin";
   private static final Set<String> WILDCARD_HOSTS = Set.of("0.0.0.0", "::");
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
@@ -211,11 +213,7 @@ public final class AdminClient implements AutoCloseable {
    * @throws AdminException if the node does not respond or rejects the block
    */
   public void publish(ChannelId channel, Bytes block) throws InterruptedException {
-    var ignored =
-        send(
-            request("/channels/" + channel + "/blocks")
-                .POST(BodyPublishers.ofByteArray(block.toArray()))
-                .build());
+    var ignored = send(request("/channels/" + channel + "/blocks").POST(body(block)).build());
   }
 
   /**
@@ -226,11 +224,7 @@ public final class AdminClient implements AutoCloseable {
   public JoinOutcome join(ChannelId channel, Bytes block) throws InterruptedException {
     // Check access first, because a server that refuses a large request resets the connection.
     var ignored = get("/node");
-    Map<String, Object> json =
-        send(
-            request("/channels/" + channel)
-                .PUT(BodyPublishers.ofByteArray(block.toArray()))
-                .build());
+    Map<String, Object> json = send(request("/channels/" + channel).PUT(body(block)).build());
     if (!flag(json, "member")) {
       return JoinOutcome.AWAITING_ADMISSION;
     }
@@ -245,6 +239,10 @@ public final class AdminClient implements AutoCloseable {
    */
   public boolean leave(ChannelId channel) throws InterruptedException {
     return flag(send(request("/channels/" + channel).DELETE().build()), "changed");
+  }
+
+  private static HttpRequest.BodyPublisher body(Bytes block) {
+    return BodyPublishers.ofByteArray(block.toArray());
   }
 
   private boolean flag(Map<String, Object> response, String name) {
@@ -315,10 +313,7 @@ public final class AdminClient implements AutoCloseable {
   }
 
   private AdminException noResponse(Exception cause) {
-    return new AdminException.Unavailable(
-        "no node responds at %s; pass the hearsay.adminAddress of a running node to --admin"
-            .formatted(node),
-        cause);
+    return new AdminException.Unavailable("no node responds at " + node + CHECK_ADDRESS, cause);
   }
 
   private AdminException timedOut(Duration timeout, Exception cause) {
@@ -329,16 +324,13 @@ public final class AdminClient implements AutoCloseable {
 
   private AdminException tooLong(ProtocolException cause) {
     return new AdminException(
-        "%s is not a node: it responded with %s; pass the hearsay.adminAddress of a running node to --admin"
-            .formatted(node, cause.getMessage()),
-        cause);
+        node + " is not a node: it responded with " + cause.getMessage() + CHECK_ADDRESS, cause);
   }
 
   private AdminException malformed(IllegalArgumentException cause) {
+    String reason = PrintableText.of(String.valueOf(cause.getMessage()));
     return new AdminException(
-        "%s sent a malformed response (%s); pass the hearsay.adminAddress of a running node to --admin"
-            .formatted(node, PrintableText.of(String.valueOf(cause.getMessage()))),
-        cause);
+        node + " sent a malformed response (" + reason + ")" + CHECK_ADDRESS, cause);
   }
 
   private Map<String, Object> parse(String json) {

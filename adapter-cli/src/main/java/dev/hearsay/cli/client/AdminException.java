@@ -3,12 +3,12 @@
 package dev.hearsay.cli.client;
 
 import dev.hearsay.cli.support.ExitCodes;
-import java.io.PrintWriter;
+import picocli.CommandLine.IExitCodeGenerator;
 
 /**
  * Thrown when a request to a node fails. The message is a single line intended for the operator.
  */
-public class AdminException extends RuntimeException {
+public class AdminException extends RuntimeException implements IExitCodeGenerator {
   private static final long serialVersionUID = 1L;
 
   AdminException(String line) {
@@ -19,13 +19,8 @@ public class AdminException extends RuntimeException {
     super(line, cause);
   }
 
-  /**
-   * Prints the message.
-   *
-   * @return the command's exit code
-   */
-  public int report(PrintWriter err) {
-    err.println("hearsay: " + getMessage());
+  @Override
+  public int getExitCode() {
     return ExitCodes.GOAL_MISSED;
   }
 

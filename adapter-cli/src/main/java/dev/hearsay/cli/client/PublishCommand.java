@@ -133,8 +133,6 @@ public final class PublishCommand implements Callable<Integer> {
               .toList();
       publish(name, workload, targets);
       return ExitCodes.GOAL_MET;
-    } catch (AdminException e) {
-      return e.report(spec.commandLine().getErr());
     }
   }
 

@@ -12,6 +12,7 @@ import dev.hearsay.cli.node.NodeProfile;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.port.MessageCryptoService;
 import java.io.PrintWriter;
@@ -57,14 +58,12 @@ public final class CheckCommand implements Callable<Integer> {
   private static void print(NodePreview node, PrintWriter out) {
     NodeProfile settings = node.settings();
     line(out, "node", name(node.crypto()));
-    line(out, "listens at", settings.listen().toString());
+    line(out, "listens at", settings.listen());
     line(out, "admin", describe(settings.admin().address()));
     line(out, "endpoint", settings.endpoints().internal().text());
-    line(
-        out,
-        "external",
-        orNone(settings.endpoints().external(), "none: hidden from other organizations"));
-    line(out, "bootstrap", joined(settings.endpoints().bootstrap(), "none"));
+    Endpoint external = settings.endpoints().external();
+    line(out, "external", external.isNone() ? "none: hidden from other organizations" : external);
+    line(out, "bootstrap", joined(settings.endpoints().bootstrap()));
     line(out, "TLS", describeTls(settings));
     for (LocalCertificate certificate : settings.certificates()) {
       line(
@@ -81,7 +80,7 @@ public final class CheckCommand implements Callable<Integer> {
     }
   }
 
-  private static void line(PrintWriter out, String subject, String text) {
+  private static void line(PrintWriter out, String subject, Object text) {
     out.println("%-12s %s".formatted(subject, text));
   }
 
@@ -92,14 +91,10 @@ public final class CheckCommand implements Callable<Integer> {
         .formatted(crypto.nameOf(self.pkiId()).orElse("unnamed"), self.org(), self.pkiId());
   }
 
-  private static String orNone(Endpoint endpoint, String none) {
-    return endpoint.isNone() ? none : endpoint.text();
-  }
-
-  private static String joined(List<Endpoint> endpoints, String none) {
-    return endpoints.isEmpty()
-        ? none
-        : endpoints.stream().map(Endpoint::text).collect(Collectors.joining(", "));
+  private static String joined(List<?> items) {
+    return items.isEmpty()
+        ? "none"
+        : items.stream().map(String::valueOf).collect(Collectors.joining(", "));
   }
 
   private static String describe(HttpAddress address) {
@@ -118,13 +113,9 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   private static String describe(JoinBlock channel, long number) {
+    List<OrgId> members =
+        channel.config().applicationOrgs().stream().map(Organization::org).toList();
     return "%s, from block %s, with members %s"
-        .formatted(
-            channel.channel(),
-            Long.toUnsignedString(number),
-            channel.config().applicationOrgs().stream()
-                .map(Organization::org)
-                .map(String::valueOf)
-                .collect(Collectors.joining(", ")));
+        .formatted(channel.channel(), Long.toUnsignedString(number), joined(members));
   }
 }

@@ -74,11 +74,11 @@ public final class DoctorCommand implements Callable<Integer> {
    */
   private record Result(
       String node, Listing listing, List<String> contacts, List<Finding> findings) {
-    Map<String, @Nullable Object> toJson(Optional<String> javaFaults) {
+    Map<String, @Nullable Object> toJson(Optional<String> jdkBugs) {
       Map<String, @Nullable Object> fields = new LinkedHashMap<>();
       fields.put("contacts", contacts);
       fields.put("listedInServiceDiscovery", listing == Listing.LISTED);
-      javaFaults.ifPresent(faults -> fields.put("javaFaults", faults));
+      jdkBugs.ifPresent(bugs -> fields.put("javaFaults", bugs));
       fields.put("findings", findings.stream().map(Finding::toJson).toList());
       return fields;
     }
@@ -96,9 +96,9 @@ public final class DoctorCommand implements Callable<Integer> {
     NodeLauncher.Definition definition =
         options.read(launcher, spec.commandLine().getErr()::println);
     Result result = examine(definition, options.channels(launcher));
-    Optional<String> javaFaults = JdkBugs.describe(java);
-    print(result, javaFaults, OutputTarget.report(spec.commandLine(), target));
-    target.writeJson(result.toJson(javaFaults), spec.commandLine().getOut());
+    Optional<String> jdkBugs = JdkBugs.describe(java);
+    print(result, jdkBugs, OutputTarget.report(spec.commandLine(), target));
+    target.writeJson(result.toJson(jdkBugs), spec.commandLine().getOut());
     return result.findings().isEmpty() ? ExitCodes.GOAL_MET : ExitCodes.GOAL_MISSED;
   }
 
@@ -138,7 +138,7 @@ public final class DoctorCommand implements Callable<Integer> {
    * Prints the result. JDK bugs and the node's listing are reported but do not affect the exit
    * code, because they are not configuration problems.
    */
-  private static void print(Result result, Optional<String> javaFaults, PrintWriter out) {
+  private static void print(Result result, Optional<String> jdkBugs, PrintWriter out) {
     int count = result.findings().size();
     out.println(
         result.node()
@@ -149,7 +149,7 @@ public final class DoctorCommand implements Callable<Integer> {
         "contacted: "
             + (result.contacts().isEmpty() ? "none" : String.join(", ", result.contacts())));
     out.println("service discovery: " + result.listing().description());
-    javaFaults.ifPresent(faults -> out.println("update Java: " + faults));
+    jdkBugs.ifPresent(bugs -> out.println("update Java: " + bugs));
     for (Finding finding : result.findings()) {
       out.println();
       out.println(finding.problem().key());

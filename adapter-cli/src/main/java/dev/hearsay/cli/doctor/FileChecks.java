@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -97,14 +98,7 @@ final class FileChecks {
     checkCrypto(node.crypto());
     checkKeepalive();
     Optional<TlsCertificate> server = tls().flatMap(tls -> TlsCertificate.in(tls.certificate()));
-    server.ifPresent(this::checkHosts);
-    server
-        .filter(certificate -> !certificate.isForServers())
-        .ifPresent(certificate ->
-            add(
-                Problem.CERTIFICATE_PURPOSE,
-                "the node's TLS certificate is not valid for server authentication: "
-                    + certificate));
+    server.ifPresent(this::checkServerCertificate);
     node.unusableBlocks().forEach(reason -> add(Problem.JOIN_BLOCK_UNUSABLE, reason));
     for (JoinBlock channel : node.channels()) {
       ConfigBlocks.creationTime(channel.block())
@@ -116,25 +110,25 @@ final class FileChecks {
         server
             .filter(certificate -> !now.isAfter(certificate.end()) && certificate.isForServers())
             .ifPresent(certificate -> checkTlsRoots(channel.config(), certificate));
-      } else if (channel.config().applicationOrgs().stream()
-          .noneMatch(org -> org.org().equals(own()))) {
-        add(
-            Problem.OTHER_CONFIGURATION,
-            "%s does not list %s, so the node can join only if a later block adds the organization"
-                .formatted(channel.source(), own()));
-      } else if (node.adapters().requiredLevel().compareTo(channel.config().rules().level()) > 0) {
-        add(
-            Problem.OTHER_CONFIGURATION,
-            "%s does not accept this node's certificate: its key is Ed25519, which requires the channel capability V3_0"
-                .formatted(channel.source()));
       } else {
         add(
             Problem.OTHER_CONFIGURATION,
-            ("%s does not accept this node's certificate: the CAs that it lists for %s differ from"
-                    + " the CAs in %s, or the organization's peers do not have read access")
-                .formatted(channel.source(), own(), settings.mspFolder()));
+            channel.source() + " " + whyNotMember(channel.config(), node));
       }
     }
+  }
+
+  private String whyNotMember(ChannelConfig channel, NodePreview node) {
+    if (channel.applicationOrgs().stream().noneMatch(org -> org.org().equals(own()))) {
+      return "does not list %s, so the node can join only if a later block adds the organization"
+          .formatted(own());
+    }
+    if (node.adapters().requiredLevel().compareTo(channel.rules().level()) > 0) {
+      return "does not accept this node's certificate: its key is Ed25519, which requires the"
+                 + " channel capability V3_0";
+    }
+    return "does not accept this node's certificate: the CAs that it lists for %s differ from the CAs in %s, or the organization's peers do not have read access"
+        .formatted(own(), settings.mspFolder());
   }
 
   private void checkBlockSize(ChannelId channel, long allowedBytes) {
@@ -173,17 +167,22 @@ final class FileChecks {
     }
   }
 
-  private void checkHosts(TlsCertificate server) {
+  private void checkServerCertificate(TlsCertificate server) {
     NodeEndpoints endpoints = settings.endpoints();
-    List.of(endpoints.internal(), endpoints.external()).stream()
-        .filter(Endpoint::isDialable)
-        .filter(endpoint -> !server.isFor(endpoint.host()))
-        .distinct()
-        .forEach(endpoint ->
-            add(
-                Problem.ENDPOINT_NOT_IN_CERTIFICATE,
-                "the node's endpoint is %s, but its TLS certificate is for %s"
-                    .formatted(endpoint, server.hosts())));
+    for (Endpoint endpoint :
+        new LinkedHashSet<>(List.of(endpoints.internal(), endpoints.external()))) {
+      if (endpoint.isDialable() && !server.isFor(endpoint.host())) {
+        add(
+            Problem.ENDPOINT_NOT_IN_CERTIFICATE,
+            "the node's endpoint is %s, but its TLS certificate is for %s"
+                .formatted(endpoint, server.hosts()));
+      }
+    }
+    if (!server.isForServers()) {
+      add(
+          Problem.CERTIFICATE_PURPOSE,
+          "the node's TLS certificate is not valid for server authentication: " + server);
+    }
   }
 
   private OrgId own() {

@@ -8,6 +8,7 @@ import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.cli.doctor.PeerDiagnosis.Contact;
 import dev.hearsay.cli.node.NodePreview;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import java.io.IOException;
@@ -23,7 +24,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -90,7 +90,9 @@ final class PeerChecks {
         for (Endpoint endpoint : org.anchors()) {
           if (!own.contains(endpoint) && mayContact(org.org())) {
             visits.add(
-                new Visit(endpoint, contact -> checkAnchor(channel, org.org(), endpoint, contact)));
+                new Visit(
+                    endpoint,
+                    contact -> checkAnchor(channel.channel(), org.org(), endpoint, contact)));
           }
         }
       }
@@ -149,27 +151,24 @@ final class PeerChecks {
   }
 
   private void checkBootstrap(Endpoint endpoint, Contact contact) {
-    Optional<OrgId> other = contact.otherThan(org());
-    if (other.isPresent()) {
+    if (contact.isOutside(org())) {
       add(
           Problem.BOOTSTRAP_PEER_OF_ANOTHER_ORGANIZATION,
           "the bootstrap peer %s belongs to %s, but this node belongs to %s"
-              .formatted(endpoint, other.get(), org()));
+              .formatted(endpoint, contact.org(), org()));
     } else {
       report(endpoint, "bootstrap peer", contact);
     }
   }
 
-  private void checkAnchor(JoinBlock channel, OrgId declared, Endpoint endpoint, Contact contact) {
-    Optional<OrgId> other = contact.otherThan(declared);
-    if (other.isPresent()) {
+  private void checkAnchor(ChannelId channel, OrgId declared, Endpoint endpoint, Contact contact) {
+    if (contact.isOutside(declared)) {
       add(
           Problem.ANCHOR_PEER_OF_ANOTHER_ORGANIZATION,
           "channel %s lists %s as an anchor peer of %s, but it belongs to %s"
-              .formatted(channel.channel(), endpoint, declared, other.get()));
+              .formatted(channel, endpoint, declared, contact.org()));
     } else {
-      String role = "anchor peer of %s in %s".formatted(declared, channel.channel());
-      report(endpoint, role, contact);
+      report(endpoint, "anchor peer of %s in %s".formatted(declared, channel), contact);
     }
   }
 

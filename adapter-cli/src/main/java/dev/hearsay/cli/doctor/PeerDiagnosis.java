@@ -50,9 +50,9 @@ final class PeerDiagnosis {
    *     address is the expected one
    */
   record Contact(@Nullable OrgId org, boolean isSelf, @Nullable Finding finding) {
-    /** Returns the peer's organization if it differs from the expected organization. */
-    Optional<OrgId> otherThan(OrgId expected) {
-      return Optional.ofNullable(org).filter(claimed -> !claimed.equals(expected));
+    /** Returns whether a peer identified itself as a member of another organization. */
+    boolean isOutside(OrgId expected) {
+      return org != null && !org.equals(expected);
     }
   }
 

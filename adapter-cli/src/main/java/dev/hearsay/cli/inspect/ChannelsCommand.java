@@ -7,6 +7,7 @@ import dev.hearsay.cli.client.JsonObject;
 import dev.hearsay.cli.support.TextTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
@@ -34,54 +35,43 @@ public final class ChannelsCommand extends StateCommand {
         role = role(peer.text("id").equals(leader));
         table.add(name, peer.text("name"), peer.shortId(), peer.text("height"), role);
       }
-      add(sentences, "%s is stored starting at block %s", name, channel.text("firstBlock"));
-      String remaining = channel.text("backfillRemaining");
-      add(
-          sentences,
-          "%s is being backfilled: %s to go",
-          name,
-          remaining.equals("0") ? "" : remaining);
-      add(
-          sentences,
-          "%s cannot be backfilled right now: %s",
-          name,
-          channel.text("backfillProblem"));
-      if (channel.text("member").equals("false")) {
-        add(
-            sentences,
-            "%s does not include this node's organization at height %s; the node is waiting for a"
-                + " block that adds it",
-            name,
-            channel.text("height"));
-      }
-      add(
-          sentences,
-          "%s has its latest configuration in block %s",
-          name,
-          channel.text("lastConfig"));
-      add(sentences, "%s receives its blocks from orderer %s", name, channel.text("orderer"));
-      add(
-          sentences,
-          "%s receives no blocks from orderers: %s; run 'hearsay doctor' for advice",
-          name,
-          channel.text("ordererProblem"));
-      add(sentences, "%s is waiting: %s", name, channel.text("waiting"));
-      add(sentences, "%s has stopped: %s", name, channel.text("stopped"));
+      sentences.addAll(describe(channel));
     }
-    state
-        .objects("stalls")
-        .forEach(stall -> sentences.add(PrintableText.of(stall.text("message"))));
-    return Stream.concat(table.lines().stream(), sentences.stream()).toList();
+    state.objects("stalls").forEach(stall -> sentences.add(stall.text("message")));
+    return Stream.concat(table.lines().stream(), sentences.stream().map(PrintableText::of))
+        .toList();
   }
 
   private static String role(boolean isLeader) {
     return isLeader ? "leader" : "";
   }
 
-  /** Adds a sentence that describes a value reported by the node, unless the value is empty. */
-  private static void add(List<String> sentences, String form, String channel, String fact) {
-    if (!fact.isEmpty()) {
-      sentences.add(PrintableText.of(form.formatted(channel, fact)));
+  /** Returns a sentence for each value that the node reports about a channel. */
+  private static List<String> describe(JsonObject channel) {
+    List<String> sentences = new ArrayList<>();
+    BiConsumer<String, String> add =
+        (format, field) -> {
+          if (!channel.text(field).isEmpty()) {
+            sentences.add(channel.text("name") + " " + format.formatted(channel.text(field)));
+          }
+        };
+    add.accept("is stored starting at block %s", "firstBlock");
+    if (!channel.text("backfillRemaining").equals("0")) {
+      add.accept("is being backfilled: %s to go", "backfillRemaining");
     }
+    add.accept("cannot be backfilled right now: %s", "backfillProblem");
+    if (channel.text("member").equals("false")) {
+      add.accept(
+          "does not include this node's organization at height %s; the node is waiting for a block"
+              + " that adds it",
+          "height");
+    }
+    add.accept("has its latest configuration in block %s", "lastConfig");
+    add.accept("receives its blocks from orderer %s", "orderer");
+    add.accept(
+        "receives no blocks from orderers: %s; run 'hearsay doctor' for advice", "ordererProblem");
+    add.accept("is waiting: %s", "waiting");
+    add.accept("has stopped: %s", "stopped");
+    return sentences;
   }
 }

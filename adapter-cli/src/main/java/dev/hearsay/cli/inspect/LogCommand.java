@@ -3,7 +3,6 @@
 package dev.hearsay.cli.inspect;
 
 import dev.hearsay.cli.client.AdminClient;
-import dev.hearsay.cli.client.AdminException;
 import dev.hearsay.cli.client.AdminOptions;
 import dev.hearsay.cli.client.JsonObject;
 import dev.hearsay.cli.support.ExitCodes;
@@ -42,8 +41,6 @@ public final class LogCommand implements Callable<Integer> {
       }
       spec.commandLine().getOut().println(new JsonObject(client.get("/logspec")).text("spec"));
       return ExitCodes.GOAL_MET;
-    } catch (AdminException e) {
-      return e.report(spec.commandLine().getErr());
     }
   }
 }

@@ -83,8 +83,6 @@ public final class MapCommand implements Callable<Integer> {
       return ExitCodes.GOAL_MET;
     } catch (InterruptedException stopped) {
       return ExitCodes.GOAL_MET;
-    } catch (AdminException e) {
-      return e.report(spec.commandLine().getErr());
     }
   }
 

@@ -3,7 +3,6 @@
 package dev.hearsay.cli.inspect;
 
 import dev.hearsay.cli.client.AdminClient;
-import dev.hearsay.cli.client.AdminException;
 import dev.hearsay.cli.client.AdminOptions;
 import dev.hearsay.cli.client.JsonObject;
 import dev.hearsay.cli.support.ExitCodes;
@@ -51,8 +50,6 @@ abstract class StateCommand implements Callable<Integer> {
         target.writeJson(new LinkedHashMap<>(state), spec.commandLine().getOut());
       }
       return ExitCodes.GOAL_MET;
-    } catch (AdminException e) {
-      return e.report(spec.commandLine().getErr());
     }
   }
 }

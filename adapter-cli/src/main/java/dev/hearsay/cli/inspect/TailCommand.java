@@ -4,7 +4,6 @@ package dev.hearsay.cli.inspect;
 
 import dev.hearsay.application.log.PrintableText;
 import dev.hearsay.cli.client.AdminClient;
-import dev.hearsay.cli.client.AdminException;
 import dev.hearsay.cli.client.AdminOptions;
 import dev.hearsay.cli.client.JsonObject;
 import dev.hearsay.cli.support.ExitCodes;
@@ -52,8 +51,6 @@ public final class TailCommand implements Callable<Integer> {
       }
     } catch (InterruptedException stopped) {
       return ExitCodes.GOAL_MET;
-    } catch (AdminException e) {
-      return e.report(spec.commandLine().getErr());
     }
   }
 

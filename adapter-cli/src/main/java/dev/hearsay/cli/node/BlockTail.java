@@ -3,6 +3,7 @@
 package dev.hearsay.cli.node;
 
 import dev.hearsay.application.commit.CommitListener;
+import dev.hearsay.cli.support.Quantity;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockDelivered;
 import dev.hearsay.domain.id.Bytes;
@@ -10,11 +11,9 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.GossipMetrics;
+import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
@@ -31,8 +30,8 @@ public final class BlockTail implements GossipMetrics, CommitListener {
   private static final double NANOS_PER_MILLI = 1e6;
 
   private final Consumer<String> lines;
-  private final Lock lock = new ReentrantLock();
-  private final Map<BlockId, BlockDelivered> deliveries = BoundedCollections.map(MAX_PENDING);
+  private final Map<BlockId, BlockDelivered> deliveries =
+      Collections.synchronizedMap(BoundedCollections.map(MAX_PENDING));
 
   private record BlockId(ChannelId channel, long number) {}
 
@@ -44,39 +43,23 @@ public final class BlockTail implements GossipMetrics, CommitListener {
   @Override
   public void on(GossipEvent event) {
     if (event instanceof BlockDelivered delivery) {
-      lock.lock();
-      try {
-        deliveries.put(new BlockId(delivery.channel(), delivery.number()), delivery);
-      } finally {
-        lock.unlock();
-      }
-    }
-  }
-
-  private Optional<BlockDelivered> delivery(BlockId id) {
-    lock.lock();
-    try {
-      return Optional.ofNullable(deliveries.remove(id));
-    } finally {
-      lock.unlock();
+      deliveries.put(new BlockId(delivery.channel(), delivery.number()), delivery);
     }
   }
 
   @Override
   public void committed(BlockSummary block, Bytes hash, int bytes) {
     ChannelId channel = block.channel();
-    String origin =
-        delivery(new BlockId(channel, block.number())).map(BlockTail::origin).orElse("");
+    BlockDelivered delivery = deliveries.remove(new BlockId(channel, block.number()));
     lines.accept(
-        "%s #%s %s %s %s, %s bytes%s"
+        "%s #%s %s %s, %s bytes%s"
             .formatted(
                 channel,
                 Long.toUnsignedString(block.number()),
                 start(hash),
-                block.transactions(),
-                block.transactions() == 1 ? "transaction" : "transactions",
+                Quantity.of(block.transactions(), "transaction"),
                 bytes,
-                origin));
+                delivery == null ? "" : origin(delivery)));
   }
 
   /**

@@ -21,18 +21,14 @@ final class HangUpSignal implements AutoCloseable {
   private final boolean hadTerminal = hasTerminal();
   private final @Nullable Object previousHandler;
 
-  private HangUpSignal(Runnable action) {
-    this.action = action;
-    this.previousHandler = register();
-  }
-
   /**
-   * Runs {@code action} on every SIGHUP until the returned handler is closed. This has no effect on
+   * Runs {@code action} on every SIGHUP until this handler is closed. This has no effect on
    * platforms without SIGHUP, or if the process was started with the signal ignored, for example by
    * {@code nohup}.
    */
-  static HangUpSignal on(Runnable action) {
-    return new HangUpSignal(action);
+  HangUpSignal(Runnable action) {
+    this.action = action;
+    this.previousHandler = register();
   }
 
   private void received() {

@@ -56,18 +56,17 @@ public enum JdkBugs {
    * @return the description, or empty if the version is not affected
    */
   public static Optional<String> describe(Runtime.Version java) {
-    List<JdkBugs> faults =
-        Stream.of(values()).filter(fault -> fault.fixFor(java).isPresent()).toList();
-    return faults.stream()
-        .flatMap(fault -> fault.fixFor(java).stream())
+    List<JdkBugs> bugs = Stream.of(values()).filter(bug -> bug.fixFor(java).isPresent()).toList();
+    return bugs.stream()
+        .flatMap(bug -> bug.fixFor(java).stream())
         .max(Comparator.naturalOrder())
         .map(update ->
             "Java %s has bugs that are fixed in %s: %s"
                 .formatted(
                     java,
                     update,
-                    faults.stream()
-                        .map(fault -> "%s (%s)".formatted(fault.effect, fault.issue))
+                    bugs.stream()
+                        .map(bug -> "%s (%s)".formatted(bug.effect, bug.issue))
                         .collect(Collectors.joining(", "))));
   }
 }

@@ -65,8 +65,8 @@ public final class NodeCommand implements Callable<Integer> {
               + " owner can read; it contains internal endpoints and blocks")
   private @Nullable Path recording;
 
-  /** Completes when the process that reads the {@code --tail} output has gone away. */
-  private final CompletableFuture<Void> unread = new CompletableFuture<>();
+  /** Completes on a signal, or when the process that reads the {@code --tail} output is gone. */
+  private final CompletableFuture<Void> end = new CompletableFuture<>();
 
   /** Creates the command. */
   public NodeCommand(NodeLauncher launcher) {
@@ -75,23 +75,21 @@ public final class NodeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    CompletableFuture<Void> end = new CompletableFuture<>();
-    var ignored = unread.thenRun(() -> end.complete(null));
     try (Termination termination =
         Termination.listen(() -> end.complete(null), launcher::flushLog)) {
-      return termination.exitWith(runUntil(end, termination));
+      return termination.exitWith(run(termination));
     }
   }
 
   @SuppressWarnings("try") // The signal handler is declared only so that it is closed.
-  private int runUntil(CompletableFuture<Void> end, Termination termination) {
+  private int run(Termination termination) {
     CompletableFuture<Launched> running = new CompletableFuture<>();
     Runnable renewal =
         () -> {
           var ignored = running.thenCompose(Launched::renew);
         };
-    try (HangUpSignal ignored = HangUpSignal.on(renewal);
-        Launched node = start(end)) {
+    try (HangUpSignal ignored = new HangUpSignal(renewal);
+        Launched node = start()) {
       termination.haltIfStuckAfter(node::hasFailed);
       running.complete(node);
       print(spec.commandLine().getOut(), node.introduction());
@@ -126,24 +124,17 @@ public final class NodeCommand implements Callable<Integer> {
    * @throws CancellationException if a signal arrived while the configuration or the key was being
    *     read
    */
-  private Launched start(CompletableFuture<Void> end) {
+  private Launched start() {
     NodeLauncher.Definition node = configuration.read(launcher, this::printError);
-    NodeOptions options = options(end);
+    List<BlockTail> tails = tail ? List.of(new BlockTail(this::printBlock)) : List.of();
+    NodeOptions options =
+        new NodeOptions(configuration.channels(launcher), blockLog, recording, tails, end);
     if (end.isDone()) {
       throw new CancellationException("stopped during startup");
     }
     JdkBugs.describe(Runtime.version())
-        .ifPresent(faults -> LOG.warn("this node needs a Java update: {}", faults));
+        .ifPresent(bugs -> LOG.warn("this node needs a Java update: {}", bugs));
     return node.start(options);
-  }
-
-  private NodeOptions options(CompletableFuture<Void> end) {
-    return new NodeOptions(
-        configuration.channels(launcher),
-        blockLog,
-        recording,
-        tail ? List.of(new BlockTail(this::printBlock)) : List.of(),
-        end);
   }
 
   private static String reason(ExecutionException failure) {
@@ -158,7 +149,7 @@ public final class NodeCommand implements Callable<Integer> {
 
   private void printBlock(String line) {
     if (!print(spec.commandLine().getOut(), line)) {
-      unread.complete(null);
+      end.complete(null);
     }
   }
 

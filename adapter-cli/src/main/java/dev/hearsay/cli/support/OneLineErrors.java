@@ -8,9 +8,11 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IExecutionStrategy;
+import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -19,10 +21,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
  * The CLI's error handler. A user error is printed as one line on standard error, with exit code 2.
- * An error caused by an unavailable HSM is also printed as one line, but with exit code 1, because
- * a retry may succeed. Any other exception is a bug; its stack trace is printed, and the exit code
- * is 1. An {@link Error} is handled the same way as a bug, because threads left behind by the
- * command would otherwise keep the process alive.
+ * A failed request to a node, or an error caused by an unavailable HSM, is also printed as one
+ * line, but with exit code 1, because a retry may succeed. Any other exception is a bug; its stack
+ * trace is printed, and the exit code is 1. An {@link Error} is handled the same way as a bug,
+ * because threads left behind by the command would otherwise keep the process alive.
  */
 public final class OneLineErrors
     implements IExecutionStrategy, IParameterExceptionHandler, IExecutionExceptionHandler {
@@ -74,7 +76,9 @@ public final class OneLineErrors
     CommandLine command = error.getCommandLine();
     String name = command.getCommandSpec().qualifiedName();
     return print(
-        command, "%s%s; see '%s --help'".formatted(error.getMessage(), suggestion(error), name));
+        command,
+        "%s%s; see '%s --help'".formatted(error.getMessage(), suggestion(error), name),
+        ExitCodes.WRONG_USAGE);
   }
 
   private static String suggestion(ParameterException error) {
@@ -86,18 +90,17 @@ public final class OneLineErrors
   @Override
   public int handleExecutionException(Exception e, CommandLine command, ParseResult parsed)
       throws Exception {
-    return switch (e) {
-      case SetupException settings -> print(command, String.valueOf(e.getMessage()));
-      case CommException transport -> print(command, String.valueOf(e.getMessage()));
-      case LostOutputException lost -> lost.report(command.getErr());
-      case Exception adapter when isUserError.test(adapter) ->
-          print(command, String.valueOf(e.getMessage()));
-      default -> {
-        Throwable hsm = transientCauseOf(e).orElseThrow(() -> e);
-        command.getErr().println("hearsay: " + oneLine(String.valueOf(hsm.getMessage())));
-        yield ExitCodes.GOAL_MISSED;
-      }
-    };
+    if (e instanceof LostOutputException lost) {
+      return lost.report(command.getErr());
+    }
+    if (e instanceof SetupException || e instanceof CommException || isUserError.test(e)) {
+      return print(command, e.getMessage(), ExitCodes.WRONG_USAGE);
+    }
+    if (e instanceof IExitCodeGenerator expected) {
+      return print(command, e.getMessage(), expected.getExitCode());
+    }
+    return print(
+        command, transientCauseOf(e).orElseThrow(() -> e).getMessage(), ExitCodes.GOAL_MISSED);
   }
 
   private Optional<Throwable> transientCauseOf(Throwable failure) {
@@ -109,9 +112,9 @@ public final class OneLineErrors
     return Optional.empty();
   }
 
-  private static int print(CommandLine command, String message) {
-    command.getErr().println("hearsay: " + oneLine(message));
-    return ExitCodes.WRONG_USAGE;
+  private static int print(CommandLine command, @Nullable String message, int exitCode) {
+    command.getErr().println("hearsay: " + oneLine(String.valueOf(message)));
+    return exitCode;
   }
 
   /** Replaces line breaks with spaces. */
