@@ -154,8 +154,8 @@ public final class AdminServer implements AutoCloseable {
     } else {
       restrict = isPublic ? LocalRequests::withoutForeignOrigin : token::require;
     }
-    Map<String, HttpHandler> handlers = new HashMap<>();
-    state.forEach((path, handler) -> handlers.put(path, restrict.apply(handler)));
+    Map<String, HttpHandler> handlers = new HashMap<>(state);
+    handlers.replaceAll((path, handler) -> restrict.apply(handler));
     HttpHandler change = restrict.apply(LocalRequests.withoutOrigin(this::joinOrLeave));
     handlers.put(
         CHANNELS, LocalRequests.withoutForeignOrigin(exchange -> handle(exchange, change)));
@@ -277,12 +277,18 @@ public final class AdminServer implements AutoCloseable {
   private void sendPublished(HttpExchange exchange, ChannelId channel, Bytes block)
       throws IOException {
     try {
-      Optional<String> rejection = publish(channel, block);
+      Optional<String> rejection =
+          backend.ledger(channel).isEmpty()
+              ? Optional.of(notJoined(channel))
+              : backend.publish(channel, block);
       if (rejection.isPresent()) {
         JsonResponse.sendError(exchange, HttpURLConnection.HTTP_CONFLICT, rejection.get());
       } else {
         JsonResponse.send(exchange, HttpURLConnection.HTTP_OK, Map.of());
       }
+    } catch (SetupException unusable) {
+      JsonResponse.sendError(
+          exchange, HttpURLConnection.HTTP_CONFLICT, String.valueOf(unusable.getMessage()));
     } catch (ForkedBlockException forked) {
       JsonResponse.sendError(
           exchange, HttpURLConnection.HTTP_PRECON_FAILED, String.valueOf(forked.getMessage()));
@@ -376,17 +382,6 @@ public final class AdminServer implements AutoCloseable {
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
       return false;
-    }
-  }
-
-  /** Publishes a block. Returns the reason why it was rejected, or empty if it was accepted. */
-  private Optional<String> publish(ChannelId channel, Bytes block) {
-    try {
-      return backend.ledger(channel).isEmpty()
-          ? Optional.of(notJoined(channel))
-          : backend.publish(channel, block);
-    } catch (SetupException unusable) {
-      return Optional.of(String.valueOf(unusable.getMessage()));
     }
   }
 

@@ -3,14 +3,11 @@
 package dev.hearsay.http.admin;
 
 import com.sun.net.httpserver.Headers;
-import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import dev.hearsay.http.operations.JsonResponse;
-import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.util.HashMap;
 import java.util.Locale;
-import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -25,22 +22,9 @@ final class LocalRequests {
 
   private LocalRequests() {}
 
-  /** Wraps the handlers so that non-local requests are rejected with status 403. */
-  static Map<String, HttpHandler> only(Map<String, HttpHandler> handlers) {
-    Map<String, HttpHandler> local = new HashMap<>();
-    handlers.forEach((path, handler) -> local.put(path, only(handler)));
-    return local;
-  }
-
   /** Wraps a handler so that non-local requests are rejected with status 403. */
   static HttpHandler only(HttpHandler handler) {
-    return exchange -> {
-      if (isLocal(exchange)) {
-        handler.handle(exchange);
-      } else {
-        refuse(exchange);
-      }
-    };
+    return onlyIf(LocalRequests::isLocal, handler);
   }
 
   /**
@@ -48,13 +32,7 @@ final class LocalRequests {
    * host name is allowed, because the handler also serves clients other than browsers.
    */
   static HttpHandler withoutForeignOrigin(HttpHandler handler) {
-    return exchange -> {
-      if (hasForeignOrigin(exchange.getRequestHeaders())) {
-        refuse(exchange);
-      } else {
-        handler.handle(exchange);
-      }
-    };
+    return onlyIf(headers -> !hasForeignOrigin(headers), handler);
   }
 
   /**
@@ -73,16 +51,21 @@ final class LocalRequests {
     };
   }
 
-  private static void refuse(HttpExchange exchange) throws IOException {
-    JsonResponse.sendError(
-        exchange,
-        HttpURLConnection.HTTP_FORBIDDEN,
-        "only requests to localhost or 127.0.0.1 are allowed; from another machine, forward the port: ssh -L %1$s:127.0.0.1:%1$s MACHINE"
-            .formatted(exchange.getLocalAddress().getPort()));
+  private static HttpHandler onlyIf(Predicate<Headers> isAllowed, HttpHandler handler) {
+    return exchange -> {
+      if (isAllowed.test(exchange.getRequestHeaders())) {
+        handler.handle(exchange);
+      } else {
+        JsonResponse.sendError(
+            exchange,
+            HttpURLConnection.HTTP_FORBIDDEN,
+            "only requests to localhost or 127.0.0.1 are allowed; from another machine, forward the port: ssh -L %1$s:127.0.0.1:%1$s MACHINE"
+                .formatted(exchange.getLocalAddress().getPort()));
+      }
+    };
   }
 
-  private static boolean isLocal(HttpExchange exchange) {
-    Headers headers = exchange.getRequestHeaders();
+  private static boolean isLocal(Headers headers) {
     String host = headers.getFirst("Host");
     return host != null
         && LOCAL_HOST.matcher(host.toLowerCase(Locale.ROOT)).matches()

@@ -2,15 +2,11 @@
 
 package dev.hearsay.http.admin;
 
-import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import dev.hearsay.http.map.ObservationJson;
-import dev.hearsay.http.operations.JsonResponse;
 import dev.hearsay.http.report.EventFeed;
 import dev.hearsay.http.report.NetworkReport;
 import dev.hearsay.http.report.ObservedNodes;
-import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,15 +17,7 @@ import java.util.function.Supplier;
  * stream.
  */
 public final class MapRoutes {
-  private final String title;
-  private final Supplier<NetworkReport> state;
-  private final EventFeed feed;
-
-  private MapRoutes(String title, Supplier<NetworkReport> state, EventFeed feed) {
-    this.title = title;
-    this.state = state;
-    this.feed = feed;
-  }
+  private MapRoutes() {}
 
   /**
    * Returns the handlers by path.
@@ -52,14 +40,14 @@ public final class MapRoutes {
    */
   public static Map<String, HttpHandler> of(
       String title, Supplier<NetworkReport> state, ObservationJson json, EventFeed feed) {
-    MapRoutes routes = new MapRoutes(title, state, feed);
     Map<String, HttpHandler> handlers = new TreeMap<>(MapPage.handlers());
-    handlers.put("/network", ReadOnly.of(routes::sendNetwork));
+    handlers.put("/network", ReadOnly.json(() -> network(title, state, feed)));
     handlers.put("/events", ReadOnly.of(new EventStream(feed, json)));
     return handlers;
   }
 
-  private void sendNetwork(HttpExchange exchange) throws IOException {
+  private static Map<String, Object> network(
+      String title, Supplier<NetworkReport> state, EventFeed feed) {
     // Read the last event number before reading the state. The client may then replay an event that
     // the state already reflects, but that is harmless.
     long last = feed.last();
@@ -74,6 +62,6 @@ public final class MapRoutes {
     json.put("last", last);
     json.put("nodes", report.nodes());
     json.put("views", report.views());
-    JsonResponse.send(exchange, HttpURLConnection.HTTP_OK, json);
+    return json;
   }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,10 +34,10 @@ public final class MapServer implements AutoCloseable {
    */
   public static MapServer start(int port, Map<String, HttpHandler> handlers) {
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    Map<String, HttpHandler> local = new HashMap<>(handlers);
+    local.replaceAll((path, handler) -> LocalRequests.only(handler));
     try {
-      return new MapServer(
-          OperationsServer.start(
-              address, null, TIME_LIMIT, LocalRequests.only(handlers), LOG::warn));
+      return new MapServer(OperationsServer.start(address, null, TIME_LIMIT, local, LOG::warn));
     } catch (IOException e) {
       throw new SetupException(
           "--web %s: cannot listen on this port (%s); specify another port, or omit it to use any free port"

@@ -15,22 +15,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The admin API routes that expose the state of a node. */
 public final class NodeRoutes {
   private static final String MEMBER = "/members/";
 
-  private final Supplier<Optional<ObservedNode>> node;
+  private NodeRoutes() {}
 
-  private NodeRoutes(Supplier<Optional<ObservedNode>> node) {
-    this.node = node;
-  }
-
-  /** Renders one part of the state as a JSON object. */
+  /** Responds with a part of the state. */
   @FunctionalInterface
-  private interface Part {
-    Map<String, Object> of(NodeReport report) throws InterruptedException;
+  private interface Route {
+    void send(HttpExchange exchange, NodeReport report) throws IOException;
   }
 
   /**
@@ -40,46 +37,46 @@ public final class NodeRoutes {
    */
   public static Map<String, HttpHandler> of(
       Supplier<Optional<ObservedNode>> node, ProcessInfo process) {
-    NodeRoutes routes = new NodeRoutes(node);
+    Map<String, Route> routes =
+        Map.of(
+            "/node",
+            json(report -> report.node(process.version().number())),
+            "/members",
+            json(NodeReport::members),
+            "/channels",
+            json(NodeReport::channels),
+            "/identities",
+            json(NodeReport::identities),
+            "/links",
+            json(NodeReport::links),
+            "/rejections",
+            json(NodeReport::rejections),
+            MEMBER,
+            NodeRoutes::sendMember);
     Map<String, HttpHandler> handlers = new TreeMap<>();
-    handlers.put("/node", routes.showing(report -> report.node(process.version().number())));
-    handlers.put("/members", routes.showing(NodeReport::members));
-    handlers.put("/channels", routes.showing(NodeReport::channels));
-    handlers.put("/identities", routes.showing(NodeReport::identities));
-    handlers.put("/links", routes.showing(NodeReport::links));
-    handlers.put("/rejections", routes.showing(NodeReport::rejections));
-    handlers.put(MEMBER, ReadOnly.of(routes::sendMember));
+    routes.forEach((path, route) ->
+        handlers.put(path, ReadOnly.of(exchange -> send(exchange, node.get(), route))));
     handlers.put("/logspec", new LogSpecHandler(process.logLevels()));
     return handlers;
   }
 
-  private HttpHandler showing(Part part) {
-    return ReadOnly.of(exchange -> {
-      Optional<NodeReport> report = node.get().map(NodeReport::new);
-      if (report.isEmpty()) {
-        sendStarting(exchange);
-        return;
-      }
-      try {
-        JsonResponse.send(exchange, HttpURLConnection.HTTP_OK, part.of(report.get()));
-      } catch (InterruptedException closed) {
-        Thread.currentThread().interrupt();
-      }
-    });
+  private static Route json(Function<NodeReport, Map<String, Object>> part) {
+    return (exchange, report) ->
+        JsonResponse.send(exchange, HttpURLConnection.HTTP_OK, part.apply(report));
   }
 
-  private static void sendStarting(HttpExchange exchange) throws IOException {
-    JsonResponse.sendError(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "the node is starting");
-  }
-
-  private void sendMember(HttpExchange exchange) throws IOException {
-    Optional<ObservedNode> running = node.get();
-    if (running.isEmpty()) {
-      sendStarting(exchange);
-      return;
+  private static void send(HttpExchange exchange, Optional<ObservedNode> node, Route route)
+      throws IOException {
+    if (node.isEmpty()) {
+      JsonResponse.sendError(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "the node is starting");
+    } else {
+      route.send(exchange, new NodeReport(node.get()));
     }
+  }
+
+  private static void sendMember(HttpExchange exchange, NodeReport report) throws IOException {
     String text = exchange.getRequestURI().getPath().substring(MEMBER.length());
-    List<Map<String, Object>> found = new NodeReport(running.get()).findMembers(text);
+    List<Map<String, Object>> found = report.findMembers(text);
     if (found.size() == 1) {
       JsonResponse.send(exchange, HttpURLConnection.HTTP_OK, found.getFirst());
     } else {

@@ -5,6 +5,8 @@ package dev.hearsay.http.admin;
 import com.sun.net.httpserver.HttpHandler;
 import dev.hearsay.http.operations.JsonResponse;
 import java.net.HttpURLConnection;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /** A wrapper for read-only resources. */
 final class ReadOnly {
@@ -22,5 +24,10 @@ final class ReadOnly {
         }
       }
     };
+  }
+
+  /** Returns a handler that serves a JSON object. */
+  static HttpHandler json(Supplier<Map<String, Object>> content) {
+    return of(exchange -> JsonResponse.send(exchange, HttpURLConnection.HTTP_OK, content.get()));
   }
 }

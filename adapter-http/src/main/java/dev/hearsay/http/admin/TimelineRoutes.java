@@ -2,14 +2,10 @@
 
 package dev.hearsay.http.admin;
 
-import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.http.map.Observation;
 import dev.hearsay.http.map.ObservationJson;
-import dev.hearsay.http.operations.JsonResponse;
-import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -19,15 +15,7 @@ import java.util.TreeMap;
 
 /** The routes for the live map of a finished simulation: the page and the complete timeline. */
 public final class TimelineRoutes {
-  private final String title;
-  private final Duration length;
-  private final List<Observation> observations;
-
-  private TimelineRoutes(String title, Duration length, List<Observation> observations) {
-    this.title = title;
-    this.length = length;
-    this.observations = observations;
-  }
+  private TimelineRoutes() {}
 
   /**
    * Returns the handlers by path.
@@ -38,14 +26,16 @@ public final class TimelineRoutes {
    */
   public static Map<String, HttpHandler> of(
       String title, Duration length, List<Observation> observations) {
-    TimelineRoutes routes = new TimelineRoutes(title, length, observations);
+    ObservationJson json = new ObservationJson(PkiId::toString);
     Map<String, HttpHandler> handlers = new TreeMap<>(MapPage.handlers());
-    handlers.put("/network", ReadOnly.of(routes::sendNetwork));
-    handlers.put("/timeline", ReadOnly.of(routes::sendTimeline));
+    handlers.put("/network", ReadOnly.json(() -> network(title, length)));
+    handlers.put(
+        "/timeline",
+        ReadOnly.json(() -> Map.of("events", observations.stream().map(json::of).toList())));
     return handlers;
   }
 
-  private void sendNetwork(HttpExchange exchange) throws IOException {
+  private static Map<String, Object> network(String title, Duration length) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("live", false);
     json.put("title", title);
@@ -55,14 +45,6 @@ public final class TimelineRoutes {
     json.put("last", 0);
     json.put("nodes", List.of());
     json.put("views", List.of());
-    JsonResponse.send(exchange, HttpURLConnection.HTTP_OK, json);
-  }
-
-  private void sendTimeline(HttpExchange exchange) throws IOException {
-    ObservationJson json = new ObservationJson(PkiId::toString);
-    JsonResponse.send(
-        exchange,
-        HttpURLConnection.HTTP_OK,
-        Map.of("events", observations.stream().map(json::of).toList()));
+    return json;
   }
 }

@@ -63,14 +63,11 @@ public final class LogSpecHandler implements HttpHandler {
 
   private static void setLogSpec(HttpExchange exchange, LogLevels levels) throws IOException {
     byte[] body = exchange.getRequestBody().readNBytes(MAX_SPEC_BYTES + 1);
-    if (body.length > MAX_SPEC_BYTES) {
-      JsonResponse.sendError(
-          exchange,
-          HttpURLConnection.HTTP_BAD_REQUEST,
-          "the request is larger than " + MAX_SPEC_BYTES + " bytes");
-      return;
-    }
     try {
+      if (body.length > MAX_SPEC_BYTES) {
+        throw new IllegalArgumentException(
+            "the request is larger than " + MAX_SPEC_BYTES + " bytes");
+      }
       levels.activate(specIn(new String(body, StandardCharsets.UTF_8)));
     } catch (IllegalArgumentException malformed) {
       JsonResponse.sendError(

@@ -72,14 +72,23 @@ public final class OperationsEndpoint implements AutoCloseable {
     HttpsConfigurator tls = OperationsTls.configurator(settings.security());
     NodeHealth health = new NodeHealth(node, signingProblem, HEALTH_TIME_LIMIT);
     ReadinessMonitor readiness = new ReadinessMonitor(node, stalls);
+    Map<String, HttpHandler> handlers = new HashMap<>();
+    handlers.put("/healthz", OperationsHandlers.check(() -> health.problem().stream().toList()));
+    // Fabric has no readiness check. An unhealthy node is never ready.
+    handlers.put(
+        "/readyz",
+        OperationsHandlers.check(
+            () -> health.problem().map(List::of).orElseGet(readiness::problems)));
+    handlers.put(
+        "/version", exchange -> OperationsHandlers.sendVersion(exchange, process.version()));
+    handlers.put("/logspec", withCertificate(new LogSpecHandler(process.logLevels())));
+    if (settings.metrics()) {
+      handlers.put("/metrics", withCertificate(metrics));
+    }
     try {
+      InetSocketAddress address = new InetSocketAddress(listen.host(), listen.port());
       OperationsServer server =
-          OperationsServer.start(
-              new InetSocketAddress(listen.host(), listen.port()),
-              tls,
-              TIME_LIMIT,
-              handlers(settings, process, metrics, health, readiness),
-              LOG::warn);
+          OperationsServer.start(address, tls, TIME_LIMIT, handlers, LOG::warn);
       readiness.start();
       return Optional.of(new OperationsEndpoint(server, readiness));
     } catch (IOException e) {
@@ -96,24 +105,6 @@ public final class OperationsEndpoint implements AutoCloseable {
           e.getMessage());
       return Optional.empty();
     }
-  }
-
-  private static Map<String, HttpHandler> handlers(
-      OperationsSettings settings,
-      ProcessInfo process,
-      HttpHandler metrics,
-      NodeHealth health,
-      ReadinessMonitor readiness) {
-    OperationsHandlers operations = new OperationsHandlers(health, readiness, process.version());
-    Map<String, HttpHandler> handlers = new HashMap<>();
-    handlers.put("/healthz", operations::health);
-    handlers.put("/readyz", operations::readiness);
-    handlers.put("/version", operations::version);
-    handlers.put("/logspec", withCertificate(new LogSpecHandler(process.logLevels())));
-    if (settings.metrics()) {
-      handlers.put("/metrics", withCertificate(metrics));
-    }
-    return handlers;
   }
 
   private static HttpHandler withCertificate(HttpHandler handler) {

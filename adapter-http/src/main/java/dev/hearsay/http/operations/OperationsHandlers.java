@@ -3,6 +3,7 @@
 package dev.hearsay.http.operations;
 
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Instant;
@@ -18,33 +19,20 @@ import java.util.function.Supplier;
 final class OperationsHandlers {
   private static final int WITHOUT_BODY = -1;
 
-  private final NodeHealth health;
-  private final ReadinessMonitor readiness;
-  private final ProgramVersion version;
+  private OperationsHandlers() {}
 
-  OperationsHandlers(NodeHealth health, ReadinessMonitor readiness, ProgramVersion version) {
-    this.version = version;
-    this.health = health;
-    this.readiness = readiness;
+  /** Returns a handler for a health check, which supplies the reasons why it fails. */
+  static HttpHandler check(Supplier<List<String>> problems) {
+    return exchange -> {
+      if (exchange.getRequestMethod().equals("GET")) {
+        sendStatus(exchange, problems.get());
+      } else {
+        exchange.sendResponseHeaders(HttpURLConnection.HTTP_BAD_METHOD, WITHOUT_BODY);
+      }
+    };
   }
 
-  /** Handles {@code /healthz}. */
-  void health(HttpExchange exchange) throws IOException {
-    check(exchange, () -> health.problem().stream().toList());
-  }
-
-  /** Handles {@code /readyz}, which Fabric does not have. An unhealthy node is never ready. */
-  void readiness(HttpExchange exchange) throws IOException {
-    check(exchange, () -> health.problem().map(List::of).orElseGet(readiness::problems));
-  }
-
-  private static void check(HttpExchange exchange, Supplier<List<String>> check)
-      throws IOException {
-    if (!exchange.getRequestMethod().equals("GET")) {
-      exchange.sendResponseHeaders(HttpURLConnection.HTTP_BAD_METHOD, WITHOUT_BODY);
-      return;
-    }
-    List<String> problems = check.get();
+  private static void sendStatus(HttpExchange exchange, List<String> problems) throws IOException {
     Map<String, Object> status = new LinkedHashMap<>();
     status.put("status", problems.isEmpty() ? "OK" : "Service Unavailable");
     status.put("time", Instant.now().toString());
@@ -65,7 +53,7 @@ final class OperationsHandlers {
    * Handles {@code /version}. Fields whose values are unknown are omitted, so the response from an
    * unpackaged build has no fields.
    */
-  void version(HttpExchange exchange) throws IOException {
+  static void sendVersion(HttpExchange exchange, ProgramVersion version) throws IOException {
     if (exchange.getRequestMethod().equals("GET")) {
       Map<String, Object> fields = new LinkedHashMap<>();
       fields.put("CommitSHA", version.commit());

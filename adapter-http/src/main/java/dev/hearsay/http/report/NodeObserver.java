@@ -101,29 +101,21 @@ public final class NodeObserver implements GossipMetrics {
         links.put(
             opened.link(), new OpenLink(opened.link(), opened.peer(), opened.remoteAddress(), now));
         traffic.putIfAbsent(opened.peer(), new Traffic(new LongAdder(), new LongAdder()));
-        peers.add(opened.peer(), decision("connected", ""));
-        report(event);
+        report(event, opened.peer(), decision("connected", ""));
       }
       case GossipEvent.LinkClosed closed -> {
         links.remove(closed.link());
         if (links.values().stream().noneMatch(link -> link.peer().equals(closed.peer()))) {
           traffic.remove(closed.peer());
         }
-        peers.add(closed.peer(), decision("disconnected", closed.cause()));
-        report(event);
+        report(event, closed.peer(), decision("disconnected", closed.cause()));
       }
-      case GossipEvent.MemberAlive alive -> {
-        peers.add(alive.peer(), state("alive", EnumText.of(alive.cause())));
-        report(event);
-      }
-      case GossipEvent.MemberDead dead -> {
-        peers.add(dead.peer(), state("dead", EnumText.of(dead.cause())));
-        report(event);
-      }
-      case GossipEvent.MemberForgotten forgotten -> {
-        peers.add(forgotten.peer(), decision("forgotten", EnumText.of(forgotten.cause())));
-        report(event);
-      }
+      case GossipEvent.MemberAlive alive ->
+          report(event, alive.peer(), state("alive", EnumText.of(alive.cause())));
+      case GossipEvent.MemberDead dead ->
+          report(event, dead.peer(), state("dead", EnumText.of(dead.cause())));
+      case GossipEvent.MemberForgotten gone ->
+          report(event, gone.peer(), decision("forgotten", EnumText.of(gone.cause())));
       case GossipEvent.IdentityPurged purged -> {
         names.remove(purged.peer().toString());
         peers.add(purged.peer(), decision("identity removed", EnumText.of(purged.cause())));
@@ -155,6 +147,11 @@ public final class NodeObserver implements GossipMetrics {
     if (known != null) {
       way.apply(known).add(bytes);
     }
+  }
+
+  private void report(GossipEvent event, PkiId peer, Decision decision) {
+    peers.add(peer, decision);
+    report(event);
   }
 
   private void report(GossipEvent event) {

@@ -17,12 +17,12 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.EnumText;
 import dev.hearsay.http.report.MemberHistory.Decision;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -41,7 +41,7 @@ public final class NodeReport {
   private final NodeView view;
   private final NodeSummary summary;
   private final List<Stall> stalls;
-  private final Map<ChannelId, ChannelStatus> ledgers = new HashMap<>();
+  private final Map<ChannelId, ChannelStatus> ledgers = new TreeMap<>();
   private final Map<PkiId, String> orgs = new HashMap<>();
 
   /** Creates a snapshot of the state of {@code node}. */
@@ -169,19 +169,18 @@ public final class NodeReport {
       if (isOutside || (channel.left() && (ledger == null || ledger.stopped().isEmpty()))) {
         continue;
       }
-      Map<String, Object> json = new LinkedHashMap<>();
-      json.put("name", channel.channel().toString());
-      json.put("height", channel.ledgerHeight());
-      json.put("configuration", channel.config().sequence());
-      json.put("peers", channel.peers().stream().map(this::channelPeer).toList());
-      if (ledger != null) {
-        addStatus(ledger, json);
-      }
-      channels.add(json);
+      channels.add(
+          channel(
+              channel.channel(),
+              channel.ledgerHeight(),
+              channel.config().sequence(),
+              channel.peers()));
     }
-    ledgers.values().stream()
-        .sorted(Comparator.comparing(ChannelStatus::channel))
-        .forEach(status -> outside(status).ifPresent(channels::add));
+    for (ChannelStatus status : ledgers.values()) {
+      if (status.outside() instanceof ChannelStatus.Outside(long height, long configuration)) {
+        channels.add(channel(status.channel(), height, configuration, List.of()));
+      }
+    }
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("channels", channels);
     json.put("stalls", stalls.stream().map(NodeReport::stall).toList());
@@ -196,17 +195,15 @@ public final class NodeReport {
     return json;
   }
 
-  private Optional<Map<String, Object>> outside(ChannelStatus status) {
-    return Optional.ofNullable(status.outside())
-        .map(outside -> {
-          Map<String, Object> json = new LinkedHashMap<>();
-          json.put("name", status.channel().toString());
-          json.put("height", outside.height());
-          json.put("configuration", outside.configuration());
-          json.put("peers", List.of());
-          addStatus(status, json);
-          return json;
-        });
+  private Map<String, Object> channel(
+      ChannelId name, long height, long configuration, List<ChannelPeer> peers) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("name", name.toString());
+    json.put("height", height);
+    json.put("configuration", configuration);
+    json.put("peers", peers.stream().map(this::channelPeer).toList());
+    Optional.ofNullable(ledgers.get(name)).ifPresent(status -> addStatus(status, json));
+    return json;
   }
 
   private void addStatus(ChannelStatus status, Map<String, Object> json) {
@@ -248,7 +245,7 @@ public final class NodeReport {
   }
 
   /** Returns the open links. The byte counts are totals for all links to the same peer. */
-  public Map<String, Object> links() throws InterruptedException {
+  public Map<String, Object> links() {
     Map<PkiId, Integer> queued = queued();
     List<Map<String, Object>> links = new ArrayList<>();
     for (NodeObserver.OpenLink link : observer.links()) {
@@ -264,10 +261,13 @@ public final class NodeReport {
     return Map.of("links", links);
   }
 
-  private Map<PkiId, Integer> queued() throws InterruptedException {
+  private Map<PkiId, Integer> queued() {
     try {
       return service.queuedMessages().toCompletableFuture().get(COMMAND_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException stoppedOrBusy) {
+      return Map.of();
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
       return Map.of();
     }
   }

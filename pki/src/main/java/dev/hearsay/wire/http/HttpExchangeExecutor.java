@@ -4,10 +4,10 @@ package dev.hearsay.wire.http;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -32,7 +32,7 @@ final class HttpExchangeExecutor implements Executor {
       new ScheduledThreadPoolExecutor(1, Thread.ofVirtual().name("http-timer").factory());
 
   /** The running exchanges and their timeout tasks, oldest first. Guarded by {@code this}. */
-  private final Map<Thread, Future<?>> running = new LinkedHashMap<>();
+  private final SequencedMap<Thread, Future<?>> running = new LinkedHashMap<>();
 
   private boolean closed;
 
@@ -75,9 +75,7 @@ final class HttpExchangeExecutor implements Executor {
   }
 
   private void interruptOldest() {
-    Iterator<Map.Entry<Thread, Future<?>>> oldestFirst = running.entrySet().iterator();
-    Map.Entry<Thread, Future<?>> oldest = oldestFirst.next();
-    oldestFirst.remove();
+    Map.Entry<Thread, Future<?>> oldest = running.pollFirstEntry();
     oldest.getValue().cancel(false);
     oldest.getKey().interrupt();
   }
