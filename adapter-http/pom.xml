@@ -56,6 +56,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-ledger</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Shared test fixtures -->
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-ledger</artifactId>

@@ -26,7 +26,7 @@ class MainTest {
   @Test
   void versionIsPrinted() {
     assertThat(run("--version")).isZero();
-    assertThat(out.toString()).startsWith("hearsay ");
+    assertThat(out.toString()).matches("hearsay \\S+( \\(commit [0-9a-f]{7,40}\\))?\\R");
   }
 
   @Test

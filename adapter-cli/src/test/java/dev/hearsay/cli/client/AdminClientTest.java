@@ -30,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -56,6 +57,15 @@ class AdminClientTest {
 
   private AdminClient client(Duration timeout) {
     return new AdminClient(Endpoint.of("127.0.0.1", server.getLocalPort()), timeout);
+  }
+
+  private void assertFails(
+      Duration timeout, ThrowingConsumer<AdminClient> request, String message) {
+    try (AdminClient client = client(timeout)) {
+      assertThatThrownBy(() -> request.accept(client))
+          .isInstanceOf(AdminException.class)
+          .hasMessageContaining(message);
+    }
   }
 
   /** What the server does after the request. */
@@ -91,11 +101,7 @@ class AdminClientTest {
   void answerThatStopsMidwayIsAnError(String begin) {
     answer(text(begin));
 
-    try (AdminClient client = client(SHORT)) {
-      assertThatThrownBy(() -> client.get("/node"))
-          .isInstanceOf(AdminException.class)
-          .hasMessageContaining("did not respond within");
-    }
+    assertFails(SHORT, client -> client.get("/node"), "did not respond within");
   }
 
   @ParameterizedTest
@@ -103,17 +109,13 @@ class AdminClientTest {
   void answerWithoutEndIsAnError(String header) {
     answer(out -> {
       text("HTTP/1.1 200 OK\r\n" + header + "\r\n\r\n").to(out);
-      writeForEver(out);
+      writeForever(out);
     });
 
-    try (AdminClient client = client(LONG)) {
-      assertThatThrownBy(() -> client.get("/node"))
-          .isInstanceOf(AdminException.class)
-          .hasMessageContaining("more than 16777216 bytes");
-    }
+    assertFails(LONG, client -> client.get("/node"), "more than 16777216 bytes");
   }
 
-  private static void writeForEver(OutputStream out) throws IOException {
+  private static void writeForever(OutputStream out) throws IOException {
     byte[] spaces = new byte[64 << 10];
     Arrays.fill(spaces, (byte) ' ');
     while (true) {
@@ -141,25 +143,17 @@ class AdminClientTest {
   void eventWithoutEndIsAnError() {
     answer(out -> {
       text("HTTP/1.1 200 OK\r\nConnection: close\r\n\r\ndata: ").to(out);
-      writeForEver(out);
+      writeForever(out);
     });
 
-    try (AdminClient client = client(LONG)) {
-      assertThatThrownBy(() -> client.follow(event -> {}))
-          .isInstanceOf(AdminException.class)
-          .hasMessageContaining("more than 16777216 bytes");
-    }
+    assertFails(LONG, client -> client.follow(event -> {}), "more than 16777216 bytes");
   }
 
   @Test
   void streamOfEventsThatDoesNotBeginIsAnError() {
     answer(text(""));
 
-    try (AdminClient client = client(SHORT)) {
-      assertThatThrownBy(() -> client.follow(event -> {}))
-          .isInstanceOf(AdminException.class)
-          .hasMessageContaining("did not respond within");
-    }
+    assertFails(SHORT, client -> client.follow(event -> {}), "did not respond within");
   }
 
   static List<String> malformedLedgers() {
@@ -177,32 +171,22 @@ class AdminClientTest {
   void malformedResponseIsAnError(String body) {
     answer(text("HTTP/1.1 200 OK\r\nContent-Length: " + body.length() + "\r\n\r\n" + body));
 
-    try (AdminClient client = client(LONG)) {
-      assertThatThrownBy(() -> client.ledger(ChannelId.of("mychannel")))
-          .isInstanceOf(AdminException.class)
-          .hasMessageContaining("sent a malformed response");
-    }
+    assertFails(
+        LONG, client -> client.ledger(ChannelId.of("mychannel")), "sent a malformed response");
   }
 
   @Test
   void eventThatIsNotAnObjectIsAnError() {
     answer(text("HTTP/1.1 200 OK\r\nConnection: close\r\n\r\ndata: null\n"));
 
-    try (AdminClient client = client(LONG)) {
-      assertThatThrownBy(() -> client.follow(event -> {}))
-          .isInstanceOf(AdminException.class)
-          .hasMessageContaining("sent a malformed response");
-    }
+    assertFails(LONG, client -> client.follow(event -> {}), "sent a malformed response");
   }
 
   @Test
   void failureWithoutAMessageIsReportedWithItsStatus() {
     answer(text("HTTP/1.1 500 Internal Server Error\r\nContent-Length: 0\r\n\r\n"));
 
-    try (AdminClient client = client(LONG)) {
-      assertThatThrownBy(() -> client.leave(ChannelId.of("mychannel")))
-          .hasMessageContaining("failed with status 500");
-    }
+    assertFails(LONG, client -> client.leave(ChannelId.of("mychannel")), "failed with status 500");
   }
 
   @ParameterizedTest
@@ -255,11 +239,24 @@ class AdminClientTest {
   }
 
   @Test
+  void onlyATokenFileIsRead(@TempDir Path directory) throws IOException {
+    Path key = Files.write(directory.resolve("key"), new byte[32]);
+    InetSocketAddress address = (InetSocketAddress) server.getLocalSocketAddress();
+
+    assertThat(AdminProof.fromFile(key.toString(), address)).isEmpty();
+  }
+
+  @Test
+  void closedConnectionIsAnError() {
+    answer(OutputStream::close);
+    assertFails(
+        LONG,
+        client -> client.leave(ChannelId.of("mychannel")),
+        "closed the connection without a response");
+  }
+
+  @Test
   void channelNameThatCannotBeInAUrlIsAnError() {
-    try (AdminClient client = client(LONG)) {
-      assertThatThrownBy(() -> client.ledger(ChannelId.of("my channel")))
-          .isInstanceOf(AdminException.class)
-          .hasMessageContaining("is not a valid URL");
-    }
+    assertFails(LONG, client -> client.ledger(ChannelId.of("my channel")), "is not a valid URL");
   }
 }

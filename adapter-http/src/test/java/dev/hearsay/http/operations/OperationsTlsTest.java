@@ -9,14 +9,12 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import dev.hearsay.application.admin.HttpAddress;
 import dev.hearsay.application.admin.HttpSecurity;
 import dev.hearsay.application.base.ListenAddress;
-import dev.hearsay.crypto.generate.CryptoGenerator;
-import dev.hearsay.crypto.generate.GeneratorSettings;
-import dev.hearsay.crypto.generate.KeyAlgorithm;
-import dev.hearsay.crypto.generate.OrganizationPlan;
 import dev.hearsay.domain.port.CommException;
+import dev.hearsay.fixtures.SampleNetwork;
+import dev.hearsay.wire.tls.FabricTrustManager;
 import dev.hearsay.wire.tls.PemSslContext;
+import dev.hearsay.wire.tls.TlsFileReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -24,13 +22,10 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -48,18 +43,9 @@ class OperationsTlsTest {
 
   @BeforeAll
   void generate(@TempDir Path folder) {
-    var organizations =
-        new CryptoGenerator(Clock.systemUTC())
-            .generate(
-                new GeneratorSettings(
-                    folder,
-                    List.of(OrganizationPlan.of("Org1MSP", 1), OrganizationPlan.of("Org2MSP", 1)),
-                    List.of(),
-                    KeyAlgorithm.P256,
-                    List.of()))
-            .peerOrganizations();
-    first = organizations.getFirst().nodes().getFirst().tlsFolder();
-    second = organizations.getLast().nodes().getFirst().tlsFolder();
+    SampleNetwork network = new SampleNetwork(folder);
+    first = network.peer(0).tlsFolder();
+    second = network.secondOrgPeer().tlsFolder();
   }
 
   private static HttpSecurity.Tls files(Path server, boolean clientAuthRequired, Path... clients) {
@@ -100,17 +86,10 @@ class OperationsTlsTest {
   }
 
   private static SSLContext withoutCertificate(Path server) throws Exception {
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(null, null);
-    try (InputStream in = Files.newInputStream(server.resolve("ca.crt"))) {
-      store.setCertificateEntry(
-          "ca", CertificateFactory.getInstance("X.509").generateCertificate(in));
-    }
-    TrustManagerFactory trust =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    trust.init(store);
+    TrustManager trust =
+        new FabricTrustManager(TlsFileReader.certificates(server.resolve("ca.crt")));
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, trust.getTrustManagers(), null);
+    context.init(null, new TrustManager[] {trust}, null);
     return context;
   }
 
@@ -180,20 +159,5 @@ class OperationsTlsTest {
     assertThatExceptionOfType(CommException.class)
         .isThrownBy(() -> start(swapped))
         .withMessageContaining("server.key");
-  }
-
-  /** Log levels without a logging backend. */
-  private static final class StoredLevels implements LogLevels {
-    private volatile String active = "info";
-
-    @Override
-    public String spec() {
-      return active;
-    }
-
-    @Override
-    public void activate(String spec) {
-      active = spec;
-    }
   }
 }

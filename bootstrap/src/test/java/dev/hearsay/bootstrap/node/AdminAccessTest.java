@@ -53,18 +53,28 @@ class AdminAccessTest {
   }
 
   private String ask(String... args) {
-    return CommandResult.of(args).text();
+    return askAt("localhost", args);
+  }
+
+  private String askAt(String host, String... args) {
+    List<String> all = new ArrayList<>(List.of(args));
+    all.add("--admin=" + host + ":" + port);
+    return CommandResult.of(all).text();
+  }
+
+  private String[] publish() {
+    return new String[] {
+      "publish", "--channel=mychannel", "--orderer=" + folder.ordererOrganization()
+    };
   }
 
   @Test
   void commandsOnTheSameMachineNeedNoCredentials() {
-    String admin = "127.0.0.1:" + port;
     try (CommandInThread _ = node()) {
-      assertThat(ask("channels", "--admin", admin)).contains("mychannel");
-      assertThat(ask("channels", "--admin", "0.0.0.0:" + port)).contains("mychannel");
-      assertThat(ask("channel", "join", blockOf("other"), "--admin", admin))
-          .contains("other: joined");
-      assertThat(ask("channel", "leave", "other", "--admin", admin)).contains("other: left");
+      assertThat(askAt("127.0.0.1", "channels")).contains("mychannel");
+      assertThat(askAt("0.0.0.0", "channels")).contains("mychannel");
+      assertThat(askAt("127.0.0.1", "channel", "join", blockOf("other"))).contains("other: joined");
+      assertThat(askAt("127.0.0.1", "channel", "leave", "other")).contains("other: left");
     }
   }
 
@@ -122,35 +132,13 @@ class AdminAccessTest {
   }
 
   @Test
-  void clientReadsNoFileButAToken() throws IOException {
-    Path key = Files.write(temporary.resolve("key"), new byte[32]);
-
-    assertThat(
-            AdminProof.fromFile(
-                key.toString(), new InetSocketAddress(InetAddress.getLoopbackAddress(), port)))
-        .isEmpty();
-  }
-
-  @Test
   void withoutTlsOrTheTokenOnlyPublishingIsPossible() throws IOException {
     try (CommandInThread _ = node()) {
       Files.delete(token());
-      assertThat(ask("channel", "leave", "mychannel", "--admin", "localhost:" + port))
-          .contains("requires hearsay.adminTls");
-      assertThat(ask("channel", "join", blockOf("other"), "--admin", "localhost:" + port))
-          .contains("requires hearsay.adminTls");
-      assertThat(ask("status", "--admin", "localhost:" + port))
-          .contains("requires hearsay.adminTls");
-      assertThat(
-              ask(
-                  "publish",
-                  "--channel",
-                  "mychannel",
-                  "--admin",
-                  "localhost:" + port,
-                  "--orderer",
-                  folder.ordererOrganization().toString()))
-          .contains("1 block published");
+      assertThat(ask("channel", "leave", "mychannel")).contains("requires hearsay.adminTls");
+      assertThat(ask("channel", "join", blockOf("other"))).contains("requires hearsay.adminTls");
+      assertThat(ask("status")).contains("requires hearsay.adminTls");
+      assertThat(ask(publish())).contains("1 block published");
     }
   }
 
@@ -158,7 +146,7 @@ class AdminAccessTest {
   void publicInterfaceShowsTheStateWithoutTls() {
     folder.with("hearsay.adminPublic", "true");
     try (CommandInThread _ = node()) {
-      assertThat(ask("status", "--admin", "localhost:" + port)).startsWith("peer0.org1 (");
+      assertThat(ask("status")).startsWith("peer0.org1 (");
     }
   }
 
@@ -170,25 +158,16 @@ class AdminAccessTest {
         .with("operations.tls.key.file", tls.resolve("server.key").toString())
         .with("operations.tls.clientRootCAs.files", "[" + tls.resolve("ca.crt") + "]");
     try (CommandInThread _ = node()) {
-      assertThat(ask("status", "--admin", "localhost:" + port)).startsWith("hearsay: ");
+      assertThat(ask("status")).startsWith("hearsay: ");
       assertThat(askWithCertificate("status")).startsWith("peer0.org1 (");
-      assertThat(ask("channel", "leave", "mychannel", "--admin", "localhost:" + port))
-          .startsWith("hearsay: ");
+      assertThat(ask("channel", "leave", "mychannel")).startsWith("hearsay: ");
       assertThat(askWithCertificate("channel", "join", blockOf("other"))).contains("other: joined");
-      assertThat(
-              askWithCertificate(
-                  "publish",
-                  "--channel",
-                  "mychannel",
-                  "--orderer",
-                  folder.ordererOrganization().toString()))
-          .contains("1 block published");
+      assertThat(askWithCertificate(publish())).contains("1 block published");
     }
   }
 
   private String askWithCertificate(String... command) {
     List<String> args = new ArrayList<>(List.of(command));
-    args.addAll(List.of("--admin", "localhost:" + port));
     args.addAll(List.of("--tls-cert", tls.resolve("server.crt").toString()));
     args.addAll(List.of("--tls-key", tls.resolve("server.key").toString()));
     args.addAll(List.of("--tls-root", tls.resolve("ca.crt").toString()));

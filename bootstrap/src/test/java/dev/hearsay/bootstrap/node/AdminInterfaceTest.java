@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.bootstrap.TestPorts;
+import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.domain.id.Endpoint;
 import java.io.IOException;
 import java.io.InputStream;
@@ -128,6 +129,22 @@ class AdminInterfaceTest {
           });
     }
     assertThat(hearsay("tail", "other")).contains("the node has not joined channel 'other'");
+  }
+
+  @Test
+  void mapShowsTheNetworkAndTheEventsOfANode() throws Exception {
+    try (CommandInThread map = new CommandInThread("map", admin.text())) {
+      map.awaitOutput("live map at ");
+      URI page = URI.create(map.out().substring("live map at ".length()).strip());
+      try (AdminClient client = new AdminClient(Endpoint.of(page.getHost(), page.getPort()))) {
+        assertThat(client.get("/network").toString()).contains("peer0.org1", "peer1.org1");
+        await()
+            .until(() -> {
+              publish();
+              return !"0".equals(String.valueOf(client.get("/network").get("last")));
+            });
+      }
+    }
   }
 
   private static void publish() {

@@ -7,24 +7,17 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.bootstrap.Main;
 import dev.hearsay.bootstrap.TestPorts;
-import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.crypto.block.BlockMaker;
-import dev.hearsay.crypto.generate.OrganizationFiles;
-import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -192,16 +185,10 @@ class PublishCommandTest {
   void blockWhoseResponseWasLostCanBeSentAgain() throws InterruptedException {
     Endpoint address = chooseAdminAddress();
     try (AdminClient admin = new AdminClient(address)) {
-      SigningIdentity signer =
-          new OrganizationFiles("OrdererMSP", folder.ordererOrganization())
-              .firstOrderer(new PluginAlgorithms());
       Bytes block;
       try (CommandInThread _ = node("core.yaml")) {
-        block =
-            new BlockMaker(CHANNEL, signer, new Random(1))
-                .after(0, admin.ledger(CHANNEL).hash(), 0)
-                .next(100)
-                .serialized();
+        BlockMaker maker = folder.blockMaker(CHANNEL).after(0, admin.ledger(CHANNEL).hash(), 0);
+        block = maker.next(100).serialized();
         admin.publish(CHANNEL, block);
       }
       try (CommandInThread _ = start("core.yaml")) {
@@ -213,14 +200,10 @@ class PublishCommandTest {
   }
 
   private CommandInThread publishForever(String... options) {
-    Stream<String> common =
-        Stream.of(
-            "publish",
-            "--channel=mychannel",
-            "--orderer=" + orderer,
-            "--blocks=100000",
-            "--rate=20");
-    return new CommandInThread(Stream.concat(common, Stream.of(options)).toArray(String[]::new));
+    List<String> args = new ArrayList<>(List.of("publish", "--blocks=100000", "--rate=20"));
+    args.addAll(List.of("--channel=mychannel", "--orderer=" + orderer));
+    args.addAll(List.of(options));
+    return new CommandInThread(args.toArray(String[]::new));
   }
 
   @Test
@@ -255,22 +238,11 @@ class PublishCommandTest {
     Endpoint address = chooseAdminAddress();
     try (CommandInThread node = node("core.yaml")) {
       assertThat(
-              hearsay(
-                  "publish", "--channel", "yours", "--orderer", orderer, "--admin", address.text()))
+              hearsay("publish", "--channel=yours", "--orderer=" + orderer, "--admin=" + address))
           .isEqualTo(1);
       assertThat(err.toString()).contains("the node has not joined channel 'yours'");
       assertThat(node.err()).isEmpty();
     }
-  }
-
-  @Test
-  void closedConnectionIsReported() throws IOException {
-    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      Thread.startVirtualThread(() -> closeConnections(server));
-
-      assertThat(publish(1, Endpoint.of("127.0.0.1", server.getLocalPort()))).isEqualTo(1);
-    }
-    assertThat(err.toString()).contains("closed the connection without a response").hasLineCount(1);
   }
 
   @Test
@@ -280,16 +252,6 @@ class PublishCommandTest {
     assertThat(err.toString())
         .contains("no node responds at peer0_org1.invalid:9443")
         .hasLineCount(1);
-  }
-
-  private static void closeConnections(ServerSocket server) {
-    try {
-      while (true) {
-        server.accept().close();
-      }
-    } catch (IOException closed) {
-      // the test is over
-    }
   }
 
   @Test

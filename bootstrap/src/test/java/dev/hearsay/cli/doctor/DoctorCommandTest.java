@@ -71,6 +71,10 @@ class DoctorCommandTest {
     return network.examine(Clock.systemUTC());
   }
 
+  private static void assertFound(String channel, Problem problem, String evidence) {
+    network.examine(channel).assertFound(problem, evidence);
+  }
+
   private static Diagnosis examineAfter(Duration time) {
     return network.examine(Clock.offset(Clock.systemUTC(), time));
   }
@@ -173,15 +177,10 @@ class DoctorCommandTest {
     examineWithoutChannel().assertFound(Problem.TLS_ROOTS_MISSING, network.second().text());
   }
 
-  @Test
-  void findsCertificatesThatEndSoon() {
-    examineAfter(Duration.ofDays(3645))
-        .assertFoundOnly(Problem.CERTIFICATE_ENDS, "enrollment certificate");
-  }
-
-  @Test
-  void findsCertificatesThatHaveEnded() {
-    examineAfter(Duration.ofDays(4000))
+  @ParameterizedTest
+  @ValueSource(ints = {3645, 4000})
+  void findsCertificatesThatExpireSoonOrHaveExpired(int days) {
+    examineAfter(Duration.ofDays(days))
         .assertFoundOnly(Problem.CERTIFICATE_ENDS, "enrollment certificate");
   }
 
@@ -203,9 +202,7 @@ class DoctorCommandTest {
     configuration().with("peer.maxRecvMsgSize", "4194304");
     String channel = configuration().channel("large", configuration().firstOrgInChannel());
 
-    network
-        .examine(channel)
-        .assertFound(Problem.BLOCKS_TOO_LARGE, "blocks of 10 MiB, but the node accepts only 4");
+    assertFound(channel, Problem.BLOCKS_TOO_LARGE, "blocks of 10 MiB, but the node accepts only 4");
   }
 
   /** It is no mistake of the node, so scripts that look at the exit code go on. */
@@ -263,9 +260,7 @@ class DoctorCommandTest {
   void findsABootstrapPeerOfAnotherOrganizationOfTheChannel() {
     configuration().with("peer.gossip.bootstrap", network.other().text());
 
-    network
-        .examine(channel)
-        .assertFound(Problem.BOOTSTRAP_PEER_OF_ANOTHER_ORGANIZATION, "belongs to Org2MSP");
+    assertFound(channel, Problem.BOOTSTRAP_PEER_OF_ANOTHER_ORGANIZATION, "belongs to Org2MSP");
   }
 
   @Test
@@ -285,9 +280,7 @@ class DoctorCommandTest {
                 configuration().firstOrgInChannel(network.second()),
                 network.otherOrg(network.second()));
 
-    network
-        .examine(wrong)
-        .assertFound(Problem.ANCHOR_PEER_OF_ANOTHER_ORGANIZATION, "as an anchor peer of Org2MSP");
+    assertFound(wrong, Problem.ANCHOR_PEER_OF_ANOTHER_ORGANIZATION, "as an anchor peer of Org2MSP");
   }
 
   // ---- orderers
@@ -329,15 +322,13 @@ class DoctorCommandTest {
   void findsThatTheOrderersHaveAnotherLedger() {
     configuration().with("peer.gossip.orgLeader", "true");
     try (StubOrderer _ = StubOrderer.sending(configuration(), genesis(), genesis())) {
-      network
-          .examine(channel)
-          .assertFound(Problem.BLOCKS_REJECTED, "block 1: it does not extend the node's ledger");
+      assertFound(
+          channel, Problem.BLOCKS_REJECTED, "block 1: it does not extend the node's ledger");
     }
   }
 
-  private void assertFoundWhileTheNodeRuns(Problem mistake, String evidence) {
-    network.whileFirstRuns(
-        channel, event -> {}, () -> network.examine(channel).assertFound(mistake, evidence));
+  private void assertFoundWhileTheNodeRuns(Problem problem, String evidence) {
+    network.whileFirstRuns(channel, event -> {}, () -> assertFound(channel, problem, evidence));
   }
 
   private static Bytes genesis() {
@@ -363,9 +354,7 @@ class DoctorCommandTest {
     StubOrderer stopped = StubOrderer.sending(configuration());
     stopped.close();
 
-    network
-        .examine(channel)
-        .assertFound(Problem.ORDERERS_UNREACHABLE, "channel mychannel: " + stopped.address());
+    assertFound(channel, Problem.ORDERERS_UNREACHABLE, "channel mychannel: " + stopped.address());
   }
 
   @ParameterizedTest
@@ -387,28 +376,14 @@ class DoctorCommandTest {
 
   // ---- proxies
 
-  @Test
-  void findsAProxyWithACertificateOfTheOrganization() throws IOException {
-    assertProxyFound(configuration().peer(0), true);
-  }
-
-  @Test
-  void findsAProxyWithTheCertificateOfThePeer() throws IOException {
-    assertProxyFound(configuration().peer(1), false);
-  }
-
-  @Test
-  void findsAProxyWithTheCertificateOfThePeerThatPresentsItToThePeer() throws IOException {
-    assertProxyFound(configuration().peer(1), true);
-  }
-
-  @Test
-  void findsAProxyWithAnotherCertificate() throws IOException {
-    assertProxyFound(configuration().secondOrgPeer(), true);
-    assertProxyFound(configuration().secondOrgPeer(), false);
-  }
-
-  private static void assertProxyFound(Member member, boolean presents) throws IOException {
+  /**
+   * The proxy has the certificate of the examined node, of the peer behind it, or of another
+   * organization's peer.
+   */
+  @ParameterizedTest
+  @CsvSource({"0, true", "1, false", "1, true", "2, true", "2, false"})
+  void findsAProxyThatTerminatesTls(int peer, boolean presents) throws IOException {
+    Member member = peer < 2 ? configuration().peer(peer) : configuration().secondOrgPeer();
     Path root = configuration().peer(1).tlsFolder().resolve("ca.crt");
     try (TlsProxy proxy = new TlsProxy(member, root, network.second(), presents)) {
       configuration().with("peer.gossip.bootstrap", proxy.endpoint().text());

@@ -7,6 +7,7 @@ import dev.hearsay.bootstrap.node.NodeProcess;
 import dev.hearsay.bootstrap.node.RenewedFiles;
 import dev.hearsay.bootstrap.node.StartedNode;
 import dev.hearsay.bootstrap.node.StubOrderer;
+import dev.hearsay.cli.doctor.TwoOrganizations.Diagnosis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +37,10 @@ class RefusingPeersTest {
     network.close();
   }
 
+  private Diagnosis examine() {
+    return network.examine(Clock.systemUTC());
+  }
+
   private String ownChannel() {
     return network.folder().channel("own", network.folder().firstOrgInChannel());
   }
@@ -49,9 +54,7 @@ class RefusingPeersTest {
         .with("peer.tls.clientCert.file", tls.resolve("server.crt").toString())
         .with("peer.tls.clientKey.file", tls.resolve("server.key").toString());
 
-    network
-        .examine(Clock.systemUTC())
-        .assertFound(Problem.CLIENT_CERTIFICATE_REFUSED, network.second().text());
+    examine().assertFound(Problem.CLIENT_CERTIFICATE_REFUSED, network.second().text());
   }
 
   @ParameterizedTest
@@ -89,9 +92,7 @@ class RefusingPeersTest {
     network.startSecond(ownChannel(), "enabled: true, clientAuthRequired: true");
     renewFirst(KeyPurposeId.id_kp_serverAuth);
 
-    network
-        .examine(Clock.systemUTC())
-        .assertFound(Problem.CERTIFICATE_PURPOSE, network.second() + " rejects");
+    examine().assertFound(Problem.CERTIFICATE_PURPOSE, network.second() + " rejects");
   }
 
   @Test
@@ -131,8 +132,7 @@ class RefusingPeersTest {
     RenewedFiles.renewTls(folder.peer(1), folder.firstOrg(), KeyPurposeId.id_kp_clientAuth);
     network.startSecond(ownChannel());
 
-    network
-        .examine(Clock.systemUTC())
+    examine()
         .assertFound(
             Problem.CERTIFICATE_PURPOSE,
             "of " + network.second() + " is not valid for server authentication");

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Isolated("changes the default locale")
@@ -33,32 +34,24 @@ class CryptoGenerateCommandTest {
 
   @Test
   void writesOrganizationsInFabricsLayout() {
-    Path target = folder.resolve("crypto");
-
     int exit =
-        run(
-            "--out",
-            target.toString(),
-            "--org",
-            "Org1MSP:2",
-            "--org",
-            "Org2MSP:1",
-            "--orderer-org",
-            "OrdererMSP",
-            "--san",
-            "peer.example,10.0.0.1");
+        generate(
+            "--org=Org1MSP:2",
+            "--org=Org2MSP:1",
+            "--orderer-org=OrdererMSP",
+            "--san=peer.example,10.0.0.1");
 
     assertThat(exit).isZero();
     assertThat(out.toString().lines())
         .hasSize(3)
         .first()
         .asString()
-        .startsWith("Org1MSP: 2 peers and an administrator in " + target);
+        .startsWith("Org1MSP: 2 peers and an administrator in " + folder);
     assertThat(out.toString()).contains("Org2MSP: 1 peer and", "OrdererMSP: 1 orderer and");
-    assertThat(target.resolve("peerOrganizations/org1/peers/peer1.org1/msp/signcerts"))
+    assertThat(folder.resolve("peerOrganizations/org1/peers/peer1.org1/msp/signcerts"))
         .isNotEmptyDirectory();
-    assertThat(target.resolve("peerOrganizations/org2/peers/peer0.org2/tls/server.key")).exists();
-    assertThat(target.resolve("ordererOrganizations/orderer")).isNotEmptyDirectory();
+    assertThat(folder.resolve("peerOrganizations/org2/peers/peer0.org2/tls/server.key")).exists();
+    assertThat(folder.resolve("ordererOrganizations/orderer")).isNotEmptyDirectory();
   }
 
   @Test
@@ -66,7 +59,7 @@ class CryptoGenerateCommandTest {
     Locale before = Locale.getDefault();
     Locale.setDefault(Locale.forLanguageTag("ar-EG"));
     try {
-      assertThat(run("--out", folder.resolve("crypto").toString(), "--org", "Org1MSP:2")).isZero();
+      assertThat(generate("--org=Org1MSP:2")).isZero();
     } finally {
       Locale.setDefault(before);
     }
@@ -78,21 +71,19 @@ class CryptoGenerateCommandTest {
   void existingFilesAreNotOverwritten() throws IOException {
     Files.writeString(folder.resolve("existing"), "x");
 
-    assertThat(run("--out", folder.toString(), "--org", "Org1MSP:1")).isEqualTo(2);
+    assertThat(generate("--org=Org1MSP:1")).isEqualTo(2);
     assertOneLine(folder.toString());
   }
 
   @Test
   void ifMissingDoesNothingIfTheFolderIsNotEmpty() {
-    String target = folder.resolve("crypto").toString();
-
-    assertThat(run("--out", target, "--org", "Org1MSP:1", "--if-missing")).isZero();
-    assertThat(run("--out", target, "--org", "Org1MSP:1", "--if-missing")).isZero();
+    assertThat(generate("--org=Org1MSP:1", "--if-missing")).isZero();
+    assertThat(generate("--org=Org1MSP:1", "--if-missing")).isZero();
 
     assertThat(out.toString().lines())
         .containsExactly(
-            "Org1MSP: 1 peer and an administrator in " + target + "/peerOrganizations/org1",
-            target + ": not empty, nothing written");
+            "Org1MSP: 1 peer and an administrator in " + folder + "/peerOrganizations/org1",
+            folder + ": not empty, nothing written");
   }
 
   @Test
@@ -185,23 +176,27 @@ class CryptoGenerateCommandTest {
     assertThat(files()).isEqualTo(before);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "--org=Org1MSP | 'Org1MSP' is not an MSP ID and a peer count such as Org1MSP:3",
+        "--org=Org2MSP:0 | Org2MSP has 0 nodes",
+        "--org=../up:1 | '../up' is not a valid organization name",
+        "--org=Org1MSP:2 | two organizations are called Org1MSP",
+        "--algorithm=rsa | rsa",
+        "--san=host:7051 | 'host:7051' is neither a host name nor an IP address",
+        "--san=host, | '' is neither a host name nor an IP address"
+      })
+  void wrongOptionsPrintOneLineAndExitWithTwo(String option, String error) {
+    assertThat(generate("--org=Org1MSP:1", option)).isEqualTo(2);
+    assertOneLine(error);
+  }
+
   @Test
-  void wrongOptionsPrintOneLineAndExitWithTwo() {
-    assertThat(run("--out", "x", "--org", "Org1MSP")).isEqualTo(2);
-    assertOneLine("'Org1MSP' is not an MSP ID and a peer count such as Org1MSP:3");
-    assertThat(run("--out", "x", "--org", "Org1MSP:0")).isEqualTo(2);
-    assertOneLine("Org1MSP");
-    assertThat(run("--out", "x", "--org", "../up:1")).isEqualTo(2);
-    assertOneLine("'../up' is not a valid organization name");
-    assertThat(run("--out", "x", "--org", "Org1MSP:1", "--org", "Org1MSP:2")).isEqualTo(2);
-    assertOneLine("Org1MSP");
-    assertThat(run("--out", "x", "--org", "Org1MSP:1", "--algorithm", "rsa")).isEqualTo(2);
-    assertOneLine("rsa");
-    assertThat(run("--out", "x", "--org", "Org1MSP:1", "--san", "host:7051")).isEqualTo(2);
-    assertOneLine("'host:7051' is neither a host name nor an IP address");
-    assertThat(run("--out", "x", "--org", "Org1MSP:1", "--san", "host,")).isEqualTo(2);
-    assertOneLine("'' is neither a host name nor an IP address");
-    assertThat(run("--org", "Org1MSP:1")).isEqualTo(2);
+  void outputDirectoryIsRequired() {
+    assertThat(run("--org=Org1MSP:1")).isEqualTo(2);
     assertOneLine("--out");
   }
 

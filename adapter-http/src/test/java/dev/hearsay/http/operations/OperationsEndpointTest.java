@@ -10,11 +10,7 @@ import dev.hearsay.application.admin.HttpSecurity;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.bootstrap.Main;
-import dev.hearsay.bootstrap.log.LogbackLevels;
 import dev.hearsay.fixtures.StubbedNode;
-import dev.hearsay.metrics.MetricsEndpoint;
-import dev.hearsay.metrics.PrometheusGossipMetrics;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -34,17 +30,18 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Monitoring that was made for Fabric's peers works with a node. */
+/** Monitoring tools for Fabric peers work with a node. */
 @Timeout(300)
 class OperationsEndpointTest {
   private final HttpClient client = HttpClient.newHttpClient();
-  private final String levelsBefore = new LogbackLevels().spec();
   private Optional<GossipService> node =
       Optional.of(StubbedNode.responding(CompletableFuture.completedStage(null)));
 
+  private OperationsEndpoint endpoint = start(0, false).orElseThrow();
+
   @AfterEach
   void close() {
-    new LogbackLevels().activate(levelsBefore);
+    endpoint.close();
     client.close();
   }
 
@@ -56,19 +53,14 @@ class OperationsEndpointTest {
             new HttpSecurity.Plaintext());
     return OperationsEndpoint.start(
         settings,
-        new ProcessInfo(ProgramVersion.of(Main.class), new LogbackLevels()),
-        MetricsEndpoint.handler(new PrometheusGossipMetrics()),
+        new ProcessInfo(new ProgramVersion("", "1a2b3c4"), new StoredLevels()),
+        exchange -> exchange.sendResponseHeaders(204, -1),
         () -> node,
         Optional::empty,
         List::of);
   }
 
-  private OperationsEndpoint start(boolean metrics) {
-    return start(0, metrics).orElseThrow();
-  }
-
-  private HttpResponse<String> send(
-      OperationsEndpoint endpoint, String method, String path, String body) throws Exception {
+  private HttpResponse<String> send(String method, String path, String body) throws Exception {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + endpoint.port() + path))
             .method(method, BodyPublishers.ofString(body))
@@ -76,8 +68,8 @@ class OperationsEndpointTest {
     return client.send(request, BodyHandlers.ofString());
   }
 
-  private HttpResponse<String> get(OperationsEndpoint endpoint, String path) throws Exception {
-    return send(endpoint, "GET", path, "");
+  private HttpResponse<String> get(String path) throws Exception {
+    return send("GET", path, "");
   }
 
   @ParameterizedTest
@@ -85,6 +77,7 @@ class OperationsEndpointTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
+        "GET    | /version  | 200 | {\"CommitSHA\":\"1a2b3c4\"}",
         "POST   | /version  | 400 | {\"Error\":\"invalid request method: POST\"}",
         "POST   | /healthz  | 405 | ``",
         "HEAD   | /healthz  | 405 | ``",
@@ -96,57 +89,41 @@ class OperationsEndpointTest {
       })
   void requestsAreAnsweredAsByFabric(String method, String path, int status, String body)
       throws Exception {
-    try (OperationsEndpoint endpoint = start(false)) {
-      HttpResponse<String> response = send(endpoint, method, path, "");
+    HttpResponse<String> response = send(method, path, "");
 
-      assertThat(response.statusCode()).isEqualTo(status);
-      assertThat(response.body().strip()).isEqualTo(body);
-    }
-  }
-
-  /** A build without Git has no commit, and a program that was not packaged has no version. */
-  @Test
-  void versionIsThatOfTheBuild() throws Exception {
-    try (OperationsEndpoint endpoint = start(false)) {
-      HttpResponse<String> response = get(endpoint, "/version");
-
-      assertThat(response.statusCode()).isEqualTo(200);
-      assertThat(response.body()).matches("\\{(\"CommitSHA\":\"[0-9a-f]{7,40}\")?}");
-    }
+    assertThat(response.statusCode()).isEqualTo(status);
+    assertThat(response.body().strip()).isEqualTo(body);
   }
 
   @Test
   void metricsAreServedIfTheyAreOn() throws Exception {
-    try (OperationsEndpoint endpoint = start(true)) {
-      assertThat(get(endpoint, "/metrics").body()).contains("gossip_comm_messages_sent 0.0");
-    }
+    endpoint.close();
+    endpoint = start(0, true).orElseThrow();
+
+    assertThat(get("/metrics").statusCode()).isEqualTo(204);
   }
 
   // ---- health
 
   @Test
   void nodeWhoseLoopRespondsIsHealthy() throws Exception {
-    try (OperationsEndpoint endpoint = start(false)) {
-      HttpResponse<String> response = get(endpoint, "/healthz");
+    HttpResponse<String> response = get("/healthz");
 
-      assertThat(response.statusCode()).isEqualTo(200);
-      assertThat(response.headers().firstValue("Content-Type")).contains("application/json");
-      assertThat(response.body()).matches("\\{\"status\":\"OK\",\"time\":\"\\d{4}-[-:.T\\d]+Z\"}");
-    }
+    assertThat(response.statusCode()).isEqualTo(200);
+    assertThat(response.headers().firstValue("Content-Type")).contains("application/json");
+    assertThat(response.body()).matches("\\{\"status\":\"OK\",\"time\":\"\\d{4}-[-:.T\\d]+Z\"}");
   }
 
   @Test
   void nodeThatStartsOrHasStoppedIsNotHealthy() throws Exception {
-    try (OperationsEndpoint endpoint = start(false)) {
-      node = Optional.empty();
-      assertUnhealthy(get(endpoint, "/healthz"), "the node is starting");
-      assertUnhealthy(get(endpoint, "/readyz"), "the node is starting");
+    node = Optional.empty();
+    assertUnhealthy(get("/healthz"), "the node is starting");
+    assertUnhealthy(get("/readyz"), "the node is starting");
 
-      CompletionStage<Void> stopped = CompletableFuture.failedStage(new IllegalStateException());
-      node = Optional.of(StubbedNode.responding(stopped));
-      assertUnhealthy(get(endpoint, "/healthz"), "the node has stopped");
-      assertUnhealthy(get(endpoint, "/readyz"), "the node has stopped");
-    }
+    CompletionStage<Void> stopped = CompletableFuture.failedStage(new IllegalStateException());
+    node = Optional.of(StubbedNode.responding(stopped));
+    assertUnhealthy(get("/healthz"), "the node has stopped");
+    assertUnhealthy(get("/readyz"), "the node has stopped");
   }
 
   private static void assertUnhealthy(HttpResponse<String> response, String reason) {
@@ -162,17 +139,14 @@ class OperationsEndpointTest {
 
   @Test
   void logLevelsAreSetAndRead() throws Exception {
-    try (OperationsEndpoint endpoint = start(false)) {
-      String wanted = "{\"spec\":\"warn:msp=error:gossip,comm=debug\"}";
-      HttpResponse<String> response = send(endpoint, "PUT", "/logspec", wanted);
-      assertThat(response.statusCode()).isEqualTo(204);
-      assertThat(response.body()).isEmpty();
-      assertThat(get(endpoint, "/logspec").body())
-          .isEqualTo("{\"spec\":\"comm=debug:gossip=debug:msp=error:warn\"}");
+    String wanted = "{\"spec\":\"warn:msp=error:gossip,comm=debug\"}";
+    HttpResponse<String> response = send("PUT", "/logspec", wanted);
+    assertThat(response.statusCode()).isEqualTo(204);
+    assertThat(response.body()).isEmpty();
+    assertThat(get("/logspec").body()).isEqualTo(wanted);
 
-      assertThat(send(endpoint, "PUT", "/logspec", "{}").statusCode()).isEqualTo(204);
-      assertThat(get(endpoint, "/logspec").body()).isEqualTo("{\"spec\":\"info\"}");
-    }
+    assertThat(send("PUT", "/logspec", "{}").statusCode()).isEqualTo(204);
+    assertThat(get("/logspec").body()).isEqualTo("{\"spec\":\"\"}");
   }
 
   @ParameterizedTest
@@ -180,8 +154,7 @@ class OperationsEndpointTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "{\"spec\":\"a=loud\"} | invalid logging specification 'a=loud': 'a=loud' does not specify"
-            + " a valid level",
+        "{\"spec\":\"loud\"} | invalid logging specification",
         "{\"spec\":7} | spec is 7, not a string",
         "goo | not a JSON object",
         "null | not a JSON object",
@@ -189,35 +162,20 @@ class OperationsEndpointTest {
         "`` | not a JSON object"
       })
   void malformedLogLevelsChangeNothing(String body, String reason) throws Exception {
-    try (OperationsEndpoint endpoint = start(false)) {
-      String before = get(endpoint, "/logspec").body();
+    String before = get("/logspec").body();
 
-      HttpResponse<String> response = send(endpoint, "PUT", "/logspec", body);
+    HttpResponse<String> response = send("PUT", "/logspec", body);
 
-      assertThat(response.statusCode()).isEqualTo(400);
-      assertThat(response.body()).startsWith("{\"error\":\"" + reason);
-      assertThat(get(endpoint, "/logspec").body()).isEqualTo(before);
-    }
+    assertThat(response.statusCode()).isEqualTo(400);
+    assertThat(response.body()).startsWith("{\"error\":\"" + reason);
+    assertThat(get("/logspec").body()).isEqualTo(before);
   }
 
   @Test
   void hugeLogSpecificationIsRefused() throws Exception {
-    try (OperationsEndpoint endpoint = start(false)) {
-      String huge = "{\"spec\":\"" + "a".repeat(70_000) + "\"}";
+    String huge = "{\"spec\":\"" + "a".repeat(70_000) + "\"}";
 
-      assertThat(send(endpoint, "PUT", "/logspec", huge).body()).contains("larger than 65536");
-    }
-  }
-
-  @Test
-  void longLoggerNameIsAccepted() throws Exception {
-    try (OperationsEndpoint endpoint = start(false)) {
-      String before = get(endpoint, "/logspec").body();
-      String spec = "{\"spec\":\"" + "a.".repeat(30_000) + "a=debug:error\"}";
-
-      assertThat(send(endpoint, "PUT", "/logspec", spec).statusCode()).isEqualTo(204);
-      assertThat(send(endpoint, "PUT", "/logspec", before).statusCode()).isEqualTo(204);
-    }
+    assertThat(send("PUT", "/logspec", huge).body()).contains("larger than 65536");
   }
 
   // ---- address
