@@ -69,15 +69,14 @@ public final class BcCertificateFiles implements CertificateFiles {
 
   private Plan plan(Request network) {
     SignatureAlgorithm keys = algorithms.named("--algorithm", network.algorithm());
+    String orderer = network.ordererOrg();
     GeneratorSettings settings =
         new GeneratorSettings(
             network.out(),
             network.orgs().stream()
                 .map(org -> OrganizationPlan.of(org.mspId(), org.count()))
                 .toList(),
-            Stream.ofNullable(network.ordererOrg())
-                .map(org -> OrganizationPlan.of(org, 1))
-                .toList(),
+            orderer == null ? List.of() : List.of(OrganizationPlan.of(orderer, 1)),
             KeyAlgorithm.P256,
             List.of());
     return new Plan(settings, keys, NodeHosts.parse(network.hosts(), settings));

@@ -84,10 +84,9 @@ class ChannelCreateCommandTest {
           listenAddress: "%1$s"
           gossip: {endpoint: "%1$s", bootstrap: "%1$s"}
         hearsay: {adminAddress: "off", crypto: %2$s}
-        """;
-    Path config =
-        Files.writeString(
-            keys.resolve("core.yaml"), yaml.formatted("127.0.0.1:" + TestPorts.next(), crypto));
+        """
+            .formatted("127.0.0.1:" + TestPorts.next(), crypto);
+    Path config = Files.writeString(keys.resolve("core.yaml"), yaml);
     return CommandResult.of(
         "doctor", "--config=" + config, "--channel=mychannel=" + folder.resolve(file));
   }
