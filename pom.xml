@@ -186,22 +186,21 @@
       dev.hearsay:gossip-pki, dev.hearsay:adapter-socket, io.netty:*
     </allowed.adapter-websocket>
     <allowed.adapter-ledger>
-      dev.hearsay:gossip-application, dev.hearsay:gossip-proto, dev.hearsay:adapter-crypto-bc, org.slf4j:slf4j-api
+      dev.hearsay:gossip-application, dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, org.slf4j:slf4j-api
     </allowed.adapter-ledger>
-    <allowed.adapter-metrics>io.prometheus:*, org.slf4j:slf4j-api</allowed.adapter-metrics>
+    <allowed.adapter-metrics>dev.hearsay:gossip-pki, io.prometheus:*, org.slf4j:slf4j-api</allowed.adapter-metrics>
     <allowed.adapter-mvstore>com.h2database:h2-mvstore</allowed.adapter-mvstore>
     <allowed.adapter-pkcs11>
       dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, net.java.dev.jna:jna
     </allowed.adapter-pkcs11>
     <allowed.hearsay-embed>dev.hearsay, org.slf4j:slf4j-api</allowed.hearsay-embed>
     <allowed.adapter-http>
-      dev.hearsay:gossip-application, dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, dev.hearsay:adapter-metrics,
+      dev.hearsay:gossip-application, dev.hearsay:gossip-proto, dev.hearsay:gossip-pki,
       com.fasterxml.jackson.jr:jackson-jr-objects, org.slf4j:slf4j-api
     </allowed.adapter-http>
     <!-- The commands use neither Guice nor the configuration reader: bootstrap passes in what they need. -->
     <allowed.adapter-cli>
-      dev.hearsay:gossip-application, dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, dev.hearsay:adapter-crypto-bc,
-      dev.hearsay:adapter-grpc, dev.hearsay:adapter-http, dev.hearsay:adapter-ledger, info.picocli:picocli,
+      dev.hearsay:gossip-application, dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, info.picocli:picocli,
       com.fasterxml.jackson.jr:jackson-jr-objects, org.slf4j:slf4j-api
     </allowed.adapter-cli>
     <allowed.gossip-testkit-contracts>

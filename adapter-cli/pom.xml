@@ -31,22 +31,11 @@
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-crypto-bc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-grpc</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-pki</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-http</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-ledger</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

@@ -33,10 +33,6 @@
       <artifactId>gossip-pki</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-metrics</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.fasterxml.jackson.jr</groupId>
       <artifactId>jackson-jr-objects</artifactId>
     </dependency>
@@ -57,6 +53,11 @@
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-crypto-bc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-ledger</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

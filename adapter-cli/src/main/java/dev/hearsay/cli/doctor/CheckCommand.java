@@ -2,6 +2,8 @@
 
 package dev.hearsay.cli.doctor;
 
+import dev.hearsay.application.admin.HttpAddress;
+import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.cli.node.ConfigurationOptions;
 import dev.hearsay.cli.node.LocalCertificate;
 import dev.hearsay.cli.node.NodeLauncher;
@@ -10,13 +12,9 @@ import dev.hearsay.cli.node.NodeProfile;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.grpc.TransportSecurity;
-import dev.hearsay.grpc.TransportSecurity.ClientAuth;
-import dev.hearsay.grpc.TransportSecurity.MutualTls;
-import dev.hearsay.http.operations.HttpAddress;
-import dev.hearsay.ledger.ChannelFile;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -51,7 +49,7 @@ public final class CheckCommand implements Callable<Integer> {
   public Integer call() {
     NodeLauncher.Definition definition =
         options.read(launcher, spec.commandLine().getErr()::println);
-    try (NodePreview node = definition.preview(options.channels())) {
+    try (NodePreview node = definition.preview(options.channels(launcher))) {
       print(node, spec.commandLine().getOut());
     }
     return ExitCodes.GOAL_MET;
@@ -60,15 +58,13 @@ public final class CheckCommand implements Callable<Integer> {
   private static void print(NodePreview node, PrintWriter out) {
     NodeProfile settings = node.settings();
     line(out, "node", name(node.crypto()));
-    line(out, "listens at", settings.listen().toString());
+    line(out, "listens at", settings.listen());
     line(out, "admin", describe(settings.admin().address()));
     line(out, "endpoint", settings.endpoints().internal().text());
-    line(
-        out,
-        "external",
-        orNone(settings.endpoints().external(), "none: hidden from other organizations"));
-    line(out, "bootstrap", joined(settings.endpoints().bootstrap(), "none"));
-    line(out, "TLS", describe(settings.transport().security()));
+    Endpoint external = settings.endpoints().external();
+    line(out, "external", external.isNone() ? "none: hidden from other organizations" : external);
+    line(out, "bootstrap", joined(settings.endpoints().bootstrap()));
+    line(out, "TLS", describeTls(settings));
     for (LocalCertificate certificate : settings.certificates()) {
       line(
           out,
@@ -76,15 +72,15 @@ public final class CheckCommand implements Callable<Integer> {
           "%s, until %s, in %s"
               .formatted(certificate.use().words(), certificate.end(), certificate.file()));
     }
-    for (ChannelFile channel : node.channels()) {
-      line(out, "channel", describe(channel));
+    for (JoinBlock channel : node.channels()) {
+      line(out, "channel", describe(channel, node.numberOf(channel)));
     }
     if (node.channels().isEmpty()) {
       line(out, "channel", "none");
     }
   }
 
-  private static void line(PrintWriter out, String subject, String text) {
+  private static void line(PrintWriter out, String subject, Object text) {
     out.println("%-12s %s".formatted(subject, text));
   }
 
@@ -95,14 +91,10 @@ public final class CheckCommand implements Callable<Integer> {
         .formatted(crypto.nameOf(self.pkiId()).orElse("unnamed"), self.org(), self.pkiId());
   }
 
-  private static String orNone(Endpoint endpoint, String none) {
-    return endpoint.isNone() ? none : endpoint.text();
-  }
-
-  private static String joined(List<Endpoint> endpoints, String none) {
-    return endpoints.isEmpty()
-        ? none
-        : endpoints.stream().map(Endpoint::text).collect(Collectors.joining(", "));
+  private static String joined(List<?> items) {
+    return items.isEmpty()
+        ? "none"
+        : items.stream().map(String::valueOf).collect(Collectors.joining(", "));
   }
 
   private static String describe(HttpAddress address) {
@@ -113,24 +105,17 @@ public final class CheckCommand implements Callable<Integer> {
     };
   }
 
-  private static String describe(TransportSecurity security) {
-    return switch (security) {
-      case TransportSecurity.Plaintext ignored -> "off";
-      case MutualTls tls ->
-          tls.clientAuth() instanceof ClientAuth.Required
-              ? "on; clients need a certificate from a trusted CA"
-              : "on";
-    };
+  private static String describeTls(NodeProfile settings) {
+    if (settings.tls() == null) {
+      return "off";
+    }
+    return settings.verifiesClients() ? "on; clients need a certificate from a trusted CA" : "on";
   }
 
-  private static String describe(ChannelFile channel) {
+  private static String describe(JoinBlock channel, long number) {
+    List<OrgId> members =
+        channel.config().applicationOrgs().stream().map(Organization::org).toList();
     return "%s, from block %s, with members %s"
-        .formatted(
-            channel.channel(),
-            Long.toUnsignedString(channel.headline().number()),
-            channel.config().applicationOrgs().stream()
-                .map(Organization::org)
-                .map(String::valueOf)
-                .collect(Collectors.joining(", ")));
+        .formatted(channel.channel(), Long.toUnsignedString(number), joined(members));
   }
 }

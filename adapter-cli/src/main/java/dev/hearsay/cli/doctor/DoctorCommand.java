@@ -2,7 +2,7 @@
 
 package dev.hearsay.cli.doctor;
 
-import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.cli.node.ConfigurationOptions;
 import dev.hearsay.cli.node.JdkBugs;
 import dev.hearsay.cli.node.LocalCertificate;
@@ -12,7 +12,6 @@ import dev.hearsay.cli.node.NodeProfile;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.OutputTarget;
 import dev.hearsay.cli.support.Quantity;
-import dev.hearsay.ledger.ChannelFile;
 import java.io.PrintWriter;
 import java.time.Clock;
 import java.time.InstantSource;
@@ -75,11 +74,11 @@ public final class DoctorCommand implements Callable<Integer> {
    */
   private record Result(
       String node, Listing listing, List<String> contacts, List<Finding> findings) {
-    Map<String, @Nullable Object> toJson(Optional<String> javaFaults) {
+    Map<String, @Nullable Object> toJson(Optional<String> jdkBugs) {
       Map<String, @Nullable Object> fields = new LinkedHashMap<>();
       fields.put("contacts", contacts);
       fields.put("listedInServiceDiscovery", listing == Listing.LISTED);
-      javaFaults.ifPresent(faults -> fields.put("javaFaults", faults));
+      jdkBugs.ifPresent(bugs -> fields.put("javaFaults", bugs));
       fields.put("findings", findings.stream().map(Finding::toJson).toList());
       return fields;
     }
@@ -96,31 +95,25 @@ public final class DoctorCommand implements Callable<Integer> {
     target.check();
     NodeLauncher.Definition definition =
         options.read(launcher, spec.commandLine().getErr()::println);
-    Result result = examine(definition, options.channels());
-    Optional<String> javaFaults = JdkBugs.describe(java);
-    print(result, javaFaults, OutputTarget.report(spec.commandLine(), target));
-    target.writeJson(result.toJson(javaFaults), spec.commandLine().getOut());
+    Result result = examine(definition, options.channels(launcher));
+    Optional<String> jdkBugs = JdkBugs.describe(java);
+    print(result, jdkBugs, OutputTarget.report(spec.commandLine(), target));
+    target.writeJson(result.toJson(jdkBugs), spec.commandLine().getOut());
     return result.findings().isEmpty() ? ExitCodes.GOAL_MET : ExitCodes.GOAL_MISSED;
   }
 
-  private Result examine(NodeLauncher.Definition definition, List<ChannelFile> channels)
+  private Result examine(NodeLauncher.Definition definition, List<JoinBlock> channels)
       throws InterruptedException {
     NodeProfile settings = definition.profile();
-    String transport = settings.transportName();
-    if (!transport.equalsIgnoreCase("grpc")) {
-      throw new SetupException(
-          "hearsay.transport is '%s', but hearsay doctor supports only gRPC; use hearsay check"
-              .formatted(transport));
-    }
     FileChecks files = new FileChecks(settings, clock.instant());
     files.checkCertificates();
     Listing listing = Listing.of(settings.endpoints());
     if (hasExpiredIdentity(settings)) {
       return new Result("a node that cannot start", listing, List.of(), files.findings());
     }
-    try (NodePreview node = definition.preview(channels);
-        PeerChecks peers = new PeerChecks(node, clock);
-        OrdererChecks orderers = new OrdererChecks(node, clock)) {
+    try (NodePreview node = definition.preview(channels)) {
+      PeerChecks peers = new PeerChecks(node, clock);
+      OrdererChecks orderers = new OrdererChecks(node);
       files.checkConfiguration(node);
       List<Finding> findings = new ArrayList<>(files.findings());
       ConcurrentChecks.ask(List.<Search>of(peers::find, orderers::find), Search::find)
@@ -145,7 +138,7 @@ public final class DoctorCommand implements Callable<Integer> {
    * Prints the result. JDK bugs and the node's listing are reported but do not affect the exit
    * code, because they are not configuration problems.
    */
-  private static void print(Result result, Optional<String> javaFaults, PrintWriter out) {
+  private static void print(Result result, Optional<String> jdkBugs, PrintWriter out) {
     int count = result.findings().size();
     out.println(
         result.node()
@@ -156,7 +149,7 @@ public final class DoctorCommand implements Callable<Integer> {
         "contacted: "
             + (result.contacts().isEmpty() ? "none" : String.join(", ", result.contacts())));
     out.println("service discovery: " + result.listing().description());
-    javaFaults.ifPresent(faults -> out.println("update Java: " + faults));
+    jdkBugs.ifPresent(bugs -> out.println("update Java: " + bugs));
     for (Finding finding : result.findings()) {
       out.println();
       out.println(finding.problem().key());

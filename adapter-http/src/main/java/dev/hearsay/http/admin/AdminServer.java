@@ -5,6 +5,9 @@ package dev.hearsay.http.admin;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;
+import dev.hearsay.application.admin.AdminSettings;
+import dev.hearsay.application.admin.HttpSecurity;
+import dev.hearsay.application.admin.LedgerInfo;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.participation.JoinOutcome;
@@ -12,10 +15,9 @@ import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.CommException;
-import dev.hearsay.http.operations.HttpSecurity;
 import dev.hearsay.http.operations.JsonResponse;
 import dev.hearsay.http.operations.OperationsTls;
-import dev.hearsay.metrics.OperationsServer;
+import dev.hearsay.wire.http.OperationsServer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,6 +37,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The HTTP server for a running node's admin API. Responses are JSON objects. {@link NodeRoutes}
@@ -58,6 +62,7 @@ import java.util.function.UnaryOperator;
  * can read the {@link AdminToken}.
  */
 public final class AdminServer implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(AdminServer.class);
   private static final String CHANNELS = "/channels/";
   private static final String BLOCKS = "/blocks";
   private static final int MAX_CONCURRENT_BLOCKS = 4;
@@ -149,12 +154,12 @@ public final class AdminServer implements AutoCloseable {
     } else {
       restrict = isPublic ? LocalRequests::withoutForeignOrigin : token::require;
     }
-    Map<String, HttpHandler> handlers = new HashMap<>();
-    state.forEach((path, handler) -> handlers.put(path, restrict.apply(handler)));
+    Map<String, HttpHandler> handlers = new HashMap<>(state);
+    handlers.replaceAll((path, handler) -> restrict.apply(handler));
     HttpHandler change = restrict.apply(LocalRequests.withoutOrigin(this::joinOrLeave));
     handlers.put(
         CHANNELS, LocalRequests.withoutForeignOrigin(exchange -> handle(exchange, change)));
-    this.server = OperationsServer.start(address, tls, TIME_LIMIT, handlers);
+    this.server = OperationsServer.start(address, tls, TIME_LIMIT, handlers, LOG::warn);
     if (needsToken) {
       token.writeTo(dataDirectory.get());
     }
@@ -272,12 +277,18 @@ public final class AdminServer implements AutoCloseable {
   private void sendPublished(HttpExchange exchange, ChannelId channel, Bytes block)
       throws IOException {
     try {
-      Optional<String> rejection = publish(channel, block);
+      Optional<String> rejection =
+          backend.ledger(channel).isEmpty()
+              ? Optional.of(notJoined(channel))
+              : backend.publish(channel, block);
       if (rejection.isPresent()) {
         JsonResponse.sendError(exchange, HttpURLConnection.HTTP_CONFLICT, rejection.get());
       } else {
         JsonResponse.send(exchange, HttpURLConnection.HTTP_OK, Map.of());
       }
+    } catch (SetupException unusable) {
+      JsonResponse.sendError(
+          exchange, HttpURLConnection.HTTP_CONFLICT, String.valueOf(unusable.getMessage()));
     } catch (ForkedBlockException forked) {
       JsonResponse.sendError(
           exchange, HttpURLConnection.HTTP_PRECON_FAILED, String.valueOf(forked.getMessage()));
@@ -371,17 +382,6 @@ public final class AdminServer implements AutoCloseable {
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
       return false;
-    }
-  }
-
-  /** Publishes a block. Returns the reason why it was rejected, or empty if it was accepted. */
-  private Optional<String> publish(ChannelId channel, Bytes block) {
-    try {
-      return backend.ledger(channel).isEmpty()
-          ? Optional.of(notJoined(channel))
-          : backend.publish(channel, block);
-    } catch (SetupException unusable) {
-      return Optional.of(String.valueOf(unusable.getMessage()));
     }
   }
 

@@ -4,33 +4,22 @@ package dev.hearsay.http.admin;
 
 import com.sun.net.httpserver.HttpHandler;
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.metrics.OperationsServer;
+import dev.hearsay.wire.http.OperationsServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Serves the live map of an in-process network to local clients only. */
 public final class MapServer implements AutoCloseable {
-  private static final int MAX_PORT = 65_535;
+  private static final Logger LOG = LoggerFactory.getLogger(MapServer.class);
   private static final Duration TIME_LIMIT = Duration.ofSeconds(90);
 
   private final OperationsServer server;
-
-  /**
-   * Validates the value of {@code --web}.
-   *
-   * @param port the port, or null if the option is not set
-   * @throws IllegalArgumentException if the port is invalid; the one-line message includes the
-   *     option
-   */
-  public static void requirePort(@Nullable Integer port) {
-    if (port != null && (port < 0 || port > MAX_PORT)) {
-      throw new IllegalArgumentException("--web " + port + " is not a port");
-    }
-  }
 
   private MapServer(OperationsServer server) {
     this.server = server;
@@ -45,9 +34,10 @@ public final class MapServer implements AutoCloseable {
    */
   public static MapServer start(int port, Map<String, HttpHandler> handlers) {
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    Map<String, HttpHandler> local = new HashMap<>(handlers);
+    local.replaceAll((path, handler) -> LocalRequests.only(handler));
     try {
-      return new MapServer(
-          OperationsServer.start(address, null, TIME_LIMIT, LocalRequests.only(handlers)));
+      return new MapServer(OperationsServer.start(address, null, TIME_LIMIT, local, LOG::warn));
     } catch (IOException e) {
       throw new SetupException(
           "--web %s: cannot listen on this port (%s); specify another port, or omit it to use any free port"

@@ -5,13 +5,12 @@ package dev.hearsay.http.operations;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsExchange;
+import dev.hearsay.application.admin.HttpAddress;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.domain.delivery.Stall;
-import dev.hearsay.metrics.MetricsEndpoint;
-import dev.hearsay.metrics.OperationsServer;
-import dev.hearsay.metrics.PrometheusGossipMetrics;
+import dev.hearsay.wire.http.OperationsServer;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
@@ -52,6 +51,7 @@ public final class OperationsEndpoint implements AutoCloseable {
    * warning instead of failing. Address conflicts are to be expected, because Fabric's sample
    * configuration gives all nodes on a machine the same address.
    *
+   * @param metrics the handler for {@code /metrics}, which is used only if metrics are enabled
    * @param node supplies the current node, or empty if no node is running
    * @param signingProblem supplies the reason why the node cannot sign, or empty if it can
    * @param stalls supplies the channels that make no progress
@@ -62,7 +62,7 @@ public final class OperationsEndpoint implements AutoCloseable {
   public static Optional<OperationsEndpoint> start(
       OperationsSettings settings,
       ProcessInfo process,
-      PrometheusGossipMetrics metrics,
+      HttpHandler metrics,
       Supplier<Optional<GossipService>> node,
       Supplier<Optional<String>> signingProblem,
       Supplier<List<Stall>> stalls) {
@@ -72,13 +72,23 @@ public final class OperationsEndpoint implements AutoCloseable {
     HttpsConfigurator tls = OperationsTls.configurator(settings.security());
     NodeHealth health = new NodeHealth(node, signingProblem, HEALTH_TIME_LIMIT);
     ReadinessMonitor readiness = new ReadinessMonitor(node, stalls);
+    Map<String, HttpHandler> handlers = new HashMap<>();
+    handlers.put("/healthz", OperationsHandlers.check(() -> health.problem().stream().toList()));
+    // Fabric has no readiness check. An unhealthy node is never ready.
+    handlers.put(
+        "/readyz",
+        OperationsHandlers.check(
+            () -> health.problem().map(List::of).orElseGet(readiness::problems)));
+    handlers.put(
+        "/version", exchange -> OperationsHandlers.sendVersion(exchange, process.version()));
+    handlers.put("/logspec", withCertificate(new LogSpecHandler(process.logLevels())));
+    if (settings.metrics()) {
+      handlers.put("/metrics", withCertificate(metrics));
+    }
     try {
+      InetSocketAddress address = new InetSocketAddress(listen.host(), listen.port());
       OperationsServer server =
-          OperationsServer.start(
-              new InetSocketAddress(listen.host(), listen.port()),
-              tls,
-              TIME_LIMIT,
-              handlers(settings, process, metrics, health, readiness));
+          OperationsServer.start(address, tls, TIME_LIMIT, handlers, LOG::warn);
       readiness.start();
       return Optional.of(new OperationsEndpoint(server, readiness));
     } catch (IOException e) {
@@ -95,24 +105,6 @@ public final class OperationsEndpoint implements AutoCloseable {
           e.getMessage());
       return Optional.empty();
     }
-  }
-
-  private static Map<String, HttpHandler> handlers(
-      OperationsSettings settings,
-      ProcessInfo process,
-      PrometheusGossipMetrics metrics,
-      NodeHealth health,
-      ReadinessMonitor readiness) {
-    OperationsHandlers operations = new OperationsHandlers(health, readiness, process.version());
-    Map<String, HttpHandler> handlers = new HashMap<>();
-    handlers.put("/healthz", operations::health);
-    handlers.put("/readyz", operations::readiness);
-    handlers.put("/version", operations::version);
-    handlers.put("/logspec", withCertificate(new LogSpecHandler(process.logLevels())));
-    if (settings.metrics()) {
-      handlers.put("/metrics", withCertificate(MetricsEndpoint.handler(metrics)));
-    }
-    return handlers;
   }
 
   private static HttpHandler withCertificate(HttpHandler handler) {

@@ -4,6 +4,8 @@ package dev.hearsay.bootstrap.node;
 
 import com.google.inject.Module;
 import com.sun.net.httpserver.HttpHandler;
+import dev.hearsay.application.admin.HttpAddress;
+import dev.hearsay.application.admin.LedgerInfo;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
@@ -21,16 +23,15 @@ import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.http.admin.AdminServer;
-import dev.hearsay.http.admin.LedgerInfo;
 import dev.hearsay.http.admin.MapRoutes;
 import dev.hearsay.http.admin.NodeRoutes;
-import dev.hearsay.http.operations.HttpAddress;
 import dev.hearsay.http.operations.OperationsEndpoint;
 import dev.hearsay.http.operations.ProcessInfo;
 import dev.hearsay.http.operations.ProgramVersion;
 import dev.hearsay.http.report.ObservedNode;
 import dev.hearsay.http.report.ObservedNodes;
 import dev.hearsay.metrics.CertificateMetrics;
+import dev.hearsay.metrics.MetricsEndpoint;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,7 +108,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
       OperationsEndpoint.start(
               settings.operations(),
               process,
-              metrics,
+              MetricsEndpoint.handler(metrics),
               () -> running().map(ActiveNode::service),
               factory.signing()::problem,
               factory::stalls)

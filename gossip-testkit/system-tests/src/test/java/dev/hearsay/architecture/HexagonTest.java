@@ -118,14 +118,6 @@ final class HexagonTest {
           .ignoreDependency(alwaysTrue(), in("wire.."))
           // Exception: the WebSocket transport only carries the socket adapter's byte streams.
           .ignoreDependency(in("websocket.."), in("socket.."))
-          // Exception: the CLI is the client of the admin API, and serves the live map.
-          .ignoreDependency(in("cli.."), in("http.."))
-          // Exception: the CLI generates, reads and diagnoses Fabric's certificates, block files
-          // and gRPC connections, which are these adapters' own technologies.
-          .ignoreDependency(in("cli.."), in("crypto..", "grpc..", "ledger.."))
-          // Exception: the HTTP endpoints serve the Prometheus registry on the metrics adapter's
-          // server.
-          .ignoreDependency(in("http.."), in("metrics.."))
           // Exception: a block file's hashes are checked before there is a node with a crypto port.
           .ignoreDependency(named("ledger.ChannelFile"), named("crypto.block.BlockHeadline"))
           .because("each adapter can be replaced without changing another one");

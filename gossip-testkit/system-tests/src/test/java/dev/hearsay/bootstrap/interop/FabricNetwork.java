@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.bootstrap.it.SigningPeer;
-import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
+import dev.hearsay.crypto.generate.OrganizationFiles;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;

@@ -3,8 +3,11 @@
 package dev.hearsay.cli.doctor;
 
 import dev.hearsay.bootstrap.node.NodeFolder;
+import dev.hearsay.bootstrap.node.NodeProcess;
 import dev.hearsay.bootstrap.node.RenewedFiles;
+import dev.hearsay.bootstrap.node.StartedNode;
 import dev.hearsay.bootstrap.node.StubOrderer;
+import dev.hearsay.cli.doctor.TwoOrganizations.Diagnosis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The mistakes because of which a peer and the node refuse each other. */
 @Tag("slow")
@@ -32,6 +37,10 @@ class RefusingPeersTest {
     network.close();
   }
 
+  private Diagnosis examine() {
+    return network.examine(Clock.systemUTC());
+  }
+
   private String ownChannel() {
     return network.folder().channel("own", network.folder().firstOrgInChannel());
   }
@@ -45,9 +54,29 @@ class RefusingPeersTest {
         .with("peer.tls.clientCert.file", tls.resolve("server.crt").toString())
         .with("peer.tls.clientKey.file", tls.resolve("server.key").toString());
 
-    network
-        .examine(Clock.systemUTC())
-        .assertFound(Problem.CLIENT_CERTIFICATE_REFUSED, network.second().text());
+    examine().assertFound(Problem.CLIENT_CERTIFICATE_REFUSED, network.second().text());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"tcp", "websocket"})
+  void contactsPeersThroughTheConfiguredTransport(String transport) {
+    NodeFolder folder =
+        network
+            .folder()
+            .with("hearsay.transport", transport)
+            .without("peer.gossip.externalEndpoint");
+    Path second = folder.configureSecondPeer().write("second.yaml");
+    String address = folder.value("peer.gossip.endpoint");
+    folder.configureFirstPeer().with("peer.gossip.bootstrap", address);
+    network.examine(Clock.systemUTC()).assertFound(Problem.PEER_UNREACHABLE, address);
+
+    try (NodeProcess _ = StartedNode.of(second, ownChannel())) {
+      network.examine(Clock.systemUTC()).assertHealthy();
+
+      Path otherTls = folder.secondOrgPeer().tlsFolder();
+      folder.with("peer.tls.rootcert.file", otherTls.resolve("ca.crt").toString());
+      network.examine(Clock.systemUTC()).assertFound(Problem.TLS_ROOTS_MISSING, address);
+    }
   }
 
   @Test
@@ -63,9 +92,7 @@ class RefusingPeersTest {
     network.startSecond(ownChannel(), "enabled: true, clientAuthRequired: true");
     renewFirst(KeyPurposeId.id_kp_serverAuth);
 
-    network
-        .examine(Clock.systemUTC())
-        .assertFound(Problem.CERTIFICATE_PURPOSE, network.second() + " rejects");
+    examine().assertFound(Problem.CERTIFICATE_PURPOSE, network.second() + " rejects");
   }
 
   @Test
@@ -105,8 +132,7 @@ class RefusingPeersTest {
     RenewedFiles.renewTls(folder.peer(1), folder.firstOrg(), KeyPurposeId.id_kp_clientAuth);
     network.startSecond(ownChannel());
 
-    network
-        .examine(Clock.systemUTC())
+    examine()
         .assertFound(
             Problem.CERTIFICATE_PURPOSE,
             "of " + network.second() + " is not valid for server authentication");
