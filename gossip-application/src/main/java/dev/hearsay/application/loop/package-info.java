@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Runs a node in production. {@link dev.hearsay.application.loop.NodeThread} feeds the node with
- * inputs and timers from an {@link dev.hearsay.application.loop.InputQueue}, and {@link
- * dev.hearsay.application.loop.OffloadPool} runs its slow work.
+ * Runs a node in production. The node's thread takes its inputs and timers from an {@link
+ * dev.hearsay.application.loop.InputQueue}, and {@link dev.hearsay.application.loop.OffloadPool}
+ * runs its slow work.
  */
 @InternalApi
 @NullMarked

@@ -14,9 +14,9 @@ public final class BlockDelivery implements BlockNews {
   private final ChannelId channel;
   private final long number;
   private final Bytes block;
-  private final Receipt receipt;
+  private final Runnable receipt;
 
-  BlockDelivery(ChannelId channel, long number, Bytes block, Receipt receipt) {
+  BlockDelivery(ChannelId channel, long number, Bytes block, Runnable receipt) {
     this.channel = channel;
     this.number = number;
     this.block = block;
@@ -40,6 +40,6 @@ public final class BlockDelivery implements BlockNews {
 
   /** Marks the block as processed. Subsequent calls have no effect. */
   public void done() {
-    receipt.markRead();
+    receipt.run();
   }
 }

@@ -1,43 +1,65 @@
 // SPDX-License-Identifier: Apache-2.0
+
 package dev.hearsay.application.service;
 
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Reply;
+import dev.hearsay.domain.InternalApi;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Sends commands from the application's threads to the node loop. Once the node has stopped, every
- * command fails. Thread-safe.
+ * Sends commands from the application's threads to the node loop, and matches them with their
+ * replies. Once the node has stopped, every command fails. Thread-safe.
  */
-final class CommandSender {
+@InternalApi
+public final class CommandSender {
+
+  /**
+   * Runs dependent stages, which may block, on virtual threads. Using the common fork-join pool
+   * instead would require waking one of its threads.
+   */
+  private static final Executor DEPENDENTS =
+      task -> Thread.ofVirtual().name("hearsay-reply").start(task);
 
   private final Consumer<Input> inputs;
-  private final PendingCommands pending;
   private final BooleanSupplier ended;
+  private final AtomicLong lastId = new AtomicLong();
+  private final Map<Long, CompletableFuture<Reply>> waiting = new ConcurrentHashMap<>();
 
-  CommandSender(Consumer<Input> inputs, PendingCommands pending, BooleanSupplier ended) {
+  CommandSender(Consumer<Input> inputs, BooleanSupplier ended) {
     this.inputs = inputs;
-    this.pending = pending;
     this.ended = ended;
   }
 
-  /** Sends a command and returns a stage that completes with the reply. */
+  /** Returns a new, unique number for a command or a subscription. */
+  long nextId() {
+    return lastId.incrementAndGet();
+  }
+
+  /** Sends a command and returns its stage, which fails if the node rejects the command. */
   CompletionStage<Reply> request(Command command) {
-    if (ended.getAsBoolean()) {
-      return CompletableFuture.failedStage(PendingCommands.stopped());
+    if (hasEnded()) {
+      return CompletableFuture.failedStage(stopped());
     }
-    long ticket = pending.next();
-    CompletionStage<Reply> stage = pending.await(ticket);
+    long ticket = nextId();
+    CompletableFuture<Reply> stage = new CompletableFuture<>();
+    waiting.put(ticket, stage);
     inputs.accept(new Input.Commanded(ticket, command));
     // The node may have stopped in the meantime without replying to this command.
-    if (ended.getAsBoolean()) {
-      pending.fail(ticket);
+    if (hasEnded()) {
+      fail(ticket);
     }
-    return stage;
+    return stage.minimalCompletionStage();
   }
 
   /** Returns whether the node has stopped. */
@@ -52,8 +74,57 @@ final class CommandSender {
 
   /** Sends a command without waiting for the reply. */
   void send(Command command) {
-    if (!ended.getAsBoolean()) {
+    if (!hasEnded()) {
       inputs.accept(new Input.Commanded(0, command));
     }
+  }
+
+  /**
+   * Completes a command's stage asynchronously, so that dependent stages do not run on the node's
+   * thread.
+   */
+  void replied(long ticket, Reply reply) {
+    CompletableFuture<Reply> stage = waiting.remove(ticket);
+    if (stage != null) {
+      var ignored = stage.completeAsync(() -> orThrow(reply), DEPENDENTS);
+    }
+  }
+
+  /** Returns a reply, or throws the exception with which the API reports a refusal. */
+  public static Reply orThrow(Reply reply) {
+    return switch (reply) {
+      case Reply.Done done -> done;
+      case Reply.Acked acked -> acked;
+      case Reply.Queued queued -> queued;
+      case Reply.Fetched fetched -> fetched;
+      case Reply.Responding responding -> responding;
+      case Reply.UnknownChannel(var channel) -> throw new UnknownChannelException(channel);
+      case Reply.UnusableConfig(var channel, String detail) ->
+          throw new IllegalArgumentException(
+              "the configuration of channel '" + channel + "' cannot be used: " + detail);
+      case Reply.ForkedBlock(var channel, long number, String detail) ->
+          throw new ForkedBlockException(channel, number, detail);
+      case Reply.TooManyWaiting(int waiting) ->
+          throw new RejectedExecutionException(
+              waiting
+                  + " publishers are already waiting: wait for the stages returned by gossip()");
+    };
+  }
+
+  /** Fails a command because the node has stopped. */
+  private void fail(long ticket) {
+    CompletableFuture<Reply> stage = waiting.remove(ticket);
+    if (stage != null) {
+      stage.completeExceptionally(stopped());
+    }
+  }
+
+  /** Fails all pending commands because the node has stopped. */
+  void failAll() {
+    List.copyOf(waiting.keySet()).forEach(this::fail);
+  }
+
+  static IllegalStateException stopped() {
+    return new IllegalStateException("the node has stopped");
   }
 }

@@ -46,7 +46,7 @@ final class DirectMessages implements IncomingMessage.Answers {
 
   CompletionStage<AckReport> sendByCriteria(GossipMessage message, SendCriteria criteria) {
     if (commands.hasEnded()) {
-      return CompletableFuture.failedStage(PendingCommands.stopped());
+      return CompletableFuture.failedStage(CommandSender.stopped());
     }
     if (criteria.maxPeers() == 0) {
       return CompletableFuture.completedStage(AckReport.NOBODY);

@@ -4,6 +4,7 @@ package dev.hearsay.application.service;
 import dev.hearsay.application.node.Input.Command.SubscriberRead;
 import dev.hearsay.application.node.Load;
 import dev.hearsay.application.node.ServiceSettings;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 
@@ -26,15 +27,32 @@ final class ReadReceipts {
 
   private final Load blockStep;
   private final Load otherStep;
+  private final BiConsumer<Load, Load> report;
   private final AtomicReference<Sum> sum = new AtomicReference<>(Sum.ZERO);
 
-  ReadReceipts(ServiceSettings settings) {
+  /**
+   * Creates the receipts of one subscription.
+   *
+   * @param report receives the totals for blocks and for other messages
+   */
+  ReadReceipts(ServiceSettings settings, BiConsumer<Load, Load> report) {
+    this.report = report;
     this.blockStep = settings.unreadBlocks().part(PARTS);
     this.otherStep = settings.unreadMessages().part(PARTS);
   }
 
+  /** Returns an action that marks a message as read. Running it again has no effect. */
+  Runnable receipt(boolean isBlock, int bytes) {
+    AtomicBoolean marked = new AtomicBoolean();
+    return () -> {
+      if (marked.compareAndSet(false, true)) {
+        add(isBlock, new Load(1, bytes));
+      }
+    };
+  }
+
   /** Adds messages that were read, and reports the total if it has reached the threshold. */
-  void add(boolean isBlock, Load load, BiConsumer<Load, Load> report) {
+  private void add(boolean isBlock, Load load) {
     Sum after = sum.updateAndGet(before -> before.plus(isBlock, load));
     if (isLargeEnough(after) && sum.compareAndSet(after, Sum.ZERO)) {
       report.accept(after.blocks(), after.others());

@@ -4,8 +4,8 @@ package dev.hearsay.application.service;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Interest;
-import dev.hearsay.application.node.Load;
 import dev.hearsay.application.node.Output;
+import dev.hearsay.application.node.Reply;
 import dev.hearsay.application.node.ServiceSettings;
 import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.block.BlockRange;
@@ -17,8 +17,6 @@ import dev.hearsay.domain.port.GossipMetrics;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +29,8 @@ final class SubscriptionQueues {
 
   private final ServiceSettings settings;
   private final GossipMetrics metrics;
-  private final PendingCommands pending;
   private final CommandSender commands;
   private final IncomingMessage.Answers answers;
-  private final BooleanSupplier ended;
   private final Map<Long, Route<ChannelMessage>> channelRoutes = new ConcurrentHashMap<>();
   private final Map<Long, Route<ReceivedMessage>> passThroughRoutes = new ConcurrentHashMap<>();
 
@@ -48,28 +44,22 @@ final class SubscriptionQueues {
   SubscriptionQueues(
       ServiceSettings settings,
       GossipMetrics metrics,
-      PendingCommands pending,
       CommandSender commands,
-      IncomingMessage.Answers answers,
-      BooleanSupplier ended) {
+      IncomingMessage.Answers answers) {
     this.settings = settings;
     this.metrics = metrics;
-    this.pending = pending;
     this.commands = commands;
     this.answers = answers;
-    this.ended = ended;
   }
 
   Subscription<ChannelMessage> accept(MessageFilter<ChannelMessage> filter) {
     requireDelivered(filter.interest());
-    long id = pending.next();
-    ReadReceipts receipts = new ReadReceipts(settings);
+    long id = commands.nextId();
+    ReadReceipts receipts = receiptsOf(id);
     SubscriptionQueue<ChannelMessage> queue =
         new SubscriptionQueue<>(filter.predicate(), listener(id, channelRoutes));
     channelRoutes.put(
-        id,
-        new Route<>(
-            queue, message -> queue.put(message, receipt(id, receipts, message)::markRead)));
+        id, new Route<>(queue, message -> queue.put(message, receipt(receipts, message))));
     return opened(queue, new Command.Subscribe(id, filter.interest()));
   }
 
@@ -80,8 +70,8 @@ final class SubscriptionQueues {
    *     dropped
    */
   <N extends ChainNews> Subscription<N> acceptBlocks(ChannelId channel, Class<N> kind) {
-    long id = pending.next();
-    ReadReceipts receipts = new ReadReceipts(settings);
+    long id = commands.nextId();
+    ReadReceipts receipts = receiptsOf(id);
     SubscriptionQueue<N> queue = new SubscriptionQueue<>(news -> true, listener(id, channelRoutes));
     Consumer<ChainNews> put =
         news -> {
@@ -92,11 +82,11 @@ final class SubscriptionQueues {
     channelRoutes.put(
         id,
         new Route<>(
-            queue, message -> put.accept(delivery(message, receipt(id, receipts, message))), put));
+            queue, message -> put.accept(delivery(message, receipt(receipts, message))), put));
     return opened(queue, new Command.Subscribe(id, MessageFilter.blocksOf(channel).interest()));
   }
 
-  private static BlockDelivery delivery(ChannelMessage message, Receipt receipt) {
+  private static BlockDelivery delivery(ChannelMessage message, Runnable receipt) {
     if (message.content() instanceof Content.DataMessage(Content.Payload payload)) {
       return new BlockDelivery(message.channel(), payload.number(), payload.block(), receipt);
     }
@@ -115,37 +105,38 @@ final class SubscriptionQueues {
   }
 
   Subscription<IncomingMessage> acceptPassThrough(MessageFilter<IncomingMessage> filter) {
-    long id = pending.next();
-    ReadReceipts receipts = new ReadReceipts(settings);
+    long id = commands.nextId();
+    ReadReceipts receipts = receiptsOf(id);
     SubscriptionQueue<IncomingMessage> queue =
         new SubscriptionQueue<>(filter.predicate(), listener(id, passThroughRoutes));
     passThroughRoutes.put(
         id,
         new Route<>(
             queue,
-            message -> {
-              int bytes = message.signed().weight();
-              Receipt receipt = new Receipt(receipts, false, bytes, readReport(id));
-              queue.put(new IncomingMessage(message, answers), receipt::markRead);
-            }));
+            message ->
+                queue.put(
+                    new IncomingMessage(message, answers),
+                    receipts.receipt(false, message.signed().weight()))));
     return opened(queue, new Command.SubscribePassThrough(id, filter.interest()));
   }
 
   private <T> Subscription<T> opened(SubscriptionQueue<T> queue, Command subscribe) {
     commands.send(subscribe);
-    if (ended.getAsBoolean()) {
+    if (commands.hasEnded()) {
       queue.end();
     }
     return queue;
   }
 
-  private Receipt receipt(long id, ReadReceipts receipts, ChannelMessage message) {
+  private static Runnable receipt(ReadReceipts receipts, ChannelMessage message) {
     boolean isBlock = message.content() instanceof Content.DataMessage;
-    return new Receipt(receipts, isBlock, message.signed().weight(), readReport(id));
+    return receipts.receipt(isBlock, message.signed().weight());
   }
 
-  private BiConsumer<Load, Load> readReport(long id) {
-    return (blocks, others) -> commands.send(new Command.SubscriberRead(id, blocks, others));
+  private ReadReceipts receiptsOf(long id) {
+    return new ReadReceipts(
+        settings,
+        (blocks, others) -> commands.send(new Command.SubscriberRead(id, blocks, others)));
   }
 
   private SubscriptionQueue.Listener listener(long id, Map<Long, ?> routes) {
@@ -164,8 +155,8 @@ final class SubscriptionQueues {
     };
   }
 
-  /** Routes an output from the node to its subscription. */
-  void accept(Output output) {
+  /** Routes an output to its subscription or command. Called on the node's thread. */
+  void route(Output output) {
     switch (output) {
       case Output.Delivered(long id, ChannelMessage message) -> put(channelRoutes.get(id), message);
       case Output.OfBlocks(long id, ChannelId channel, BlockEvent.OfRange event) ->
@@ -173,7 +164,7 @@ final class SubscriptionQueues {
       case Output.Lagging(long id) -> cutOffIfUnread(id);
       case Output.PassedThrough(long id, ReceivedMessage message) ->
           put(passThroughRoutes.get(id), message);
-      case Output.Replied reply -> throw new IllegalArgumentException("for a command: " + reply);
+      case Output.Replied(long ticket, Reply reply) -> commands.replied(ticket, reply);
     }
   }
 

@@ -19,9 +19,8 @@ class CommandSenderTest {
   private static final Command COMMAND = new Command.UpdateMetadata(Bytes.utf8("new"));
 
   private final List<Input> inbox = new ArrayList<>();
-  private final PendingCommands pending = new PendingCommands();
   private final AtomicBoolean ended = new AtomicBoolean();
-  private final CommandSender commands = new CommandSender(inbox::add, pending, ended::get);
+  private final CommandSender commands = new CommandSender(inbox::add, ended::get);
 
   @Test
   void commandWaitsForItsReply() {
@@ -29,7 +28,7 @@ class CommandSenderTest {
 
     assertThat(asked.toCompletableFuture()).isNotDone();
     long ticket = ((Input.Commanded) inbox.getFirst()).ticket();
-    pending.replied(ticket, new Reply.Done());
+    commands.replied(ticket, new Reply.Done());
     assertThat(asked.toCompletableFuture().join()).isEqualTo(new Reply.Done());
   }
 
@@ -48,7 +47,7 @@ class CommandSenderTest {
 
   @Test
   void commandFailsIfTheNodeStopsMeanwhile() {
-    CommandSender tooLate = new CommandSender(input -> ended.set(true), pending, ended::get);
+    CommandSender tooLate = new CommandSender(input -> ended.set(true), ended::get);
 
     assertFailed(tooLate.request(COMMAND));
   }

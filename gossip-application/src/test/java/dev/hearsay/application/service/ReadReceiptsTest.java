@@ -20,7 +20,7 @@ class ReadReceiptsTest {
     ReadReceipts receipts = tally(new Load(160, 1_600));
 
     for (int i = 0; i < 25; i++) {
-      read(receipts, true, 1);
+      receipts.receipt(true, 1).run();
     }
 
     assertThat(reports)
@@ -29,10 +29,10 @@ class ReadReceiptsTest {
   }
 
   @Test
-  void largeMessageIsReportedAtOnce() {
+  void largeMessageIsReportedImmediately() {
     ReadReceipts receipts = tally(new Load(160, 1_600));
 
-    read(receipts, false, 100);
+    receipts.receipt(false, 100).run();
 
     assertThat(reports).containsExactly(new Report(Load.NONE, new Load(1, 100)));
   }
@@ -41,25 +41,22 @@ class ReadReceiptsTest {
   void eachMessageIsReportedIfTheLimitIsSmall() {
     ReadReceipts receipts = tally(new Load(1, 1));
 
-    read(receipts, true, 1);
-    read(receipts, false, 1);
+    receipts.receipt(true, 1).run();
+    receipts.receipt(false, 1).run();
 
     assertThat(reports).hasSize(2);
   }
 
   @Test
   void readBytesAreReportedSoonEvenIfTheLimitIsLarge() {
-    read(tally(new Load(160, 1L << 30)), true, 64 << 10);
+    tally(new Load(160, 1L << 30)).receipt(true, 64 << 10).run();
 
     assertThat(reports).hasSize(1);
   }
 
-  private static ReadReceipts tally(Load bound) {
-    return new ReadReceipts(ServiceSettings.defaults().withUnread(bound));
-  }
-
-  private void read(ReadReceipts receipts, boolean isBlock, int bytes) {
-    receipts.add(
-        isBlock, new Load(1, bytes), (blocks, others) -> reports.add(new Report(blocks, others)));
+  private ReadReceipts tally(Load bound) {
+    return new ReadReceipts(
+        ServiceSettings.defaults().withUnread(bound),
+        (blocks, others) -> reports.add(new Report(blocks, others)));
   }
 }

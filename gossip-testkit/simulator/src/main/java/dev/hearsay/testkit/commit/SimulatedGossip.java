@@ -13,7 +13,7 @@ import dev.hearsay.application.node.Load;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Output;
 import dev.hearsay.application.node.Reply;
-import dev.hearsay.application.service.PendingCommands;
+import dev.hearsay.application.service.CommandSender;
 import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -93,7 +93,7 @@ public class SimulatedGossip implements ChannelGossip {
   private CompletionStage<Reply> request(Command command) {
     CompletableFuture<Reply> reply = new CompletableFuture<>();
     loop.call(() -> awaited.put(node.command(command), reply));
-    return reply.thenApply(PendingCommands::orThrow);
+    return reply.thenApply(CommandSender::orThrow);
   }
 
   private CompletionStage<Void> execute(Command command) {

@@ -1,0 +1,319 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.application.service;
+
+import dev.hearsay.application.log.DeliverCallLog;
+import dev.hearsay.application.node.AckReport;
+import dev.hearsay.application.node.ChannelMessage;
+import dev.hearsay.application.node.Input;
+import dev.hearsay.application.node.Input.Command;
+import dev.hearsay.application.node.NodePorts;
+import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.node.NodeView;
+import dev.hearsay.application.node.Reply;
+import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.channel.ChannelPeer;
+import dev.hearsay.domain.channel.ChannelView;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.connection.PeerAddress;
+import dev.hearsay.domain.discovery.NetworkMember;
+import dev.hearsay.domain.discovery.Seed;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.id.PeerTime;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.id.ValidatedIdentity;
+import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.Envelope;
+import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.port.BlockReader;
+import dev.hearsay.domain.port.GossipMetrics;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+
+/**
+ * Implements the calls of {@link GossipService} for a {@link RunningNode}. A query reads the node's
+ * view. Any other call is checked on the caller's thread, and then becomes a command. Thread-safe.
+ */
+abstract class NodeApi implements GossipService {
+
+  /** An upper bound on the size of a StateInfo, excluding its chaincodes. */
+  private static final int STATE_INFO_OVERHEAD_BYTES = 1_024;
+
+  final NodePorts ports;
+  final CommandSender commands = new CommandSender(this::put, this::hasEnded);
+  final SubscriptionQueues subscriptions;
+  final Ledgers ledgers = new Ledgers();
+  private final DirectMessages sending;
+  private final MessagePublisher publishing;
+  private final int maxMetadataBytes;
+  private final int maxChaincodeBytes;
+  private final DeliverCallLog deliverCalls = new DeliverCallLog();
+  private volatile boolean mayBeListed = true;
+
+  NodeApi(NodeSettings settings, NodePorts ports) {
+    this.ports = ports;
+    this.sending = new DirectMessages(ports.codec(), commands, this::view);
+    this.publishing = new MessagePublisher(ports, commands, settings.service().unpushed().bytes());
+    this.subscriptions =
+        new SubscriptionQueues(settings.service(), ports.metrics(), commands, sending);
+    this.maxChaincodeBytes =
+        settings.channels().limits().maxStateInfoBytes() - STATE_INFO_OVERHEAD_BYTES;
+    this.maxMetadataBytes = settings.discovery().limits().maxMetadataBytes();
+  }
+
+  /** Queues an input for the node's thread. */
+  abstract void put(Input input);
+
+  /** Returns whether the node has stopped executing commands. */
+  abstract boolean hasEnded();
+
+  @Override
+  public NetworkMember selfMembershipInfo() {
+    NetworkMember self = view().self();
+    return new NetworkMember(
+        self.pkiId(),
+        self.externalEndpoint(),
+        Endpoint.NONE,
+        self.metadata(),
+        self.envelope().withoutSecret());
+  }
+
+  @Override
+  public List<NetworkMember> peers() {
+    return hasEnded() ? List.of() : view().alive();
+  }
+
+  @Override
+  public Optional<SignedMessage> selfChannelInfo(ChannelId channel) {
+    return view().channel(channel).flatMap(ChannelView::ownStateInfo);
+  }
+
+  @Override
+  public List<ChannelPeer> peersOfChannel(ChannelId channel) {
+    return hasEnded() ? List.of() : joined(channel).peers();
+  }
+
+  private ChannelView joined(ChannelId channel) {
+    return view().channel(channel).orElseThrow(() -> new UnknownChannelException(channel));
+  }
+
+  @Override
+  public Predicate<NetworkMember> peerFilter(
+      ChannelId channel, Predicate<PeerSignature> predicate) {
+    var ignored = joined(channel);
+    return member -> signatureOf(member, channel).filter(predicate).isPresent();
+  }
+
+  private Optional<PeerSignature> signatureOf(NetworkMember member, ChannelId channel) {
+    NodeView now = view();
+    return now.channel(channel)
+        .flatMap(view -> find(view.peers(), member.pkiId()))
+        .flatMap(peer -> now.identityOf(member.pkiId()).map(identity -> signature(peer, identity)));
+  }
+
+  private static Optional<ChannelPeer> find(List<ChannelPeer> peers, PkiId peer) {
+    return peers.stream().filter(candidate -> candidate.member().pkiId().equals(peer)).findFirst();
+  }
+
+  private static PeerSignature signature(ChannelPeer peer, ValidatedIdentity identity) {
+    Envelope stateInfo = peer.stateInfo();
+    return new PeerSignature(stateInfo.payload(), stateInfo.signature(), identity.identity());
+  }
+
+  @Override
+  public List<ValidatedIdentity> identityInfo() {
+    return view().identities();
+  }
+
+  @Override
+  public boolean isInMyOrg(PkiId peer) {
+    OrgId own = view().org();
+    return identityInfo().stream()
+        .anyMatch(known -> known.pkiId().equals(peer) && known.org().equals(own));
+  }
+
+  @Override
+  public CompletionStage<Void> updateMetadata(Bytes metadata) {
+    if (metadata.length() > maxMetadataBytes) {
+      throw new IllegalArgumentException(
+          "metadata of %s bytes; at most %s fit into a heartbeat"
+              .formatted(metadata.length(), maxMetadataBytes));
+    }
+    return commands.execute(new Command.UpdateMetadata(metadata));
+  }
+
+  @Override
+  public CompletionStage<Void> suspectPeers(Predicate<ValidatedIdentity> suspect) {
+    List<PkiId> cleared =
+        identityInfo().stream()
+            .filter(known -> !suspect.test(known))
+            .map(ValidatedIdentity::pkiId)
+            .sorted()
+            .toList();
+    return commands.execute(new Command.Suspect(cleared));
+  }
+
+  @Override
+  public CompletionStage<Void> joinChan(ChannelConfig config) {
+    if (!config.channel().isWellFormed()) {
+      throw new IllegalArgumentException(
+          "'"
+              + config.channel()
+              + "' is not a valid channel name: use a to z, 0 to 9, dots, and hyphens");
+    }
+    return commands.execute(new Command.JoinChannel(config));
+  }
+
+  @Override
+  public CompletionStage<Void> leaveChan(ChannelId channel) {
+    return commands.execute(new Command.LeaveChannel(channel));
+  }
+
+  @Override
+  public CompletionStage<Void> updateLedgerHeight(long height, ChannelId channel) {
+    return commands.execute(new Command.UpdateLedgerHeight(channel, height));
+  }
+
+  @Override
+  public CompletionStage<Void> updateLedgerHeight(long height, Bytes lastHash, ChannelId channel) {
+    return commands.execute(new Command.UpdateLedgerHeight(channel, height, lastHash));
+  }
+
+  @Override
+  public CompletionStage<Void> limitStoredBlocks(long maxBytes) {
+    if (maxBytes < 0) {
+      throw new IllegalArgumentException("maxBytes is " + maxBytes + "; it must be 0 or more");
+    }
+    return commands.execute(new Command.LimitStoredBlocks(maxBytes));
+  }
+
+  @Override
+  public CompletionStage<Void> listInServiceDiscovery(boolean listed) {
+    mayBeListed = listed;
+    return commands.execute(new Command.ListInServiceDiscovery(listed));
+  }
+
+  /** Warns if an SDK mistakes this node for a Fabric peer because service discovery lists it. */
+  void onDeliverCall(String remoteHost) {
+    if (mayBeListed && !selfMembershipInfo().externalEndpoint().isNone()) {
+      deliverCalls.warn(remoteHost);
+    }
+  }
+
+  @Override
+  public CompletionStage<Void> updateChaincodes(
+      List<Content.Chaincode> chaincodes, ChannelId channel) {
+    requireFits(chaincodes);
+    return commands.execute(new Command.UpdateChaincodes(channel, chaincodes));
+  }
+
+  /**
+   * Checks that the chaincodes fit in a StateInfo. Other peers would reject an oversized StateInfo
+   * and drop this node from the channel.
+   */
+  private void requireFits(List<Content.Chaincode> chaincodes) {
+    Content.Properties properties = new Content.Properties(0, false, chaincodes);
+    Content stateInfo =
+        new Content.StateInfo(
+            new PeerTime(0, 0), selfMembershipInfo().pkiId(), Bytes.EMPTY, properties);
+    int bytes = ports.codec().encode(GossipMessage.of(stateInfo)).length();
+    if (bytes > maxChaincodeBytes) {
+      throw new IllegalArgumentException(
+          "chaincodes of %s bytes; at most %s fit into a StateInfo"
+              .formatted(bytes, maxChaincodeBytes));
+    }
+  }
+
+  @Override
+  public CompletionStage<Void> gossip(GossipMessage message) {
+    return publishing.gossip(message);
+  }
+
+  @Override
+  public CompletionStage<Void> send(GossipMessage message, PeerAddress... peers) {
+    return sending.send(message, List.of(peers));
+  }
+
+  @Override
+  public CompletionStage<AckReport> sendByCriteria(GossipMessage message, SendCriteria criteria) {
+    return sending.sendByCriteria(message, criteria);
+  }
+
+  @Override
+  public Subscription<ChannelMessage> accept(MessageFilter<ChannelMessage> filter) {
+    return subscriptions.accept(filter);
+  }
+
+  @Override
+  public Subscription<BlockNews> acceptBlocks(ChannelId channel) {
+    return subscriptions.acceptBlocks(channel, BlockNews.class);
+  }
+
+  @Override
+  public Subscription<ChainNews> acceptChain(ChannelId channel) {
+    return subscriptions.acceptBlocks(channel, ChainNews.class);
+  }
+
+  @Override
+  public void serveBlocks(ChannelId channel, BlockReader ledger) {
+    ledgers.put(channel, ledger);
+  }
+
+  @InternalApi
+  @Override
+  public void requireEveryBlock(ChannelId channel, boolean required) {
+    commands.send(new Command.RequireEveryBlock(channel, required));
+  }
+
+  @Override
+  public Subscription<IncomingMessage> acceptPassThrough(MessageFilter<IncomingMessage> filter) {
+    return subscriptions.acceptPassThrough(filter);
+  }
+
+  @InternalApi
+  @Override
+  public CompletionStage<List<Content.Payload>> fetchBlocks(
+      ChannelId channel, PeerAddress peer, Content.RemoteStateRequest range) {
+    return commands
+        .request(new Command.FetchBlocks(channel, peer, range))
+        .thenApply(reply -> reply instanceof Reply.Fetched(var blocks) ? blocks : List.of());
+  }
+
+  @InternalApi
+  @Override
+  public CompletionStage<List<PkiId>> respondingPeers(Duration requestAge) {
+    return commands
+        .request(new Command.ListResponding(requestAge))
+        .thenApply(reply -> reply instanceof Reply.Responding(var peers) ? peers : List.of());
+  }
+
+  @Override
+  public CompletionStage<Map<PkiId, Integer>> queuedMessages() {
+    return commands
+        .request(new Command.CountQueued())
+        .thenApply(reply -> reply instanceof Reply.Queued(var messages) ? messages : Map.of());
+  }
+
+  @Override
+  public CompletionStage<Void> connect(Seed seed) {
+    return commands.execute(new Command.Connect(seed));
+  }
+
+  @Override
+  public CompletionStage<Void> contact(Seed peer) {
+    return commands.execute(new Command.Contact(peer));
+  }
+
+  @Override
+  public GossipMetrics metrics() {
+    return ports.metrics();
+  }
+}
