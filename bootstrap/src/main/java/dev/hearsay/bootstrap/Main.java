@@ -5,6 +5,7 @@ package dev.hearsay.bootstrap;
 import dev.hearsay.bootstrap.lab.Lab;
 import dev.hearsay.bootstrap.log.LogLibrary;
 import dev.hearsay.bootstrap.node.CoreYamlLauncher;
+import dev.hearsay.bootstrap.node.NodeProcess;
 import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
 import dev.hearsay.cli.channel.ChannelCommand;
 import dev.hearsay.cli.client.PublishCommand;
@@ -148,7 +149,8 @@ public final class Main extends CommandGroup {
     CommandLine line =
         new CommandLine(
             new Main(),
-            new CommandFactory(new CoreYamlLauncher(), new PluginAlgorithms(), new Lab()));
+            new CommandFactory(
+                new CoreYamlLauncher(NodeProcess::start), new PluginAlgorithms(), new Lab()));
     List<Class<?>> named = COMMANDS.stream().filter(command -> isNamed(command, args)).toList();
     if (named.isEmpty() && !isVersion(args)) {
       COMMANDS.forEach(line::addSubcommand);

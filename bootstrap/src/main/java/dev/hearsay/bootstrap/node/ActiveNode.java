@@ -5,6 +5,7 @@ package dev.hearsay.bootstrap.node;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.startup.FullNode;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.discovery.SelfDescription;
@@ -12,36 +13,30 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
-import dev.hearsay.http.report.ChannelStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /**
  * One node in the process, from startup to shutdown. It uses the keys and certificates that were on
- * disk when {@link NodeFactory} created it.
+ * disk when it was created.
  *
- * @param service the node
+ * @param full the node
  * @param self the node's description of itself
  * @param port the port on which the node listens
- * @param admin executes admin requests on the node
- * @param channels supplies the status of the node's channels
- * @param checkChannels joins the channels whose blocks have appeared, and looks for stalls
+ * @param statuses supplies the status of the node's channels
  * @param closer closes the node and the resources that only it uses
  */
 record ActiveNode(
-    GossipService service,
-    SelfDescription self,
-    int port,
-    AdminBackend admin,
-    Supplier<List<ChannelStatus>> channels,
-    Runnable checkChannels,
-    Closer closer)
+    FullNode full, SelfDescription self, int port, ChannelStatuses statuses, Closer closer)
     implements AutoCloseable {
   /** The number of members per organization that a replacement node contacts. */
   private static final int CONTACTS = 3;
+
+  GossipService service() {
+    return full.service();
+  }
 
   /**
    * Returns a few members of each organization, through which a replacement node discovers the
@@ -50,7 +45,7 @@ record ActiveNode(
    * node whose certificate has expired declares all members dead.
    */
   List<Seed> contacts() {
-    NodeView view = service.view();
+    NodeView view = service().view();
     Map<PkiId, OrgId> orgs = new HashMap<>();
     for (ValidatedIdentity identity : view.identities()) {
       orgs.put(identity.pkiId(), identity.org());

@@ -5,8 +5,11 @@ import com.google.common.base.Suppliers;
 import com.google.inject.Module;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.privatedata.InMemoryTransientStore;
+import dev.hearsay.application.recording.Recorder;
 import dev.hearsay.application.service.HeapLimits;
+import dev.hearsay.bootstrap.configuration.DataDirectory;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
 import dev.hearsay.bootstrap.configuration.PeerSettings.AdapterNames;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HardwareModule;
@@ -20,8 +23,11 @@ import dev.hearsay.bootstrap.wiring.BcCryptoModule;
 import dev.hearsay.bootstrap.wiring.CryptoAdapterModule;
 import dev.hearsay.bootstrap.wiring.GrpcOrdererModule;
 import dev.hearsay.bootstrap.wiring.GrpcTransportModule;
+import dev.hearsay.bootstrap.wiring.LedgerModule;
+import dev.hearsay.bootstrap.wiring.ListenerModule;
 import dev.hearsay.bootstrap.wiring.PrivateDataModule;
 import dev.hearsay.bootstrap.wiring.TransportAdapterModule;
+import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.signature.ProviderPreference;
@@ -40,9 +46,12 @@ import dev.hearsay.grpc.GrpcTransports;
 import dev.hearsay.grpc.Listen;
 import dev.hearsay.grpc.TransportSecurity;
 import dev.hearsay.grpc.TransportSecurity.ClientAuth;
+import dev.hearsay.ledger.NumberedFile;
 import dev.hearsay.mvstore.MvTransientStore;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -61,32 +70,63 @@ final class AdapterModules {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
   private final PeerSettings settings;
-  private final CompletableFuture<?> stop;
+  private final NodeOptions options;
   private final GrpcTransports transports;
   private final IntFunction<Module> transport;
   private final Chosen<Module> crypto;
-  private final Supplier<TransientStore> transientStore;
-  private final List<GossipMetrics> metrics;
   private final StrategyProvider strategies;
+
+  /** The modules that do not depend on a node's keys. */
+  private final List<Module> shared;
 
   /**
    * Looks up the adapters and creates the metrics adapters.
    *
-   * @param stop cancels the wait for keys, which can be long if an HSM does not respond
+   * @param listeners the modules whose listeners receive each event before the metrics plugins do
+   * @param keepsLedgers whether blocks are stored even if no block log is specified
    * @param closer closes the resources that the nodes share
    * @throws SetupException if a configured adapter does not exist or cannot be loaded
    */
-  AdapterModules(PeerSettings settings, CompletableFuture<?> stop, Closer closer) {
+  AdapterModules(
+      PeerSettings settings,
+      NodeOptions options,
+      List<Module> listeners,
+      boolean keepsLedgers,
+      Closer closer) {
     this.settings = settings;
-    this.stop = stop;
+    this.options = options;
     this.transports = closer.register(new GrpcTransports());
     AdapterNames names = settings.adapters();
     this.transport = findTransport(names.transport()).create();
     this.crypto = findCrypto(names.crypto());
     Chosen<TransientStore> store = findTransientStore(names.transientStore());
-    this.transientStore = Suppliers.memoize(() -> closer.register(store.create()));
     this.strategies = BlockStrategies.find("hearsay.dissemination", names.dissemination());
-    this.metrics = names.metrics().stream().map(name -> openMetrics(name, closer)).toList();
+    this.shared = new ArrayList<>(listeners);
+    shared.add(
+        new ListenerModule(
+            names.metrics().stream().map(name -> openMetrics(name, closer)).toList()));
+    LedgerModule ledgers = ledgers(keepsLedgers);
+    shared.add(settings.backfills() ? ledgers : ledgers.withoutBackfill());
+    // The orderer client uses gRPC regardless of the peer transport.
+    shared.add(new GrpcOrdererModule(settings.ordererTransport(), transports));
+    // All nodes share one store, which is opened on first use.
+    shared.add(
+        new PrivateDataModule(
+            Suppliers.memoize(() -> closer.register(store.create())),
+            settings.privateData().maxBlockRetention()));
+  }
+
+  /**
+   * Returns the modules for a new node, and starts reading its keys and certificates. If a file is
+   * unusable, creating the adapter fails with an exception that identifies the file.
+   *
+   * @param port the port to listen on, or 0 for any free port
+   */
+  List<Module> forNode(int port) {
+    List<Module> modules = new ArrayList<>(shared);
+    modules.add(crypto.create());
+    modules.add(transport.apply(port));
+    return modules;
   }
 
   private ConfiguredNode node() {
@@ -134,15 +174,6 @@ final class AdapterModules {
 
   // ---- Transport
 
-  /**
-   * Returns the transport module for a new node.
-   *
-   * @param port the port to listen on, or 0 for any free port
-   */
-  Module transport(int port) {
-    return transport.apply(port);
-  }
-
   private Chosen<IntFunction<Module>> findTransport(String name) {
     return AdapterCatalog.of(TransportProvider.class, this::transportOf)
         .or(AdapterNames.DEFAULTS.transport(), () -> this::grpcTransport)
@@ -157,13 +188,6 @@ final class AdapterModules {
     return new GrpcTransportModule(grpc(port), transports);
   }
 
-  /**
-   * Returns the module for the orderer client, which uses gRPC regardless of the peer transport.
-   */
-  Module orderers() {
-    return new GrpcOrdererModule(settings.ordererTransport(), transports);
-  }
-
   private GrpcSettings grpc(int port) {
     GrpcSettings configured = settings.transport();
     return new GrpcSettings(
@@ -174,22 +198,34 @@ final class AdapterModules {
         configured.limits().withReceive(largestMessage()));
   }
 
-  /** Returns the provider of each node's block push strategy. */
-  StrategyProvider strategies() {
-    return strategies;
+  // ---- Dissemination and recording
+
+  /**
+   * Returns a node factory. If a recording was requested, the factory records the node. A recording
+   * covers a single node, so a replacement node is recorded to a file with a numeric suffix. If
+   * that file cannot be written, the replacement runs without recording.
+   *
+   * @param closer closes the recording
+   * @throws SetupException if the first recording already exists or cannot be written
+   */
+  NodeMaker nodeMaker(Closer closer, boolean isFirst) {
+    Path recording = options.recording();
+    if (recording == null) {
+      return NodeMaker.withStrategy(strategies);
+    }
+    try {
+      Path file = isFirst ? recording : NumberedFile.unused(recording, ".", 2);
+      return closer.register(Recorder.to(file, strategies));
+    } catch (UncheckedIOException e) {
+      if (isFirst) {
+        throw new SetupException("--record: " + e.getMessage(), e);
+      }
+      LOG.error("--record: {}; the node continues without a recording", e.getMessage());
+      return NodeMaker.withStrategy(strategies);
+    }
   }
 
   // ---- Cryptography
-
-  /**
-   * Starts reading the keys and certificates for a new node.
-   *
-   * @return a module that binds the node's crypto ports, or fails with an exception that identifies
-   *     the unusable file
-   */
-  Module newCrypto() {
-    return crypto.create();
-  }
 
   private Chosen<Module> findCrypto(String name) {
     Chosen<Module> chosen =
@@ -211,7 +247,8 @@ final class AdapterModules {
   /**
    * Opens the node's keys and certificates on another thread. Loading the crypto libraries takes as
    * long as all the startup work that precedes their first use, so the loading runs in parallel
-   * with that work.
+   * with that work. A request to stop cancels the wait, which can be long if an HSM does not
+   * respond.
    */
   private Supplier<BcCrypto> bouncyCastle() {
     ProviderPreference preference =
@@ -221,7 +258,7 @@ final class AdapterModules {
         CompletableFuture.supplyAsync(() -> open(own, SignatureProvider.select(preference)));
     return () -> {
       try {
-        CompletableFuture.anyOf(opened, stop).join();
+        CompletableFuture.anyOf(opened, options.stop()).join();
         opened.cancel(/* mayInterruptIfRunning= */ false); // No effect if loading is done.
         return opened.join();
       } catch (CompletionException e) {
@@ -237,22 +274,19 @@ final class AdapterModules {
         : BcCrypto.open(own, new HsmKeys(module), provider, Instant.now());
   }
 
-  // ---- Metrics and private data
-
-  /** Returns the additional listeners for the events of all nodes. */
-  List<GossipMetrics> metrics() {
-    return metrics;
-  }
+  // ---- Metrics, ledgers and private data
 
   private GossipMetrics openMetrics(String name, Closer closer) {
     return PluginMetrics.open(PluginMetrics.find("hearsay.metrics", name), node(), closer);
   }
 
-  /**
-   * Returns the module for private data. All nodes share one store, which is opened on first use.
-   */
-  Module privateData() {
-    return new PrivateDataModule(transientStore, settings.privateData().maxBlockRetention());
+  private LedgerModule ledgers(boolean keepsLedgers) {
+    if (options.blockLog() != null) {
+      return LedgerModule.inFile(options.blockLog(), "--block-log");
+    }
+    return keepsLedgers
+        ? LedgerModule.inDirectory(DataDirectory.ledgers(settings.privateData().folder()))
+        : LedgerModule.none();
   }
 
   /**

@@ -3,13 +3,10 @@
 package dev.hearsay.bootstrap.node;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.JoinBlock;
-import dev.hearsay.application.participation.ChannelParticipation;
 import dev.hearsay.application.participation.JoinOutcome;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.UnknownChannelException;
-import dev.hearsay.application.startup.FullNode;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -18,34 +15,19 @@ import dev.hearsay.http.admin.LedgerInfo;
 import dev.hearsay.ledger.ChannelFile;
 import java.util.Optional;
 
-/** Executes admin API requests on a running node. */
-final class AdminBackend implements AdminServer.Backend {
-  private final FullNode node;
-  private final GossipService service;
-  private final ChannelParticipation participation;
-  private final ChannelManager channels;
-  private final PublishedBlocks published;
-
-  /** Runs after a join command. */
-  private final Runnable afterJoin;
-
-  AdminBackend(
-      FullNode node,
-      ChannelParticipation participation,
-      ChannelManager channels,
-      PublishedBlocks published,
-      Runnable afterJoin) {
-    this.node = node;
-    this.service = node.service();
-    this.participation = participation;
-    this.channels = channels;
-    this.published = published;
-    this.afterJoin = afterJoin;
-  }
+/** Executes admin API requests. During a replacement, requests wait for the new node. */
+record AdminBackend(
+    CurrentNode current, ProcessChannels channels, PublishedBlocks published, DataOwnership data)
+    implements AdminServer.Backend {
 
   @Override
   public Optional<LedgerInfo> ledger(ChannelId channel) {
+    return current.use(node -> ledger(node.service(), channel));
+  }
+
+  private Optional<LedgerInfo> ledger(GossipService service, ChannelId channel) {
     return channels
+        .manager()
         .find(channel)
         .filter(ignored -> service.view().channel(channel).isPresent())
         .map(joined -> joined.committer().position())
@@ -54,10 +36,10 @@ final class AdminBackend implements AdminServer.Backend {
                 position.height(),
                 position.lastHash(),
                 position.lastConfig(),
-                peersHeight(channel)));
+                peersHeight(service, channel)));
   }
 
-  private long peersHeight(ChannelId channel) {
+  private static long peersHeight(GossipService service, ChannelId channel) {
     return service.peersOfChannel(channel).stream()
         .filter(peer -> service.isInMyOrg(peer.member().pkiId()))
         .mapToLong(peer -> peer.properties().ledgerHeight())
@@ -66,32 +48,33 @@ final class AdminBackend implements AdminServer.Backend {
 
   @Override
   public Optional<String> publish(ChannelId channel, Bytes block) {
-    try {
-      Optional<String> rejection = node.publisher().publish(channel, block);
-      if (rejection.isEmpty()) {
-        published.add(channel, block);
+    return current.use(node -> {
+      try {
+        Optional<String> rejection = node.full().publisher().publish(channel, block);
+        if (rejection.isEmpty()) {
+          published.add(channel, block);
+        }
+        return rejection;
+      } catch (UnknownChannelException left) {
+        return Optional.of("the node has left channel '" + channel + "'");
       }
-      return rejection;
-    } catch (UnknownChannelException left) {
-      return Optional.of("the node has left channel '" + channel + "'");
-    }
+    });
   }
 
   @Override
   public JoinOutcome join(ChannelId channel, Bytes block) {
+    var ignored = data.directory();
     JoinBlock start = ChannelFile.parse("the join block", block);
     if (!start.channel().equals(channel)) {
       throw new SetupException(
           "the join block belongs to channel '%s', not to '%s'"
               .formatted(start.channel(), channel));
     }
-    JoinOutcome outcome = participation.join(node.channels(), start);
-    afterJoin.run();
-    return outcome;
+    return current.use(node -> channels.join(node.full(), start));
   }
 
   @Override
   public boolean leave(ChannelId channel) {
-    return participation.leave(node.channels(), channel);
+    return current.use(node -> channels.leave(node.full(), channel));
   }
 }

@@ -1,11 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.node;
 
+import com.google.inject.Injector;
+import com.google.inject.Module;
 import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.node.NodePorts;
+import dev.hearsay.application.participation.ChannelParticipation;
+import dev.hearsay.application.service.NodeRuntime;
+import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
 import dev.hearsay.bootstrap.log.LogLibrary;
+import dev.hearsay.bootstrap.wiring.Assembly;
 import dev.hearsay.cli.node.NodeLauncher;
 import dev.hearsay.cli.node.NodeLauncher.Launched;
 import dev.hearsay.cli.node.NodeOptions;
@@ -18,22 +25,21 @@ import dev.hearsay.http.operations.HttpAddress;
 import dev.hearsay.http.operations.HttpSecurity;
 import dev.hearsay.http.operations.OperationsTls;
 import dev.hearsay.ledger.ChannelFile;
-import dev.hearsay.metrics.PrometheusGossipMetrics;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/** Launches nodes for the CLI, using the settings in a {@code core.yaml} file. */
+/** Reads {@code core.yaml} files for the CLI, and checks the nodes that they describe. */
 public final class CoreYamlLauncher implements NodeLauncher {
   private final BiFunction<PeerSettings, NodeOptions, NodeProcess> starter;
 
-  /** Creates a launcher whose nodes use the adapters selected in their configuration. */
-  public CoreYamlLauncher() {
-    this(NodeProcess::start);
-  }
-
-  CoreYamlLauncher(BiFunction<PeerSettings, NodeOptions, NodeProcess> starter) {
+  /**
+   * Creates a launcher.
+   *
+   * @param starter starts a node from the settings that were read
+   */
+  public CoreYamlLauncher(BiFunction<PeerSettings, NodeOptions, NodeProcess> starter) {
     this.starter = starter;
   }
 
@@ -79,19 +85,24 @@ public final class CoreYamlLauncher implements NodeLauncher {
       NodeOptions options = NodeOptions.joining(channels);
       Closer closer = new Closer();
       try {
-        NodeFactory factory =
-            closer.register(
-                new NodeFactory(
-                    settings, options, new PrometheusGossipMetrics(), List.of(), false));
-        NodeFactory.Prepared node = factory.prepare(settings.listen().port());
-        NodePorts ports = node.ports();
+        NodeRuntime runtime = closer.register(new NodeRuntime());
+        List<Module> adapters =
+            new AdapterModules(settings, options, List.of(), /* keepsLedgers= */ false, closer)
+                .forNode(settings.listen().port());
+        Injector node =
+            Assembly.injector(
+                NodeProcess.hearsayModule(
+                    settings, new ChannelManager(List.of()), runtime, adapters));
+        NodePorts ports = node.getInstance(NodePorts.class);
         closer.register(ports.comm());
         checkFiles(settings.operations().security());
         List<Bytes> tlsRoots = new ArrayList<>(ports.tls().configured());
         PreviewedChannels joined =
-            new PreviewedChannels(node.startup(), channel -> trust(channel, ports, tlsRoots));
-        joined.joinAll(factory.initialChannels());
-        List<String> unusable = factory.participation().joinAvailable(joined);
+            new PreviewedChannels(
+                node.getInstance(NodeStartup.class), channel -> trust(channel, ports, tlsRoots));
+        ChannelParticipation participation = ProcessChannels.participation(settings, options);
+        joined.joinAll(participation.atStartup(channels));
+        List<String> unusable = participation.joinAvailable(joined);
         if (!(settings.admin().address() instanceof HttpAddress.Off)) {
           checkFiles(settings.admin().security());
         }

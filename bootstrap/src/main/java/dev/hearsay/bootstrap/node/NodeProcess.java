@@ -2,127 +2,59 @@
 
 package dev.hearsay.bootstrap.node;
 
+import com.google.inject.Injector;
 import com.google.inject.Module;
-import com.sun.net.httpserver.HttpHandler;
+import com.google.inject.util.Modules;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.ListenAddress;
+import dev.hearsay.application.base.NodeEndpoints;
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.application.participation.JoinOutcome;
+import dev.hearsay.application.commit.ChannelManager;
+import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.application.service.HeapLimits;
-import dev.hearsay.bootstrap.configuration.DataDirectory;
+import dev.hearsay.application.service.NodeRuntime;
+import dev.hearsay.application.startup.FullNode;
+import dev.hearsay.application.startup.NodeStartup;
+import dev.hearsay.application.startup.StartupPlan;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
-import dev.hearsay.bootstrap.configuration.PeerSettings.LocalMsp;
-import dev.hearsay.bootstrap.log.LogLibrary;
-import dev.hearsay.bootstrap.log.LogbackLevels;
+import dev.hearsay.bootstrap.wiring.AssembledNode;
+import dev.hearsay.bootstrap.wiring.Assembly;
+import dev.hearsay.bootstrap.wiring.HearsayModule;
+import dev.hearsay.bootstrap.wiring.NodePlan;
 import dev.hearsay.cli.node.NodeLauncher;
 import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.domain.discovery.Seed;
-import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.http.admin.AdminServer;
-import dev.hearsay.http.admin.LedgerInfo;
-import dev.hearsay.http.admin.MapRoutes;
-import dev.hearsay.http.admin.NodeRoutes;
-import dev.hearsay.http.operations.HttpAddress;
-import dev.hearsay.http.operations.OperationsEndpoint;
-import dev.hearsay.http.operations.ProcessInfo;
-import dev.hearsay.http.operations.ProgramVersion;
-import dev.hearsay.http.report.ObservedNode;
-import dev.hearsay.http.report.ObservedNodes;
-import dev.hearsay.metrics.CertificateMetrics;
-import dev.hearsay.metrics.PrometheusGossipMetrics;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.hearsay.domain.provider.TransportAdapter;
 import java.time.Clock;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node together with everything it needs: threads, adapters, channels, the operations endpoint
- * and the admin API. When this object is closed, the node is stopped before everything else.
+ * Starts the node of {@code hearsay node}, together with everything it needs, and stops it all in
+ * reverse order.
  *
  * <p>A node with a new certificate is a different member of the network. When the key and
- * certificate files change, the process therefore replaces the node with a new one at the same
- * address. The new node takes over the channels' ledgers. Admin API requests wait during the
- * replacement.
+ * certificate files change, the process therefore starts a new node at the same address. Successive
+ * nodes share the threads, metrics, channel ledgers and private data file.
  */
 public final class NodeProcess implements NodeLauncher.Launched {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
-  /** The interval between two checks of the channels. */
-  private static final int POLL_SECONDS = 1;
-
   private final Closer closer = new Closer();
-  private final PeerSettings settings;
-
-  /** Whether the node uses its data directory. A node that has never had a channel may not. */
-  private volatile boolean hasData;
-
-  private final NodeFactory factory;
-  private final PrometheusGossipMetrics metrics = new PrometheusGossipMetrics();
-  private final ProcessInfo process =
-      new ProcessInfo(
-          ProgramVersion.of(NodeProcess.class),
-          LogLibrary.isLogback() ? new LogbackLevels() : null);
-  private final CredentialWatcher credentials;
+  private final CurrentNode current = new CurrentNode();
+  private final PublishedBlocks published = new PublishedBlocks();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
-
-  /** Requests hold the read lock. The write lock is held while the node is being replaced. */
-  private final ReadWriteLock inUse = new ReentrantReadWriteLock(true);
-
-  private volatile ActiveNode node;
-
-  private NodeProcess(PeerSettings settings, NodeOptions options, List<Module> more) {
-    this.settings = settings;
-    this.hasData =
-        !options.channels().isEmpty()
-            || settings.channelDirectory() != null
-            || Files.isDirectory(DataDirectory.channels(settings.privateData().folder()));
-    claimData();
-    try {
-      this.factory =
-          closer.register(
-              new NodeFactory(settings, options, metrics, more, settings.keepsLedgers()));
-      this.credentials =
-          new CredentialWatcher(
-              new CredentialFiles(settings),
-              Clock.systemUTC(),
-              this::prepareReplacement,
-              this::fail);
-      NodeFactory.Prepared first = factory.prepare(settings.listen().port());
-      CertificateMetrics.register(metrics, Clock.systemUTC(), credentials::expirations);
-      OperationsEndpoint.start(
-              settings.operations(),
-              process,
-              metrics,
-              () -> running().map(ActiveNode::service),
-              factory.signing()::problem,
-              factory::stalls)
-          .ifPresent(closer::register);
-      this.node = first.start(List.of());
-      closer.register(() -> node.close());
-      watch(node);
-      serveAdmin();
-      closer.register(credentials).start();
-      watchChannels();
-    } catch (RuntimeException | Error e) {
-      closer.close();
-      throw e;
-    }
-  }
+  private final PeerSettings settings;
+  private final List<Module> overrides;
+  private final DataOwnership data;
+  private final NodeRuntime runtime;
+  private final NodeMonitor monitor;
+  private final AdapterModules adapters;
+  private final CredentialWatcher credentials;
+  private final ProcessChannels channels;
 
   /**
    * Starts a node. When this method returns, the node is accepting connections, has joined its
@@ -134,7 +66,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
    *     used
    * @throws dev.hearsay.domain.port.CommException if the TLS files or the address cannot be used
    */
-  static NodeProcess start(PeerSettings settings, NodeOptions options) {
+  public static NodeProcess start(PeerSettings settings, NodeOptions options) {
     return start(settings, options, List.of());
   }
 
@@ -142,134 +74,103 @@ public final class NodeProcess implements NodeLauncher.Launched {
    * Starts a node like {@link #start(PeerSettings, NodeOptions)}, with modules that override
    * bindings.
    */
-  static NodeProcess start(PeerSettings settings, NodeOptions options, List<Module> more) {
-    return new NodeProcess(settings, options, more);
+  static NodeProcess start(PeerSettings settings, NodeOptions options, List<Module> overrides) {
+    return new NodeProcess(settings, options, overrides);
   }
 
-  /**
-   * Records the owner of the data directory. This is repeated after a certificate renewal, because
-   * the new certificate may have a different name.
-   */
-  private void claimData() {
-    if (hasData) {
-      LocalMsp msp = settings.msp();
-      DataDirectory.claim(settings.privateData().folder(), msp.id(), msp.folder());
-    }
-  }
-
-  /** Claims the data directory for a node that is about to write to it, and returns its path. */
-  private synchronized Path useDataDirectory() {
-    if (!hasData) {
-      hasData = true;
-      claimData();
-    }
-    return settings.privateData().folder();
-  }
-
-  /**
-   * Polls the channels and the channel directory. File system notifications are not available for
-   * network volumes, or for a directory that does not exist yet.
-   */
-  private void watchChannels() {
-    ScheduledExecutorService thread =
-        closer.register(
-            Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().daemon().name("hearsay-channels").factory()));
-    Runnable poll =
-        () -> {
-          inUse.readLock().lock();
-          try {
-            node.checkChannels().run();
-          } catch (RuntimeException | Error bug) {
-            fail(bug);
-          } finally {
-            inUse.readLock().unlock();
-          }
-        };
-    var ignored = thread.scheduleWithFixedDelay(poll, POLL_SECONDS, POLL_SECONDS, TimeUnit.SECONDS);
-  }
-
-  /**
-   * Starts the admin API. If no address is configured and the default address is in use, the node
-   * runs without an admin API.
-   */
-  private void serveAdmin() {
-    switch (settings.admin().address()) {
-      case HttpAddress.Off ignored -> {}
-      case HttpAddress.On(var listen, var key) -> closer.register(adminServer(listen, key));
-      case HttpAddress.Default(var listen, var key) -> {
-        try {
-          closer.register(adminServer(listen, key));
-        } catch (SetupException inUse) {
-          LOG.warn(
-              "{} is in use, so this node has no admin API: set {} to another address, or to off",
-              listen,
-              key);
-        }
-      }
-    }
-  }
-
-  private AdminServer adminServer(ListenAddress listen, String key) {
-    Map<String, HttpHandler> state = new HashMap<>(NodeRoutes.of(this::observed, process));
-    state.putAll(
-        MapRoutes.of(
-            factory.observer().nameOf(node.self().pkiId()),
-            new ObservedNodes(() -> observed().stream().toList()),
-            factory.events()));
-    return AdminServer.start(
-        listen,
-        key,
-        settings.admin(),
-        this::useDataDirectory,
-        new CurrentNode(),
-        HeapLimits.ofThisProcess().largestBlock(settings.transport().limits().sizes().receive()),
-        state);
-  }
-
-  private Optional<ObservedNode> observed() {
-    return running()
-        .map(running ->
-            new ObservedNode(
-                running.service(), factory.observer(), running.channels(), factory::stalls));
-  }
-
-  /**
-   * Executes requests on the running node. During a replacement, requests wait for the new node.
-   */
-  private final class CurrentNode implements AdminServer.Backend {
-    @Override
-    public Optional<LedgerInfo> ledger(ChannelId channel) {
-      return withNode(admin -> admin.ledger(channel));
-    }
-
-    @Override
-    public Optional<String> publish(ChannelId channel, Bytes block) {
-      return withNode(admin -> admin.publish(channel, block));
-    }
-
-    @Override
-    public JoinOutcome join(ChannelId channel, Bytes block) {
-      var ignored = useDataDirectory();
-      return withNode(admin -> admin.join(channel, block));
-    }
-
-    @Override
-    public boolean leave(ChannelId channel) {
-      return withNode(admin -> admin.leave(channel));
-    }
-  }
-
-  private <T> T withNode(Function<AdminBackend, T> request) {
-    inUse.readLock().lock();
+  private NodeProcess(PeerSettings settings, NodeOptions options, List<Module> overrides) {
+    this.settings = settings;
+    this.overrides = overrides;
+    this.data = new DataOwnership(settings, options);
+    data.claim();
     try {
-      return request.apply(node.admin());
-    } finally {
-      inUse.readLock().unlock();
+      this.runtime = closer.register(new NodeRuntime());
+      this.monitor = closer.register(new NodeMonitor(settings, current));
+      this.adapters =
+          new AdapterModules(
+              settings,
+              options,
+              monitor.listeners(options),
+              settings.keepsLedgers(),
+              closer.register(new Closer()));
+      this.credentials =
+          new CredentialWatcher(
+              new CredentialFiles(settings),
+              Clock.systemUTC(),
+              this::prepareReplacement,
+              this::fail);
+      // The keys start loading here, in parallel with the next steps.
+      List<Module> modules = adapters.forNode(settings.listen().port());
+      this.channels = closer.register(new ProcessChannels(settings, options, monitor));
+      Injector first = assemble(modules);
+      monitor.serveOperations(credentials).ifPresent(closer::register);
+      current.set(() -> startNode(first, List.of(), /* isFirst= */ true));
+      closer.register(() -> current.get().close());
+      AdminBackend admin = new AdminBackend(current, channels, published, data);
+      monitor.serveAdmin(admin, data).ifPresent(closer::register);
+      closer.register(credentials).start();
+      closer.register(channels.poll(current, this::fail));
+    } catch (RuntimeException | Error e) {
+      closer.close();
+      throw e;
     }
   }
 
-  // ---- Renewing keys and certificates
+  /** Creates a node's adapters, without affecting the running node. */
+  private Injector assemble(List<Module> modules) {
+    Module node = hearsayModule(settings, channels.manager(), runtime, modules);
+    return Assembly.injector(Modules.override(node).with(overrides));
+  }
+
+  /** Returns the composition root of a configured node. */
+  static HearsayModule hearsayModule(
+      PeerSettings settings, ChannelManager channels, NodeRuntime runtime, List<Module> adapters) {
+    NodeEndpoints endpoints = settings.endpoints();
+    return new HearsayModule(
+        new NodePlan(settings.node(), endpoints.internal(), endpoints.external()),
+        new StartupPlan(endpoints.bootstrap(), channels, settings.delivery()),
+        runtime,
+        adapters);
+  }
+
+  /**
+   * Starts an assembled node.
+   *
+   * @param contacts peers to connect to in addition to the bootstrap peers
+   */
+  private ActiveNode startNode(Injector injector, List<Seed> contacts, boolean isFirst) {
+    AssembledNode assembled = injector.getInstance(AssembledNode.class);
+    Closer own = new Closer();
+    try {
+      NodeMaker maker = adapters.nodeMaker(own, isFirst);
+      own.register(monitor.observe(assembled));
+      FullNode node = own.register(injector.getInstance(NodeStartup.class).serve(maker));
+      GossipService service = node.service();
+      if (!settings.endpoints().listed()) {
+        // Hide before the first StateInfo, because some SDKs never forget a discovered peer.
+        var ignored = service.listInServiceDiscovery(false);
+      }
+      node.joinChannels();
+      if (isFirst) {
+        channels.check(node);
+      }
+      contacts.forEach(service::contact);
+      published.republish(service);
+      int port = injector.getInstance(TransportAdapter.class).port().getAsInt();
+      DeclaredLeaders leaders =
+          own.register(
+              new DeclaredLeaders(service, settings.delivery().election().leaderAliveThreshold()));
+      ChannelStatuses statuses =
+          new ChannelStatuses(assembled.self().pkiId(), channels.manager(), leaders);
+      watch(service);
+      return new ActiveNode(node, assembled.self(), port, statuses, own);
+    } catch (RuntimeException | Error e) {
+      own.close();
+      throw e;
+    }
+  }
+
+  // ---- Replacing the node
 
   @Override
   public CompletionStage<Void> renew() {
@@ -277,38 +178,35 @@ public final class NodeProcess implements NodeLauncher.Launched {
   }
 
   private Runnable prepareReplacement() {
-    NodeFactory.Prepared next = factory.prepare(node.port());
+    Injector next = assemble(adapters.forNode(current.get().port()));
     return () -> replaceWith(next);
   }
 
-  private void replaceWith(NodeFactory.Prepared next) {
-    inUse.writeLock().lock();
-    try {
-      List<Seed> contacts = node.contacts();
-      node.close();
-      metrics.onNodeEnded();
-      node = next.start(contacts);
-      watch(node);
-      claimData();
-    } catch (RuntimeException e) {
-      fail(
-          new SetupException(
-              "it cannot continue with its new keys and certificates: " + e.getMessage(), e));
-      throw e;
-    } finally {
-      inUse.writeLock().unlock();
-    }
+  private void replaceWith(Injector next) {
+    current.set(() -> {
+      try {
+        List<Seed> contacts = current.get().contacts();
+        current.get().close();
+        monitor.onNodeEnded();
+        return startNode(next, contacts, /* isFirst= */ false);
+      } catch (RuntimeException e) {
+        fail(
+            new SetupException(
+                "it cannot continue with its new keys and certificates: " + e.getMessage(), e));
+        throw e;
+      }
+    });
+    data.claim();
     LOG.info("new keys and certificates are in use: {}", introduction());
   }
 
   // ---- State
 
-  private void watch(ActiveNode started) {
+  private void watch(GossipService service) {
     var ignored =
-        started
-            .service()
+        service
             .termination()
-            .whenComplete((ignored2, bug) -> {
+            .whenComplete((stopped, bug) -> {
               if (bug != null) {
                 fail(bug);
               }
@@ -319,43 +217,31 @@ public final class NodeProcess implements NodeLauncher.Launched {
     ended.completeExceptionally(reason);
   }
 
-  /**
-   * Returns the current node, waiting if it is being replaced. Returns empty until the first node
-   * has started.
-   */
-  private Optional<ActiveNode> running() {
-    inUse.readLock().lock();
-    try {
-      return Optional.ofNullable(node);
-    } finally {
-      inUse.readLock().unlock();
-    }
-  }
-
   /** Returns the current node, which changes when the certificates are renewed. */
   public GossipService service() {
-    return node.service();
+    return current.get().service();
   }
 
   @Override
   public CompletionStage<Object> termination() {
-    return CompletableFuture.anyOf(ended, factory.channels().failure().toCompletableFuture());
+    return CompletableFuture.anyOf(ended, channels.manager().failure().toCompletableFuture());
   }
 
   @Override
   public boolean hasFailed() {
-    return node.service().hasFailed()
+    return service().hasFailed()
         || ended.isCompletedExceptionally()
-        || factory.channels().failure().toCompletableFuture().isCompletedExceptionally();
+        || channels.manager().failure().toCompletableFuture().isCompletedExceptionally();
   }
 
   @Override
   public boolean hasChannels() {
-    return !factory.channels().isEmpty();
+    return !channels.manager().isEmpty();
   }
 
   @Override
   public String introduction() {
+    ActiveNode node = current.get();
     return "serving at %s as %s of %s"
         .formatted(
             new ListenAddress(settings.listen().host(), node.port()),

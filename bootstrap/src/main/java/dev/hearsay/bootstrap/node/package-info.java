@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The process that {@code hearsay node} runs. {@link dev.hearsay.bootstrap.node.NodeFactory}
- * chooses the Guice modules that the configuration specifies. {@link
- * dev.hearsay.bootstrap.node.NodeProcess} starts the node and its HTTP endpoints, and replaces the
- * node when its certificates are renewed.
+ * The process that {@code hearsay node} runs. {@link dev.hearsay.bootstrap.node.NodeProcess} starts
+ * the node, and each of the other classes has one supporting job.
  */
 @InternalApi
 @NullMarked

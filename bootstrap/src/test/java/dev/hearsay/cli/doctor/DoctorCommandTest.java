@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.node.CoreYamlLauncher;
 import dev.hearsay.bootstrap.node.NodeFolder;
+import dev.hearsay.bootstrap.node.NodeProcess;
 import dev.hearsay.bootstrap.node.StubOrderer;
 import dev.hearsay.cli.doctor.TwoOrganizations.Diagnosis;
 import dev.hearsay.crypto.block.BlockMaker;
@@ -216,7 +217,9 @@ class DoctorCommandTest {
     int exitCode =
         new CommandLine(
                 new DoctorCommand(
-                    new CoreYamlLauncher(), Clock.systemUTC(), Runtime.Version.parse("25.0.2")))
+                    new CoreYamlLauncher(NodeProcess::start),
+                    Clock.systemUTC(),
+                    Runtime.Version.parse("25.0.2")))
             .setOut(new PrintWriter(out, true))
             .execute("--config", configuration().write("core.yaml").toString());
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.node.CoreYamlLauncher;
 import dev.hearsay.bootstrap.node.NodeFolder;
+import dev.hearsay.bootstrap.node.NodeProcess;
 import dev.hearsay.domain.port.SecurityCheck;
 import dev.hearsay.fixtures.SealCrypto;
 import java.nio.file.Path;
@@ -19,7 +20,8 @@ class FileChecksTest {
     NodeFolder folder = new NodeFolder(temporary);
     FileChecks checks =
         new FileChecks(
-            new CoreYamlLauncher().read(folder.write("core.yaml")).profile(), Instant.EPOCH);
+            new CoreYamlLauncher(NodeProcess::start).read(folder.write("core.yaml")).profile(),
+            Instant.EPOCH);
 
     checks.checkCrypto(new SealCrypto(folder.peer(0).mspFolder(), "SHA-256"));
 

@@ -151,7 +151,9 @@ final class TwoOrganizations implements AutoCloseable {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int exitCode =
-        new CommandLine(new DoctorCommand(new CoreYamlLauncher(), clock, Runtime.version()))
+        new CommandLine(
+                new DoctorCommand(
+                    new CoreYamlLauncher(NodeProcess::start), clock, Runtime.version()))
             .setOut(new PrintWriter(out, true))
             .setErr(new PrintWriter(err, true))
             .execute(arguments.toArray(String[]::new));

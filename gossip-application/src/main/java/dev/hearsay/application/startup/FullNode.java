@@ -1,40 +1,71 @@
 // SPDX-License-Identifier: Apache-2.0
+
 package dev.hearsay.application.startup;
 
 import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.base.Pacer;
+import dev.hearsay.application.commit.ChannelLifecycle;
+import dev.hearsay.application.commit.ChannelManager;
+import dev.hearsay.application.commit.ChannelManager.ChannelInfo;
+import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.LedgerPublisher;
+import dev.hearsay.application.commit.LoadedJoinBlock;
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.delivery.SharedOrdererClient;
+import dev.hearsay.application.ledger.ServiceGossip;
 import dev.hearsay.application.participation.ChannelHost;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.delivery.DeliveryView;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.OrdererClient;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A running gossip node that also commits blocks and fetches them from orderers. {@link
- * NodeStartup} creates it.
+ * NodeStartup} creates it. The services that only channels need, such as the private data store and
+ * the orderer client, start with the first channel. Thread-safe.
  */
-public final class FullNode implements AutoCloseable {
-  private final Closer closer = new Closer();
+public final class FullNode implements ChannelHost, AutoCloseable {
+
+  /** The number of channels that may backfill at the same time, which limits the memory used. */
+  private static final int MAX_BACKFILLS = 2;
+
+  /** The time for sending a leader's resignation. A stopping node discards unsent messages. */
+  private static final Duration RESIGNATION_TIME = Duration.ofMillis(100);
+
   private final GossipService service;
-  private final NodeChannels channels;
+  private final NodeStartup startup;
+  private final ChannelManager channels;
   private final LedgerPublisher publisher;
+
+  /** Makes the changes to the channels run one at a time. */
+  private final Lock lock = new ReentrantLock();
+
+  private final Closer closer = new Closer();
+
+  /** Closes the services that only channels need. */
+  private final Closer services = new Closer();
+
+  private boolean closed;
+
+  /** The node as its channels see it. Null until the first channel is joined. */
+  private ChannelLifecycle.@Nullable Node node;
 
   FullNode(GossipService service, NodeStartup startup) {
     this.service = closer.register(service);
-    this.channels = closer.register(new NodeChannels(service, startup));
-    this.publisher = new LedgerPublisher(service, startup.commit(), startup.plan().channels());
-  }
-
-  /** Completes the startup after {@link NodeStartup#serve}. Call this method only once. */
-  @InternalApi
-  public void joinChannels() {
-    channels.joinPlanned();
-  }
-
-  /** Returns the interface for joining and leaving channels while this node runs. */
-  @InternalApi
-  public ChannelHost channels() {
-    return channels;
+    this.startup = startup;
+    this.channels = startup.plan().channels();
+    this.publisher = new LedgerPublisher(service, startup.commit(), channels);
+    closer.register(() -> locked(this::detach));
   }
 
   /** Returns the gossip node. */
@@ -50,12 +81,82 @@ public final class FullNode implements AutoCloseable {
     return publisher;
   }
 
+  /** Completes the startup after {@link NodeStartup#serve} by joining the planned channels. */
+  @InternalApi
+  public void joinChannels() {
+    if (!channels.isEmpty()) {
+      locked(this::attach);
+    }
+  }
+
+  /** Starts the services and attaches the node to the channels, unless that has been done. */
+  private ChannelLifecycle.Node attach() {
+    if (closed) {
+      throw new IllegalStateException("the node has stopped");
+    }
+    try {
+      if (node == null) {
+        ChannelLifecycle.Node started =
+            new ChannelLifecycle.Node(
+                channel -> new ServiceGossip(service, channel),
+                startup.commit(),
+                startup.listeners().apply(service, services),
+                startup.plan().delivery(),
+                ordererClients(),
+                new Semaphore(MAX_BACKFILLS));
+        services.register(channels::detach);
+        channels.join(started, startup.plan().canFetchFromOutside());
+        node = started;
+      }
+      return node;
+    } catch (RuntimeException | Error failure) {
+      services.close();
+      throw failure;
+    }
+  }
+
+  private Supplier<OrdererClient> ordererClients() {
+    Supplier<OrdererClient> client = () -> startup.orderers().apply(service);
+    // A node that cannot be a leader never asks for a client.
+    return startup.plan().delivery().leadership() == Leadership.NONE
+        ? client
+        : services.register(new SharedOrdererClient(client.get()))::newView;
+  }
+
+  @InternalApi
+  @Override
+  public Optional<ChannelInfo> find(ChannelId channel) {
+    return channels.info(channel);
+  }
+
+  @InternalApi
+  @Override
+  public void requireSameChain(JoinBlock block) {
+    channels.find(block.channel()).ifPresent(known -> known.committer().requireSameChain(block));
+  }
+
+  @InternalApi
+  @Override
+  public void join(JoinBlock start) {
+    JoinBlock loaded = LoadedJoinBlock.of(start);
+    locked(() -> channels.add(loaded, attach(), startup.plan().canFetchFromOutside()));
+  }
+
+  @InternalApi
+  @Override
+  public void leave(ChannelId channel) {
+    locked(() -> channels.remove(channel));
+  }
+
   /**
    * Returns the delivery status of each channel whose blocks this node fetches as a leader.
    * Thread-safe.
    */
   public List<DeliveryView> deliveries() {
-    return channels.deliveries();
+    return channels.all().stream()
+        .flatMap(channel -> channel.delivery().stream())
+        .sorted(Comparator.comparing(DeliveryView::channel))
+        .toList();
   }
 
   /**
@@ -66,5 +167,32 @@ public final class FullNode implements AutoCloseable {
   @Override
   public void close() {
     closer.close();
+  }
+
+  private void detach() {
+    closed = true;
+    boolean wasElected =
+        startup.plan().delivery().leadership() == Leadership.ELECTED && !deliveries().isEmpty();
+    services.close();
+    if (wasElected) {
+      awaitResignation();
+    }
+  }
+
+  private static void awaitResignation() {
+    try {
+      Pacer.pause(RESIGNATION_TIME);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void locked(Runnable change) {
+    lock.lock();
+    try {
+      change.run();
+    } finally {
+      lock.unlock();
+    }
   }
 }

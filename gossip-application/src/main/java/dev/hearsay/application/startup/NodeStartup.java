@@ -27,7 +27,8 @@ import java.util.function.Function;
  * <p>An instance starts one node, using adapters that the caller has chosen.
  *
  * @param plan the peers to connect to and the channels to join
- * @param gossip starts the gossip node that a {@link NodeMaker} creates
+ * @param gossip starts the gossip node that a {@link NodeMaker} creates, by calling {@link
+ *     dev.hearsay.application.service.RunningNode#start}
  * @param commit the adapters for committing blocks
  * @param orderers creates the orderer client; called only if the node has channels and can become a
  *     leader
