@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 
 import com.google.inject.Binder;
+import com.google.inject.Guice;
+import com.google.inject.Injector;
+import com.google.inject.Key;
 import com.google.inject.Module;
 import com.google.inject.util.Modules;
 import dev.hearsay.application.base.Closer;
@@ -17,18 +20,18 @@ import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.delivery.DeliveryClientSettings.OrdererOverride;
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.participation.JoinBlockSource;
+import dev.hearsay.application.participation.ParticipationStore;
 import dev.hearsay.application.privatedata.InMemoryTransientStore;
 import dev.hearsay.application.privatedata.PrivateDataFormat;
+import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.LoopPorts.OffloadFactory;
 import dev.hearsay.application.service.LoopPorts.SchedulerFactory;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.startup.FullNode;
 import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.application.startup.StartupPlan;
-import dev.hearsay.architecture.ImportedClasses;
-import dev.hearsay.architecture.PortContracts;
 import dev.hearsay.bootstrap.node.NodeFolder;
-import dev.hearsay.conventions.SourceTree;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.block.BlockMaker;
@@ -65,14 +68,17 @@ import dev.hearsay.metrics.PrometheusGossipMetrics;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryOrderers;
 import dev.hearsay.testkit.simulation.SimulatedLedger;
+import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,7 +94,7 @@ class OverrideTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
 
-  /** Each port, with the type that Guice binds for it. */
+  /** Each driven port of a node, with the type that Guice binds for it. */
   private static final List<Binding> PORTS =
       List.of(
           Binding.of(Comm.class),
@@ -108,6 +114,10 @@ class OverrideTest {
           new Binding(BlockReader.class, LedgerStore.class),
           new Binding(Offload.class, OffloadFactory.class),
           new Binding(Scheduler.class, SchedulerFactory.class));
+
+  /** The ports that outlive a node. */
+  private static final List<Binding> PROCESS_PORTS =
+      List.of(Binding.of(JoinBlockSource.class), Binding.of(ParticipationStore.class));
 
   /** A port, and its binding: the port itself, or a factory for it. */
   record Binding(Class<?> port, Class<?> key) {
@@ -158,12 +168,36 @@ class OverrideTest {
     closer.close();
   }
 
+  /** {@code PortContractsTest} checks that the page lists every port of the domain. */
   @Test
-  void everyPortOfTheDomainIsListed() {
-    assertThat(PORTS.stream().map(Binding::toString))
-        .containsAll(
-            new PortContracts("dev.hearsay", ImportedClasses.PROGRAM, SourceTree.ofTheRepository())
-                .ports());
+  void everyDrivenPortOnTheArchitecturePageHasABinding() throws IOException {
+    Injector node = Assembly.injector(node(Leadership.NONE));
+    Injector process = Guice.createInjector(new ParticipationModule(ledgers, null, _ -> {}));
+
+    assertThat(Stream.concat(PORTS.stream(), PROCESS_PORTS.stream()).map(Binding::toString))
+        .containsExactlyInAnyOrderElementsOf(documentedPorts("Driven"));
+    assertThat(PORTS).allMatch(port -> node.getExistingBinding(Key.get(port.key())) != null);
+    assertThat(PROCESS_PORTS)
+        .allMatch(port -> process.getExistingBinding(Key.get(port.key())) != null);
+  }
+
+  @Test
+  void drivingPortsAreInterfacesUnlessTheyArePromisedAsClasses() throws IOException {
+    List<Class<?>> driving = List.of(GossipService.class, NodeStartup.class, FullNode.class);
+
+    assertThat(driving.stream().map(Class::getSimpleName))
+        .containsExactlyInAnyOrderElementsOf(documentedPorts("Driving"));
+    assertThat(driving.stream().filter(port -> !port.isInterface()).map(Class::getSimpleName))
+        .containsExactly("NodeStartup", "FullNode");
+  }
+
+  /** Returns the names in the first column of the rows for one direction. */
+  private static List<String> documentedPorts(String direction) throws IOException {
+    return Files.readAllLines(Path.of("..", "docs", "architecture.md")).stream()
+        .filter(row -> row.contains("` | " + direction + " |"))
+        .flatMap(row -> Stream.of(row.substring(1, row.indexOf('|', 1)).split(",")))
+        .map(name -> name.replace("`", "").strip())
+        .toList();
   }
 
   @ParameterizedTest
