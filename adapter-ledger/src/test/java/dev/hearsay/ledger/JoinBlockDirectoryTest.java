@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +84,17 @@ class JoinBlockDirectoryTest {
     Files.write(directory.resolve("first.block"), first);
 
     assertThat(channels()).containsExactly("first");
+  }
+
+  @Test
+  void fileIsReadAgainOnlyAfterItWasTouched() throws IOException {
+    Path file = Files.write(directory.resolve("first.block"), first);
+    JoinBlock read = source.scan().blocks().getFirst();
+    assertThat(source.scan().blocks().getFirst()).isSameAs(read);
+
+    Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+
+    assertThat(source.scan().blocks().getFirst()).isNotSameAs(read);
   }
 
   @Test

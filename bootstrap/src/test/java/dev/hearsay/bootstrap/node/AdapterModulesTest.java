@@ -2,168 +2,100 @@
 package dev.hearsay.bootstrap.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.service.Await;
-import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
-import dev.hearsay.cli.node.NodeOptions;
-import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
-import dev.hearsay.crypto.msp.SigningIdentity;
-import dev.hearsay.crypto.signature.ProviderPreference;
-import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.config.ChannelLevel;
-import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.GossipMessage;
-import dev.hearsay.domain.message.Tag;
+import dev.hearsay.domain.id.Bytes;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nodes with the adapters that their configuration names. */
-@Timeout(300)
-@org.junit.jupiter.api.Tag("slow")
-class AdapterModulesTest {
-  private static final ChannelId CHANNEL = ChannelId.of("mychannel");
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
-  @TempDir private Path temporary;
-
-  private static NodeProcess start(NodeFolder folder) {
-    return NodeProcess.start(
-        new PeerSettingsReader().read(folder.write("core.yaml")),
-        NodeOptions.joining(folder.channels("mychannel")));
-  }
+@Tag("slow")
+class AdapterModulesTest extends NodeFixture {
 
   @Test
   void otherCryptoWithAKeyInAModuleIsAnError() {
-    NodeFolder folder =
-        new NodeFolder(temporary)
-            .with("hearsay.crypto", "sm2")
-            .with("peer.BCCSP.Default", "PKCS11")
-            .with("peer.BCCSP.PKCS11.Library", "libmodule.so")
-            .with("peer.BCCSP.PKCS11.Label", "peers")
-            .with("peer.BCCSP.PKCS11.Pin", "'98765432'");
+    folder
+        .with("hearsay.crypto", "sm2")
+        .with("peer.BCCSP.Default", "PKCS11")
+        .with("peer.BCCSP.PKCS11.Library", "libmodule.so")
+        .with("peer.BCCSP.PKCS11.Label", "peers")
+        .with("peer.BCCSP.PKCS11.Pin", "'98765432'");
 
-    assertThatThrownBy(() -> start(folder))
-        .isInstanceOf(SetupException.class)
-        .hasMessageContaining("hearsay.crypto: 'sm2' reads its key from a file, not from the");
+    assertThat(startupError())
+        .contains("hearsay.crypto: 'sm2' reads its key from a file, not from the");
+  }
+
+  private void useEd25519Keys() throws IOException {
+    Path directory = Files.createDirectory(temporary.resolve("ed25519"));
+    folder = new NodeFolder(directory, KeyAlgorithm.ED25519, ChannelLevel.V3_0);
   }
 
   /** Both use TLS sockets; the second one has Fabric's crypto, the first one that of the JDK. */
   @Test
   void nodesWithDifferentCryptoExchangeBlocks() throws Exception {
-    NodeFolder folder = new NodeFolder(temporary, KeyAlgorithm.ED25519, ChannelLevel.V3_0);
+    useEd25519Keys();
     folder.with("hearsay.transport", "tls-socket").with("hearsay.transientStore", "memory");
-    Content.Payload block = firstBlock(folder);
+    Bytes block = folder.blockMaker(CHANNEL).next(100).serialized();
     folder.with("hearsay.crypto", "jdk-ed25519");
-    try (NodeProcess first = start(folder)) {
-      String bootstrap = folder.value("peer.gossip.endpoint");
-      folder
-          .configureSecondPeer()
-          .without("hearsay.crypto")
-          .with("peer.gossip.bootstrap", bootstrap);
-      try (NodeProcess second = start(folder)) {
+    try (NodeProcess first = start(genesis("mychannel"))) {
+      configureFollower().without("hearsay.crypto");
+      try (NodeProcess second = start(genesis("mychannel"))) {
         await().atMost(TIMEOUT).until(() -> second.service().peersOfChannel(CHANNEL).size() == 1);
-        Await.result(
-            first
-                .service()
-                .gossip(
-                    new GossipMessage(
-                        0, CHANNEL, Tag.CHAN_AND_ORG, new Content.DataMessage(block))),
-            TIMEOUT);
+        Await.result(first.service().gossipBlock(CHANNEL, 1, block), TIMEOUT);
 
-        await().atMost(TIMEOUT).until(() -> height(second) == 2);
+        awaitHeight(second, 2);
       }
     }
   }
 
   /** The first block does not name the genesis block, so its signature decides. */
   @Test
-  void cryptoThatIsConfiguredVerifiesTheBlockLog() {
-    NodeFolder folder = new NodeFolder(temporary, KeyAlgorithm.ED25519, ChannelLevel.V3_0);
+  void cryptoThatIsConfiguredVerifiesTheBlockLog() throws IOException {
+    useEd25519Keys();
     folder.with("hearsay.transport", "tls-socket").with("hearsay.crypto", "jdk-ed25519");
-    Content.Payload block = firstBlock(folder);
+    Bytes block = folder.blockMaker(CHANNEL).next(100).serialized();
     Path log = temporary.resolve("blocks.log");
     try (BlockLog blocks = BlockLog.open(log, 1)) {
-      blocks.append(1, block.block());
+      blocks.append(1, block);
     }
 
-    try (NodeProcess node =
-        NodeProcess.start(
-            new PeerSettingsReader().read(folder.write("core.yaml")),
-            new NodeOptions(
-                List.of(folder.channels("mychannel").getFirst()), log, null, List.of()))) {
-      assertThat(height(node)).isEqualTo(2);
+    try (NodeProcess node = start(withBlockLog(genesis("mychannel"), log))) {
+      assertThat(channelOf(node).ledgerHeight()).isEqualTo(2);
     }
   }
 
-  private static long height(NodeProcess node) {
-    return node.service().view().channel(CHANNEL).orElseThrow().ledgerHeight();
-  }
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "hearsay.transport | pigeon | grpc, tcp, tls-",
+        "hearsay.crypto | rot13 | bc, jdk-ed25519",
+        "hearsay.metrics | carbon | is unknown",
+        "hearsay.dissemination | rumor | prefix-tree, prefix-tree-whole, fabric-push, flood",
+        "hearsay.transientStore | tape | mvstore, memory"
+      })
+  void unknownNameIsReportedWithTheKnownOnes(String key, String name, String known) {
+    folder.with(key, name);
 
-  private static Content.Payload firstBlock(NodeFolder folder) {
-    SigningIdentity orderer =
-        SigningIdentity.open(
-            folder.orderer(),
-            "OrdererMSP",
-            SignatureProvider.select(ProviderPreference.AUTO),
-            Instant.now());
-    var made = new BlockMaker(CHANNEL, orderer, new SplittableRandom(1)).next(100);
-    return new Content.Payload(made.number(), made.serialized(), List.of());
+    assertThat(startupError()).contains(key + ": '" + name + "'", known);
   }
 
   @Test
-  void renewedNodeServesAtThePortThatItsTransportHasChosen() throws Exception {
-    NodeFolder folder = new NodeFolder(temporary);
-    folder.with("hearsay.transport", "tls-socket").with("peer.listenAddress", "127.0.0.1:0");
-    try (NodeProcess node = start(folder)) {
-      String address = node.introduction().replaceFirst(" as .*", "");
-      assertThat(address).doesNotEndWith(":0");
+  void adapterThatCannotUseTheConfigurationIsReported() {
+    folder.with("hearsay.crypto", "jdk-ed25519");
+    assertThat(startupError()).contains("jdk-ed25519", "Ed25519 key");
 
-      RenewedFiles.renewTls(folder.peer(0), folder.firstOrg());
-      Await.result(node.renew(), TIMEOUT);
-
-      assertThat(node.introduction()).startsWith(address + " as ");
-    }
-  }
-
-  @Test
-  void unknownNamesAndUnusableConfigurationsAreReported() {
-    NodeFolder folder = new NodeFolder(temporary);
-
-    assertStartFails(
-        folder.with("hearsay.transport", "pigeon"), "hearsay.transport", "grpc, tcp, tls-");
-    folder.without("hearsay.transport");
-    assertStartFails(folder.with("hearsay.crypto", "rot13"), "hearsay.crypto", "bc, jdk-ed25519");
-    assertStartFails(folder.with("hearsay.crypto", "jdk-ed25519"), "jdk-ed25519", "Ed25519 key");
     folder.without("hearsay.crypto");
-    assertStartFails(folder.with("hearsay.metrics", "carbon"), "hearsay.metrics", "'carbon'");
-    folder.without("hearsay.metrics");
-    assertStartFails(
-        folder.with("hearsay.dissemination", "rumour"),
-        "hearsay.dissemination",
-        "'rumour'",
-        "prefix-tree, prefix-tree-whole, fabric-push, flood");
-    folder.without("hearsay.dissemination");
-    assertStartFails(folder.with("hearsay.transientStore", "tape"), "mvstore, memory", "'tape'");
-    folder.without("hearsay.transientStore").with("hearsay.transport", "tls-socket");
-    assertStartFails(folder.with("peer.tls.enabled", "false"), "tls-socket", "requires TLS");
-  }
-
-  private static void assertStartFails(NodeFolder folder, String... complaints) {
-    assertThatThrownBy(() -> start(folder).close())
-        .isInstanceOf(SetupException.class)
-        .hasMessageContainingAll(complaints)
-        .hasMessageNotContaining("\n");
+    folder.with("hearsay.transport", "tls-socket").with("peer.tls.enabled", "false");
+    assertThat(startupError()).contains("tls-socket", "requires TLS");
   }
 }

@@ -4,7 +4,6 @@ package dev.hearsay.bootstrap.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.hearsay.application.commit.ChannelLifecycle;
@@ -18,23 +17,15 @@ import dev.hearsay.application.ledger.ServiceGossip;
 import dev.hearsay.application.service.ChainNews;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.Subscription;
-import dev.hearsay.bootstrap.CommandResult;
-import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
 import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
 import dev.hearsay.crypto.msp.ChannelOrganizations;
-import dev.hearsay.crypto.msp.SigningIdentity;
-import dev.hearsay.crypto.signature.ProviderPreference;
-import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
-import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.GossipMessage;
-import dev.hearsay.domain.message.Tag;
 import dev.hearsay.fixtures.ForwardingService;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import dev.hearsay.wire.msp.FabricMSPConfig;
@@ -42,11 +33,7 @@ import dev.hearsay.wire.msp.MSPConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -54,37 +41,27 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(300)
-@org.junit.jupiter.api.Tag("slow")
-class ChannelManagerTest {
-  private static final ChannelId CHANNEL = ChannelId.of("mychannel");
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+@Tag("slow")
+class ChannelManagerTest extends NodeFixture {
 
-  @TempDir private Path temporary;
-  private NodeFolder folder;
   private Path log;
 
   @BeforeEach
-  void generateKeys() {
-    folder = new NodeFolder(temporary);
+  void configure() {
     log = temporary.resolve("blocks.log");
   }
 
   @Test
-  @org.junit.jupiter.api.Tag("smoke")
+  @Tag("smoke")
   void restartContinuesTheBlockLog() {
-    Path one = folder.write("one.yaml");
-    String first = folder.value("peer.gossip.endpoint");
-    Path two = folder.configureSecondPeer().with("peer.gossip.bootstrap", first).write("two.yaml");
-    BlockMaker maker = maker();
-    NodeOptions logging =
-        new NodeOptions(List.of(folder.channels("mychannel").getFirst()), log, null, List.of());
-    try (NodeProcess publisher = start(NodeOptions.joining(folder.channels("mychannel")), one)) {
-      try (NodeProcess follower = start(logging, two)) {
+    BlockMaker maker = folder.blockMaker(CHANNEL);
+    NodeOptions logging = withBlockLog(genesis("mychannel"), log);
+    try (NodeProcess publisher = start(genesis("mychannel"))) {
+      configureFollower();
+      try (NodeProcess follower = start(logging)) {
         publish(publisher, maker.next(100));
         publish(publisher, maker.next(100));
         awaitHeight(follower, 3);
@@ -92,44 +69,26 @@ class ChannelManagerTest {
       assertThat(loggedHeight()).isEqualTo(3);
       publish(publisher, maker.next(100));
 
-      try (NodeProcess follower = start(logging, two)) {
-        assertThat(height(follower)).isGreaterThanOrEqualTo(3);
+      try (NodeProcess follower = start(logging)) {
+        assertThat(channelOf(follower).ledgerHeight()).isGreaterThanOrEqualTo(3);
         awaitHeight(follower, 4);
       }
     }
     assertThat(loggedHeight()).isEqualTo(4);
   }
 
-  private static NodeProcess start(NodeOptions options, Path config) {
-    return NodeProcess.start(new PeerSettingsReader().read(config), options);
-  }
-
-  private BlockMaker maker() {
-    SigningIdentity orderer =
-        SigningIdentity.open(
-            folder.orderer(),
-            "OrdererMSP",
-            SignatureProvider.select(ProviderPreference.AUTO),
-            Instant.now());
-    return new BlockMaker(CHANNEL, orderer, new SplittableRandom(1));
-  }
-
   private static void publish(NodeProcess node, MadeBlock block) {
-    Content content =
-        new Content.DataMessage(new Content.Payload(block.number(), block.serialized(), List.of()));
     node.service()
-        .gossip(new GossipMessage(0, CHANNEL, Tag.CHAN_AND_ORG, content))
+        .gossipBlock(CHANNEL, block.number(), block.serialized())
         .toCompletableFuture()
         .join();
     node.service().updateLedgerHeight(block.number() + 1, CHANNEL);
   }
 
-  private static void awaitHeight(NodeProcess node, long height) {
-    await().atMost(TIMEOUT).until(() -> height(node) == height);
-  }
-
-  private static long height(NodeProcess node) {
-    return node.service().view().channel(CHANNEL).orElseThrow().ledgerHeight();
+  private void logFirstBlock() {
+    try (BlockLog blocks = BlockLog.open(log, 1)) {
+      blocks.append(1, folder.blockMaker(CHANNEL).next(10).serialized());
+    }
   }
 
   private long loggedHeight() {
@@ -157,10 +116,7 @@ class ChannelManagerTest {
 
   @Test
   void blockLogOfAnotherChannelIsRejected() {
-    try (BlockLog blocks = BlockLog.open(log, 1)) {
-      MadeBlock block = maker().next(10);
-      blocks.append(block.number(), block.serialized());
-    }
+    logFirstBlock();
 
     assertThat(errorOf(folder.channel("other")))
         .contains("--block-log: the file holds blocks of channel 'mychannel', not of 'other'");
@@ -168,10 +124,7 @@ class ChannelManagerTest {
 
   @Test
   void blockLogOfAnOlderNetworkIsRejectedAndKept() throws IOException {
-    try (BlockLog blocks = BlockLog.open(log, 1)) {
-      MadeBlock block = maker().next(10);
-      blocks.append(block.number(), block.serialized());
-    }
+    logFirstBlock();
     byte[] before = Files.readAllBytes(log);
     folder = new NodeFolder(Files.createDirectory(temporary.resolve("new")));
 
@@ -214,10 +167,7 @@ class ChannelManagerTest {
     ChannelManager channels = new ChannelManager(folder.channels("good", "bad", "never"));
     CommitPorts ports =
         new CommitPorts(folder.crypto().service(), new FabricBlockFormat(), LedgerStore.none());
-    try (NodeProcess node =
-        NodeProcess.start(
-            new PeerSettingsReader().read(folder.write("core.yaml")),
-            NodeOptions.joining(List.of()))) {
+    try (NodeProcess node = start()) {
       GossipService service = rejecting("bad", opened, node.service());
       ChannelLifecycle.Node joining =
           new ChannelLifecycle.Node(
@@ -257,18 +207,8 @@ class ChannelManagerTest {
   }
 
   private String errorOf(String... channels) {
-    List<String> args =
-        new ArrayList<>(
-            List.of(
-                "node",
-                "--config",
-                folder.write("core.yaml").toString(),
-                "--block-log",
-                log.toString()));
-    Stream.of(channels).forEach(channel -> args.addAll(List.of("--channel", channel)));
-    CommandResult result = CommandResult.of(args);
-    assertThat(result.exitCode()).isEqualTo(2);
-    assertThat(result.err().lines().toList()).singleElement().asString().startsWith("hearsay: ");
-    return result.err();
+    Stream<String> options = Stream.of(channels).map(channel -> "--channel=" + channel);
+    return startupError(
+        Stream.concat(Stream.of("--block-log=" + log), options).toArray(String[]::new));
   }
 }

@@ -9,74 +9,45 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.compatibility.Promises;
-import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
-import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.fixtures.NewConfigurations;
-import dev.hearsay.ledger.ChannelFile;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code hearsay channels} and the metrics say about leaders, orderers and ledgers. */
-@Timeout(300)
 @Tag("slow")
-class ChannelStatusTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(40);
+class ChannelStatusTest extends NodeFixture {
 
-  @TempDir private Path temporary;
-  private NodeFolder folder;
-  private String channel = "";
-  private Bytes genesis = Bytes.EMPTY;
+  private final int metrics = TestPorts.next();
+  private Bytes genesis;
   private BlockMaker maker;
-  private int metrics;
 
   @BeforeEach
-  void generateKeys() {
-    folder = new NodeFolder(temporary);
-    channel = folder.channel("mychannel");
-    ChannelFile file = ChannelFile.named("--channel", channel);
-    genesis = file.block();
-    maker =
-        new BlockMaker(
-                ChannelId.of("mychannel"),
-                new OrganizationFiles("OrdererMSP", folder.ordererOrganization())
-                    .firstOrderer(new PluginAlgorithms()),
-                new SplittableRandom(1))
-            .after(0, file.headline().hash(), 0);
-    metrics = TestPorts.next();
-    folder
-        .with("peer.fileSystemPath", temporary.resolve("data").toString())
-        .with("peer.gossip.useLeaderElection", "true")
-        .with("peer.gossip.election.membershipSampleInterval", "100ms")
-        .with("peer.gossip.election.leaderElectionDuration", "100ms")
-        .with("metrics.address", "127.0.0.1:" + metrics);
+  void configure() {
+    genesis = genesis("mychannel").block();
+    maker = ordererAfter(genesis("mychannel"));
+    folder.with("metrics.address", "127.0.0.1:" + metrics);
+    electQuickly();
   }
 
-  /** Starts a node with an admin interface at the returned address. */
-  private Running start(String file) {
-    String admin = "127.0.0.1:" + TestPorts.next();
-    Path config = folder.with("hearsay.adminAddress", admin).write(file);
-    return new Running(StartedNode.of(config, channel), admin);
+  /** Starts a node that has an admin API. */
+  private Running startWithAdmin() {
+    String admin = chooseAdminAddress().text();
+    return new Running(start(genesis("mychannel")), admin);
   }
 
   @Test
   void organizationKnowsItsLeaderAndTheLeaderItsOrderer() {
     try (StubOrderer orderer = StubOrderer.sending(folder, genesis, maker.next(10).serialized());
-        Running leader = start("leader.yaml")) {
+        Running leader = startWithAdmin()) {
       leader.awaitLine("mychannel receives its blocks from orderer " + orderer.address());
       leader.awaitLine("mychannel is stored starting at block 0");
       leader.awaitLine("mychannel has its latest configuration in block 0");
@@ -84,13 +55,8 @@ class ChannelStatusTest {
       assertThat(scraped("gossip_orderer_connected")).isEqualTo(1);
       assertThat(scraped("gossip_leader_election_leader")).isEqualTo(1);
 
-      String first = folder.value("peer.gossip.endpoint");
-      folder
-          .configureSecondPeer()
-          .with("peer.gossip.bootstrap", first)
-          .with("peer.gossip.useLeaderElection", "false")
-          .without("metrics.address");
-      try (Running other = start("other.yaml")) {
+      configureFollower().with("peer.gossip.useLeaderElection", "false");
+      try (Running other = startWithAdmin()) {
         await()
             .atMost(TIMEOUT)
             .untilAsserted(() ->
@@ -107,7 +73,7 @@ class ChannelStatusTest {
   void ordererSendsBlocksThatNoPeerMaySend() {
     folder.with("peer.maxRecvMsgSize", "10000");
     try (StubOrderer _ = StubOrderer.sending(folder, genesis, maker.next(20_000).serialized());
-        Running leader = start("leader.yaml")) {
+        Running leader = startWithAdmin()) {
       await()
           .atMost(TIMEOUT)
           .untilAsserted(() ->
@@ -118,7 +84,7 @@ class ChannelStatusTest {
   @Test
   void leaderSaysWhyNoOrdererSendsBlocks() {
     try (StubOrderer orderer = StubOrderer.answering(folder, 403);
-        Running leader = start("leader.yaml")) {
+        Running leader = startWithAdmin()) {
       leader.awaitLine(
           "mychannel receives no blocks from orderers: " + orderer.address() + ": FORBIDDEN: ");
       assertThat(scraped("gossip_orderer_connected")).isZero();
@@ -132,7 +98,7 @@ class ChannelStatusTest {
   @Test
   void leaderSaysWhyItRejectsTheBlocksOfOrderers() {
     try (StubOrderer orderer = StubOrderer.sending(folder, genesis, genesis);
-        Running leader = start("leader.yaml")) {
+        Running leader = startWithAdmin()) {
       leader.awaitLine(
           "mychannel receives no blocks from orderers: "
               + orderer.address()
@@ -155,7 +121,7 @@ class ChannelStatusTest {
                     List.of(folder.administrators().getLast())))
             .serialized();
     try (StubOrderer _ = StubOrderer.sending(folder, genesis, refused);
-        Running leader = start("leader.yaml")) {
+        Running leader = startWithAdmin()) {
       leader.awaitLine(
           "mychannel has stopped: block 1 of channel 'mychannel' has a configuration that was"
               + " rejected: ");
@@ -167,10 +133,9 @@ class ChannelStatusTest {
   void everyPromisedKeyOfTheStateIsThere() throws IOException {
     SortedMap<String, String> keys = new TreeMap<>();
     try (StubOrderer _ = StubOrderer.sending(folder, genesis);
-        Running leader = start("leader.yaml")) {
-      String first = folder.value("peer.gossip.endpoint");
-      folder.configureSecondPeer().with("peer.gossip.bootstrap", first).without("metrics.address");
-      try (Running _ = start("other.yaml")) {
+        Running leader = startWithAdmin()) {
+      configureFollower();
+      try (Running _ = startWithAdmin()) {
         await()
             .atMost(TIMEOUT)
             .untilAsserted(() -> {

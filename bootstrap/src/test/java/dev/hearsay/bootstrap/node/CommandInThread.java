@@ -6,11 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.bootstrap.Main;
+import dev.hearsay.bootstrap.wiring.ListenerModule;
+import dev.hearsay.cli.node.NodeCommand;
+import dev.hearsay.domain.port.GossipMetrics;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ToIntBiFunction;
+import picocli.CommandLine;
 
 /** Runs a command in a thread until it ends or is interrupted. */
 final class CommandInThread implements AutoCloseable {
@@ -29,6 +34,17 @@ final class CommandInThread implements AutoCloseable {
   /** Runs a command that writes to standard output and standard error and returns an exit code. */
   CommandInThread(ToIntBiFunction<PrintWriter, PrintWriter> command) {
     thread = Thread.ofPlatform().daemon().start(() -> exitCode.complete(run(command)));
+  }
+
+  /** Runs {@code hearsay node} with an additional listener for the node's events. */
+  static CommandInThread nodeWith(GossipMetrics listener, String config) {
+    ListenerModule added = new ListenerModule(List.of(listener));
+    NodeCommand command =
+        new NodeCommand(
+            new CoreYamlLauncher(
+                (loaded, options) -> NodeProcess.start(loaded, options, List.of(added))));
+    return new CommandInThread(
+        (out, err) -> new CommandLine(command).setOut(out).setErr(err).execute("--config", config));
   }
 
   private int run(ToIntBiFunction<PrintWriter, PrintWriter> command) {

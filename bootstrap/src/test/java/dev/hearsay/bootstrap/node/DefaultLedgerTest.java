@@ -3,48 +3,37 @@
 package dev.hearsay.bootstrap.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.bootstrap.CommandResult;
-import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.cli.client.AdminClient;
-import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.ledger.ChannelFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The blocks that a node stores although no block log is named. */
-@Timeout(300)
 @Tag("slow")
-class DefaultLedgerTest {
-  private static final ChannelId CHANNEL = ChannelId.of("mychannel");
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+class DefaultLedgerTest extends NodeFixture {
 
-  @TempDir private Path temporary;
-  private final Endpoint admin = Endpoint.of("127.0.0.1", TestPorts.next());
-  private NodeFolder folder;
+  private Endpoint admin;
   private Path data;
 
   @BeforeEach
-  void generateKeys() {
+  void configure() {
     data = temporary.resolve("data");
-    folder = new NodeFolder(temporary);
-    folder.with("hearsay.adminAddress", admin.text()).with("peer.fileSystemPath", data.toString());
+    admin = chooseAdminAddress();
+    folder.with("peer.fileSystemPath", data.toString());
   }
 
   private CommandInThread node(String... more) {
@@ -54,29 +43,15 @@ class DefaultLedgerTest {
   }
 
   private CommandInThread starting(String... more) {
-    String config = folder.write("core.yaml").toString();
-    List<String> arguments = new ArrayList<>(List.of("node", "--config", config));
+    List<String> arguments = new ArrayList<>(List.of("node", "--config", config()));
     arguments.addAll(List.of("--channel", folder.channel("mychannel")));
     arguments.addAll(List.of(more));
     return new CommandInThread(arguments.toArray(String[]::new));
   }
 
   private void publish(int blocks) {
-    CommandResult result = publishing(blocks);
+    CommandResult result = publish(admin, blocks);
     assertThat(result.exitCode()).as(result.text()).isZero();
-  }
-
-  private CommandResult publishing(int blocks) {
-    return CommandResult.of(
-        "publish",
-        "--channel",
-        "mychannel",
-        "--orderer",
-        folder.ordererOrganization().toString(),
-        "--blocks",
-        String.valueOf(blocks),
-        "--admin",
-        admin.text());
   }
 
   private long height() throws InterruptedException {
@@ -129,7 +104,8 @@ class DefaultLedgerTest {
     String address = folder.value("peer.listenAddress");
     temporary = Files.createDirectory(temporary.resolve("again"));
     folder = new NodeFolder(temporary);
-    folder.with("hearsay.adminAddress", admin.text()).with("peer.fileSystemPath", data.toString());
+    admin = chooseAdminAddress();
+    folder.with("peer.fileSystemPath", data.toString());
     folder.with("peer.listenAddress", address);
 
     assertRefused(old);
@@ -167,6 +143,13 @@ class DefaultLedgerTest {
     return stored().getFirst();
   }
 
+  private static void replace(Path ledger, ChannelFile genesis) throws IOException {
+    Files.delete(ledger);
+    try (BlockLog blocks = BlockLog.open(ledger, 0)) {
+      blocks.append(0, genesis.block());
+    }
+  }
+
   @Test
   void ledgerOfANewerVersionIsPutAside() throws Exception {
     Path ledger = ledger();
@@ -178,11 +161,8 @@ class DefaultLedgerTest {
   @Test
   void ledgerOfAnotherChannelIsPutAside() throws Exception {
     Path ledger = ledger();
-    ChannelFile other = folder.channels("other").getFirst();
-    Files.delete(ledger);
-    try (BlockLog blocks = BlockLog.open(ledger, 0)) {
-      blocks.append(0, other.block());
-    }
+    ChannelFile other = genesis("other");
+    replace(ledger, other);
 
     assertPutAside(ledger, "the file holds blocks of channel 'other', not of 'mychannel'");
   }
@@ -192,10 +172,7 @@ class DefaultLedgerTest {
     Path ledger = ledger();
     NodeFolder old = new NodeFolder(Files.createDirectory(temporary.resolve("old")));
     ChannelFile genesis = old.channels("mychannel").getFirst();
-    Files.delete(ledger);
-    try (BlockLog blocks = BlockLog.open(ledger, 0)) {
-      blocks.append(0, genesis.block());
-    }
+    replace(ledger, genesis);
 
     assertRefused(ledger);
   }
@@ -234,23 +211,23 @@ class DefaultLedgerTest {
   /** The process may write no larger files for a while, which is like a full disk. */
   @Test
   @EnabledOnOs(OS.LINUX)
-  void channelStandsStillWhileItsBlocksCannotBeStored() throws Exception {
+  void channelStallsWhileItsBlocksCannotBeStored() throws Exception {
     folder.with("peer.gossip.orgLeader", "true"); // at whose orderer nobody answers
     try (LogCapture log = new LogCapture("hearsay.node");
         LogCapture delivery = new LogCapture("dev.hearsay.application.delivery");
         CommandInThread node = node()) {
-      await().atMost(TIMEOUT).until(() -> delivery.contains("is not sending blocks", 1));
+      awaitLog(delivery, "is not sending blocks", 1);
       publish(2);
       Path ledger = stored().getFirst();
       limitFiles(String.valueOf(Files.size(ledger) + 100));
       try {
-        assertThat(publishing(1).text()).contains("cannot append to block log " + ledger);
-        await().atMost(TIMEOUT).until(() -> log.contains("'mychannel' is stalled until", 1));
+        assertThat(publish(admin, 1).text()).contains("cannot append to block log " + ledger);
+        awaitLog(log, "'mychannel' is stalled until", 1);
       } finally {
         limitFiles("unlimited");
       }
-      await().atMost(TIMEOUT).until(() -> log.contains("'mychannel' has resumed", 1));
-      await().atMost(TIMEOUT).until(() -> delivery.contains("is not sending blocks", 2));
+      awaitLog(log, "'mychannel' has resumed", 1);
+      awaitLog(delivery, "is not sending blocks", 2);
 
       publish(2);
       assertThat(height()).isEqualTo(6);
@@ -263,13 +240,13 @@ class DefaultLedgerTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void nodeWithABlockLogOfTheUserEndsIfItCannotStoreABlock() throws Exception {
+  void nodeWithAnExplicitBlockLogExitsIfItCannotStoreABlock() throws Exception {
     Path log = temporary.resolve("blocks.log");
     try (CommandInThread node = node("--block-log", log.toString())) {
       publish(30);
       limitFiles(String.valueOf(Files.size(log) + 100));
       try {
-        publishing(1);
+        publish(admin, 1);
         assertThat(node.awaitEnd()).isEqualTo(1);
       } finally {
         limitFiles("unlimited");
@@ -289,7 +266,7 @@ class DefaultLedgerTest {
   }
 
   @Test
-  void nodeWithoutAFolderCountsItsBlocks() throws Exception {
+  void nodeWithoutADirectoryCountsItsBlocks() throws Exception {
     Files.writeString(data, "a file");
 
     try (LogCapture log = new LogCapture("hearsay.node");

@@ -12,29 +12,20 @@ import dev.hearsay.application.ledger.LedgerFollower;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
-import dev.hearsay.bootstrap.wiring.ListenerModule;
-import dev.hearsay.cli.node.NodeCommand;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.GossipMetrics;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
-import picocli.CommandLine;
 
 /** An {@link Error} on a thread that a node depends on is reported although logging it fails. */
-@Timeout(300)
-class FatalErrorTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+class FatalErrorTest extends NodeFixture {
   private static final List<Logger> LOGGERS =
       List.of(
           (Logger) LoggerFactory.getLogger(RunningNode.class),
@@ -57,12 +48,8 @@ class FatalErrorTest {
         }
       };
 
-  @TempDir private Path temporary;
-  private NodeFolder folder;
-
   @BeforeEach
   void breakLogging() {
-    folder = new NodeFolder(temporary);
     failingLog.start();
     LOGGERS.forEach(logger -> logger.addAppender(failingLog));
   }
@@ -75,16 +62,7 @@ class FatalErrorTest {
   @Test
   void commandExitsWithOneWhenTheNodeLoopFails() {
     folder.with("peer.gossip.bootstrap", "127.0.0.1:" + TestPorts.next());
-    String file = folder.write("core.yaml").toString();
-    ListenerModule failing = new ListenerModule(List.of(failsOnDial));
-    NodeCommand command =
-        new NodeCommand(
-            new CoreYamlLauncher(
-                (loaded, options) -> NodeProcess.start(loaded, options, List.of(failing))));
-    try (CommandInThread node =
-        new CommandInThread((out, err) ->
-            new CommandLine(command).setOut(out).setErr(err).execute("--config", file))) {
-
+    try (CommandInThread node = CommandInThread.nodeWith(failsOnDial, config())) {
       assertThat(node.awaitEnd()).isEqualTo(1);
       assertThat(node.err()).contains("the node has stopped", "OutOfMemoryError: planted");
     }

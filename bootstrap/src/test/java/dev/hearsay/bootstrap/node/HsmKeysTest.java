@@ -32,7 +32,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -41,31 +40,23 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes whose private key is in an HSM. */
-@Timeout(300)
 @WithSoftHsm
 @Tag("slow")
-class HsmKeysTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
-  @TempDir private Path temporary;
-  private NodeFolder folder;
+class HsmKeysTest extends NodeFixture {
 
   @BeforeEach
   void configure() {
-    folder =
-        new NodeFolder(temporary)
-            .with("peer.gossip.aliveTimeInterval", "200ms")
-            .with("peer.gossip.aliveExpirationTimeout", "2s")
-            .with("peer.BCCSP.Default", "PKCS11")
-            .with("peer.BCCSP.PKCS11.Library", SoftHsm.library())
-            .with("peer.BCCSP.PKCS11.Label", SoftHsm.TOKEN)
-            .with("peer.BCCSP.PKCS11.Pin", SoftHsm.PIN);
+    folder
+        .with("peer.gossip.aliveTimeInterval", "200ms")
+        .with("peer.gossip.aliveExpirationTimeout", "2s")
+        .with("peer.BCCSP.Default", "PKCS11")
+        .with("peer.BCCSP.PKCS11.Library", SoftHsm.library())
+        .with("peer.BCCSP.PKCS11.Label", SoftHsm.TOKEN)
+        .with("peer.BCCSP.PKCS11.Pin", SoftHsm.PIN);
   }
 
   @Test
@@ -86,12 +77,8 @@ class HsmKeysTest {
                     failures.add(detail);
                   }
                 })) {
-      String address = folder.value("peer.gossip.endpoint");
-      folder
-          .configureSecondPeer()
-          .with("peer.gossip.bootstrap", address)
-          .without("metrics.address");
-      try (NodeProcess second = StartedNode.of(folder.write("second.yaml"), channel)) {
+      configureFollower();
+      try (NodeProcess second = start(genesis("mychannel"))) {
         await().atMost(TIMEOUT).until(() -> knows(second));
 
         assertThat(health(port)).startsWith("200 ");
@@ -133,16 +120,12 @@ class HsmKeysTest {
   void requestToAnOrdererThatCannotBeSignedIsReported() throws Exception {
     SoftHsm.moveKey(folder.peer(0).mspFolder());
     int port = TestPorts.next();
-    folder
-        .with("metrics.address", "127.0.0.1:" + port)
-        .with("peer.gossip.orgLeader", "true")
-        .with(
-            "peer.deliveryclient.addressOverrides",
-            "[{from: 'orderer0.orderer:7050', to: '127.0.0.1:" + TestPorts.next() + "'}]");
+    folder.with("metrics.address", "127.0.0.1:" + port).with("peer.gossip.orgLeader", "true");
+    useSilentOrderer();
     try (LogCapture log = new LogCapture("dev.hearsay.application.delivery");
-        NodeProcess _ = StartedNode.of(folder.write("core.yaml"), folder.channel("mychannel"))) {
+        NodeProcess _ = start(genesis("mychannel"))) {
       // Wait for the signatures of the start, so that the failure below is not one of theirs.
-      await().atMost(TIMEOUT).until(() -> log.contains("is not sending blocks", 1));
+      awaitLog(log, "is not sending blocks", 1);
       SoftHsm.setConnected(false);
       try {
         await().atMost(TIMEOUT).until(() -> health(port).startsWith("503 "));
@@ -155,11 +138,10 @@ class HsmKeysTest {
   }
 
   @Test
-  void renewedCertificateHasItsKeyInTheModule() throws Exception {
+  void renewedCertificateHasItsKeyInTheHsm() throws Exception {
     Path msp = folder.peer(0).mspFolder();
     SoftHsm.moveKey(msp);
-    try (NodeProcess node =
-        StartedNode.of(folder.write("core.yaml"), folder.channel("mychannel"))) {
+    try (NodeProcess node = start(genesis("mychannel"))) {
       PkiId former = node.service().selfMembershipInfo().pkiId();
 
       RenewedFiles.renewIdentity(folder.peer(0), folder.firstOrg());
@@ -204,7 +186,7 @@ class HsmKeysTest {
   @ValueSource(strings = {"node", "check", "doctor"})
   void unavailableHsmIsNotAnInvalidConfiguration(String command) {
     SoftHsm.moveKey(folder.peer(0).mspFolder());
-    String configuration = folder.write("core.yaml").toString();
+    String configuration = config();
     SoftHsm.setConnected(false);
     try {
       CommandResult result = CommandResult.of(command, "--config", configuration);
@@ -237,7 +219,7 @@ class HsmKeysTest {
                 Main.class.getName(),
                 "node",
                 "--config",
-                folder.write("core.yaml").toString())
+                config())
             .redirectErrorStream(true)
             .redirectOutput(temporary.resolve("out").toFile());
     command.environment().put("SOFTHSM2_CONF", pipe.toString());
@@ -278,14 +260,8 @@ class HsmKeysTest {
   }
 
   @Test
-  void keyThatIsNotInTheModuleIsReported() {
-    CommandResult result =
-        CommandResult.of("node", "--config", folder.write("core.yaml").toString());
-
-    assertThat(result.exitCode()).isEqualTo(2);
-    assertThat(result.err().lines())
-        .singleElement()
-        .asString()
+  void keyThatIsNotInTheHsmIsReported() {
+    assertThat(startupError())
         .startsWith("hearsay: peer.BCCSP.PKCS11: token 'peers' of ")
         .contains("has no private key with the ID ", "; ")
         .doesNotContain(SoftHsm.PIN);
@@ -293,13 +269,11 @@ class HsmKeysTest {
 
   @Test
   @Tag("smoke")
-  void doctorSignsWithTheKeyInTheModule() {
+  void doctorSignsWithTheKeyInTheHsm() {
     SoftHsm.moveKey(folder.peer(0).mspFolder());
     String channel = folder.channel("mychannel", folder.firstOrgInChannel());
 
-    CommandResult result =
-        CommandResult.of(
-            "doctor", "--config", folder.write("core.yaml").toString(), "--channel", channel);
+    CommandResult result = CommandResult.of("doctor", "--config", config(), "--channel", channel);
 
     assertThat(result.text()).contains("peer0.org1 of Org1MSP").doesNotContain(SoftHsm.PIN);
   }

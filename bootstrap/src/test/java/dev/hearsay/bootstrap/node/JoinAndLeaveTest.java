@@ -6,22 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.application.base.SetupException;
-import dev.hearsay.application.commit.ChannelManager.ChannelInfo;
-import dev.hearsay.application.commit.JoinBlock;
-import dev.hearsay.application.participation.ChannelHost;
-import dev.hearsay.application.participation.ChannelParticipation;
-import dev.hearsay.application.participation.JoinBlockSource;
 import dev.hearsay.application.service.Await;
 import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.configuration.DataDirectory;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
-import dev.hearsay.bootstrap.wiring.ListenerModule;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.node.NodeOptions;
-import dev.hearsay.crypto.block.BlockHeadline;
-import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.event.GossipEvent.LeaderChanged;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -29,62 +20,31 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.ledger.ChannelFile;
-import dev.hearsay.ledger.JoinBlockDirectory;
-import dev.hearsay.ledger.ParticipationFiles;
 import dev.hearsay.testkit.memory.RecordingMetrics;
 import dev.hearsay.wire.common.ConfigGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests how a running node joins and leaves channels, by command and from its channel directory.
  */
-@Timeout(300)
-class JoinAndLeaveTest {
+class JoinAndLeaveTest extends NodeFixture {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
-  private static final ChannelId CHANNEL = ChannelId.of("mychannel");
-
-  private final Endpoint admin = Endpoint.of("127.0.0.1", TestPorts.next());
-  private final RecordingMetrics events = new RecordingMetrics();
-
-  @TempDir private Path temporary;
-  private NodeFolder folder;
+  private Endpoint admin;
   private ChannelFile genesis;
   private Path directory;
 
   @BeforeEach
   void configure() {
-    folder = new NodeFolder(temporary).with("hearsay.adminAddress", admin.text());
-    genesis = block("mychannel");
+    admin = chooseAdminAddress();
+    genesis = genesis("mychannel");
     directory = temporary.resolve("blocks");
-  }
-
-  private ChannelFile block(String channel) {
-    return folder.channels(channel).getFirst();
-  }
-
-  private NodeProcess start(ChannelFile... channels) {
-    return start(NodeOptions.joining(List.of(channels)));
-  }
-
-  private NodeProcess start(NodeOptions options) {
-    return NodeProcess.start(
-        new PeerSettingsReader().read(folder.write("core.yaml")),
-        options,
-        List.of(new ListenerModule(List.of(events))));
   }
 
   private CommandResult run(String... command) {
@@ -98,18 +58,6 @@ class JoinAndLeaveTest {
 
   private CommandResult leave(String channel) {
     return run("channel", "leave", channel);
-  }
-
-  private String publish(int blocks) {
-    return run(
-            "publish",
-            "--channel",
-            "mychannel",
-            "--blocks",
-            String.valueOf(blocks),
-            "--orderer",
-            folder.ordererOrganization().toString())
-        .text();
   }
 
   private static List<String> channelsOf(NodeProcess node) {
@@ -126,7 +74,7 @@ class JoinAndLeaveTest {
   }
 
   private static long sequenceOf(NodeProcess node) {
-    return node.service().view().channel(CHANNEL).orElseThrow().config().sequence();
+    return channelOf(node).config().sequence();
   }
 
   private static void assertRefused(CommandResult result, int exitCode, String reason) {
@@ -137,15 +85,12 @@ class JoinAndLeaveTest {
   /** Writes the configuration block that follows another one. */
   private ChannelFile after(ChannelFile last, UnaryOperator<ConfigGroup.Builder> change)
       throws IOException {
-    BlockHeadline head = last.headline();
     Bytes block =
-        folder
-            .blockMaker(CHANNEL)
-            .after(head.number(), head.hash(), head.lastConfiguration())
+        ordererAfter(last)
             .configuring(NewConfigurations.after(last.block(), change, folder.administrators()))
             .serialized();
     return ChannelFile.read(
-        Files.write(temporary.resolve("config" + (head.number() + 1)), block.toArray()));
+        Files.write(temporary.resolve("config" + last.headline().number()), block.toArray()));
   }
 
   static ConfigGroup.Builder withoutFirstOrg(ConfigGroup.Builder root) {
@@ -161,34 +106,34 @@ class JoinAndLeaveTest {
     try (NodeProcess node = start()) {
       assertThat(node.hasChannels()).isFalse();
       assertThat(join(genesis.file()).out()).contains("mychannel: joined");
-      assertThat(publish(3)).contains("next block number 4");
+      assertThat(publish(admin, 3).text()).contains("next block number 4");
     }
     try (NodeProcess node = start()) {
       assertThat(run("channels").out()).containsPattern("mychannel +.this node. +4");
       assertThat(leave("mychannel").out()).contains("mychannel: left");
       assertThat(channelsOf(node)).isEmpty();
-      assertThat(publish(1)).contains("has not joined");
+      assertThat(publish(admin, 1).text()).contains("has not joined");
     }
     try (NodeProcess node = start()) {
       assertThat(channelsOf(node)).isEmpty();
       assertThat(join(genesis.file()).exitCode()).isZero();
-      assertThat(publish(1)).contains("next block number 5");
+      assertThat(publish(admin, 1).text()).contains("next block number 5");
       assertThat(leave("mychannel").exitCode()).isZero();
       assertThat(join(genesis.file()).exitCode()).isZero();
-      assertThat(publish(1)).contains("next block number 6");
+      assertThat(publish(admin, 1).text()).contains("next block number 6");
     }
   }
 
   @Test
   void leaveOverridesTheConfigurationUntilTheNextJoin() throws IOException {
     folder.with("hearsay.channelDirectory", "blocks");
-    Files.copy(block("listed").file(), Files.createDirectory(directory).resolve("listed"));
-    try (NodeProcess _ = start(genesis, block("other"))) {
+    Files.copy(genesis("listed").file(), Files.createDirectory(directory).resolve("listed"));
+    try (NodeProcess _ = start(genesis, genesis("other"))) {
       assertThat(leave("mychannel").exitCode()).isZero();
       assertThat(leave("listed").exitCode()).isZero();
     }
     try (LogCapture log = new LogCapture("hearsay.node");
-        NodeProcess node = start(genesis, block("other"))) {
+        NodeProcess node = start(genesis, genesis("other"))) {
       assertThat(channelsOf(node)).containsExactly("other");
       assertThat(log.lines()).filteredOn(line -> line.startsWith("WARN ignoring")).hasSize(2);
       assertThat(join(genesis.file()).exitCode()).isZero();
@@ -239,7 +184,7 @@ class JoinAndLeaveTest {
     try (NodeProcess node = start(genesis)) {
       Files.createDirectories(storedCommands().resolve("command.part"));
 
-      assertRefused(join(block("other").file()), 1, "would not survive a restart");
+      assertRefused(join(genesis("other").file()), 1, "would not survive a restart");
       assertRefused(leave("mychannel"), 1, "would not survive a restart");
       assertThat(channelsOf(node)).containsExactly("mychannel");
     }
@@ -249,7 +194,7 @@ class JoinAndLeaveTest {
   void damagedStoredBlockCostsOnlyItsChannel() throws IOException {
     try (NodeProcess _ = start()) {
       join(genesis.file());
-      join(block("other").file());
+      join(genesis("other").file());
     }
     Files.write(storedCommands().resolve("mychannel.block"), new byte[10]);
 
@@ -264,11 +209,10 @@ class JoinAndLeaveTest {
 
   @Test
   void blockLogAdmitsNoOtherChannel() {
-    try (NodeProcess _ =
-        start(new NodeOptions(List.of(genesis), temporary.resolve("log"), null, List.of()))) {
+    try (NodeProcess _ = start(withBlockLog(genesis, temporary.resolve("log")))) {
       leave("mychannel");
 
-      assertRefused(join(block("other").file()), 1, "--block-log");
+      assertRefused(join(genesis("other").file()), 1, "--block-log");
       assertThat(join(genesis.file()).exitCode()).isZero();
     }
   }
@@ -348,7 +292,7 @@ class JoinAndLeaveTest {
 
   @Test
   void commandsCarryOverToANodeWithRenewedCertificates() throws Exception {
-    try (NodeProcess node = start(block("old"))) {
+    try (NodeProcess node = start(genesis("old"))) {
       join(genesis.file());
       leave("old");
 
@@ -356,7 +300,7 @@ class JoinAndLeaveTest {
       Await.result(node.renew(), TIMEOUT);
 
       assertThat(channelsOf(node)).containsExactly("mychannel");
-      assertThat(join(block("new").file()).exitCode()).isZero();
+      assertThat(join(genesis("new").file()).exitCode()).isZero();
       assertThat(leave("mychannel").exitCode()).isZero();
       assertThat(channelsOf(node)).containsExactly("new");
     }
@@ -365,15 +309,11 @@ class JoinAndLeaveTest {
   @Test
   void joinedChannelHasAnElectionAnOrdererAndMetricsUntilItIsLeft() {
     int metrics = TestPorts.next();
-    folder
-        .with("metrics.address", "127.0.0.1:" + metrics)
-        .with(
-            "peer.deliveryclient.addressOverrides",
-            "[{from: 'orderer0.orderer:7050', to: '127.0.0.1:" + TestPorts.next() + "'}]")
-        .with("peer.gossip.useLeaderElection", "true")
-        .with("peer.gossip.election.membershipSampleInterval", "100ms")
-        .with("peer.gossip.election.leaderElectionDuration", "100ms");
-    try (NodeProcess _ = start()) {
+    folder.with("metrics.address", "127.0.0.1:" + metrics);
+    useSilentOrderer();
+    electQuickly();
+    RecordingMetrics events = new RecordingMetrics();
+    try (NodeProcess _ = start(NodeOptions.joining(List.of()), events)) {
       for (int round = 0; round < 2; round++) {
         join(genesis.file());
         await()
@@ -388,7 +328,7 @@ class JoinAndLeaveTest {
             .endsWith(new LeaderChanged(CHANNEL, true), new LeaderChanged(CHANNEL, false));
         assertThat(run("channels").out()).doesNotContain("mychannel");
       }
-      join(block("other").file());
+      join(genesis("other").file());
       assertThat(ScrapedMetrics.of(metrics).valuesOf("gossip_state_height", "channel"))
           .containsExactly("other");
     }
@@ -404,13 +344,13 @@ class JoinAndLeaveTest {
       Files.writeString(Files.createDirectory(directory).resolve("README"), "not a block");
       Files.copy(genesis.file(), directory.resolve("first"));
       awaitChannels(node, "mychannel");
-      await().atMost(TIMEOUT).until(() -> log.contains("README", 1));
+      awaitLog(log, "README", 1);
 
       Files.delete(directory.resolve("first"));
-      Files.copy(block("other").file(), directory.resolve("second"));
+      Files.copy(genesis("other").file(), directory.resolve("second"));
       awaitChannels(node, "mychannel", "other");
 
-      assertThat(publish(1)).contains("next block number 2");
+      assertThat(publish(admin, 1).text()).contains("next block number 2");
       assertThat(log.lines())
           .filteredOn(line -> line.contains("[mychannel] come from other peers only"))
           .hasSize(1);
@@ -454,67 +394,10 @@ class JoinAndLeaveTest {
   }
 
   @Test
-  void blockThatTheNodeRefusesIsTriedOnceAndGivesWayToAnOlderOne() throws IOException {
-    ChannelFile newer = after(genesis, NewConfigurations::addPolicy);
-    RefusingHost refusing = new RefusingHost();
-    ChannelParticipation participation =
-        participationWith(() -> new JoinBlockSource.Contents(List.of(genesis, newer), List.of()));
-
-    try (LogCapture log = new LogCapture("hearsay.node")) {
-      assertThat(participation.joinAvailable(refusing)).hasSize(2);
-      assertThat(participation.joinAvailable(refusing)).hasSize(2);
-
-      assertThat(refusing.attempts).containsExactly(newer, genesis);
-      assertThat(log.lines()).filteredOn(line -> line.endsWith("refused")).hasSize(2);
-    }
-  }
-
-  @Test
-  void refusedBlockIsTriedAgainWhenItsFileIsTouched() throws IOException {
-    Path file = Files.copy(genesis.file(), Files.createDirectory(directory).resolve("a"));
-    RefusingHost refusing = new RefusingHost();
-    ChannelParticipation participation = participationWith(new JoinBlockDirectory(directory));
-    assertThat(participation.joinAvailable(refusing)).hasSize(1);
-    assertThat(participation.joinAvailable(refusing)).hasSize(1);
-    assertThat(refusing.attempts).hasSize(1);
-
-    Files.setLastModifiedTime(file, FileTime.fromMillis(0));
-
-    assertThat(participation.joinAvailable(refusing)).hasSize(1);
-    assertThat(refusing.attempts).hasSize(2);
-  }
-
-  private ChannelParticipation participationWith(JoinBlockSource blocks) {
-    return new ChannelParticipation(
-        new ParticipationFiles(temporary.resolve("commands")), blocks, channel -> {});
-  }
-
-  private static final class RefusingHost implements ChannelHost {
-    private final List<JoinBlock> attempts = new ArrayList<>();
-
-    @Override
-    public Optional<ChannelInfo> find(ChannelId channel) {
-      return Optional.empty();
-    }
-
-    @Override
-    public void join(JoinBlock start) {
-      attempts.add(start);
-      throw new SetupException(start.source() + ": refused");
-    }
-
-    @Override
-    public void leave(ChannelId channel) {}
-  }
-
-  @Test
   void fileAsChannelDirectoryIsAConfigurationError() {
     folder.with("hearsay.channelDirectory", "mychannel.block");
 
-    assertRefused(
-        CommandResult.of("check", "--config", folder.write("core.yaml").toString()),
-        2,
-        "a file, not a directory");
+    assertRefused(CommandResult.of("check", "--config", config()), 2, "a file, not a directory");
   }
 
   @Test
@@ -526,8 +409,7 @@ class JoinAndLeaveTest {
 
     try (LogCapture log = new LogCapture("hearsay.node");
         NodeProcess node = start()) {
-      assertThat(node.service().view().channel(CHANNEL).map(ChannelView::config))
-          .contains(genesis.config());
+      assertThat(channelOf(node).config()).isEqualTo(genesis.config());
       assertThat(log.contains("not joining with " + directory.resolve("b"), 1)).isTrue();
     }
   }
@@ -535,13 +417,11 @@ class JoinAndLeaveTest {
   @Test
   void checkAndDoctorSeeTheChannelsOfTheRunningNode() throws IOException {
     folder.with("hearsay.channelDirectory", "blocks");
-    Files.copy(block("listed").file(), Files.createDirectory(directory).resolve("listed"));
+    Files.copy(genesis("listed").file(), Files.createDirectory(directory).resolve("listed"));
     Files.writeString(directory.resolve("README"), "not a block");
-    folder.with(
-        "peer.deliveryclient.addressOverrides",
-        "[{from: 'orderer0.orderer:7050', to: '127.0.0.1:" + TestPorts.next() + "'}]");
-    String config = folder.write("core.yaml").toString();
-    try (NodeProcess _ = start(block("gone"))) {
+    useSilentOrderer();
+    String config = config();
+    try (NodeProcess _ = start(genesis("gone"))) {
       join(genesis.file());
       leave("gone");
 

@@ -7,13 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
-import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
-import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.ledger.ChannelFile;
@@ -24,23 +21,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that joins with a later configuration than its ledger has. */
-@Timeout(300)
-class LaterConfigurationTest {
-  private static final ChannelId CHANNEL = ChannelId.of("mychannel");
+class LaterConfigurationTest extends NodeFixture {
 
-  @TempDir private Path temporary;
-  private NodeFolder network;
   private ChannelFile genesis;
   private BlockMaker orderer;
   private BlockMaker successor;
@@ -55,24 +45,15 @@ class LaterConfigurationTest {
 
   @BeforeEach
   void createNetworks() throws IOException {
-    network = new NodeFolder(Files.createDirectory(temporary.resolve("one")));
     NodeFolder other = new NodeFolder(Files.createDirectory(temporary.resolve("two")));
-    genesis = network.channels(CHANNEL.toString()).getFirst();
+    genesis = genesis("mychannel");
     Path theirs = other.channels(CHANNEL.toString()).getFirst().file();
-    orderer = orderer(network);
-    successor = orderer(other);
+    orderer = folder.blockMaker(CHANNEL);
+    successor = other.blockMaker(CHANNEL);
     toSuccessor = NewConfigurations.groupOf(theirs, "Orderer");
     toOrderer = NewConfigurations.groupOf(genesis.file(), "Orderer");
     administrators =
-        Stream.concat(network.administrators().stream(), other.administrators().stream()).toList();
-  }
-
-  private static BlockMaker orderer(NodeFolder of) {
-    return new BlockMaker(
-        CHANNEL,
-        new OrganizationFiles("OrdererMSP", of.ordererOrganization())
-            .firstOrderer(new PluginAlgorithms()),
-        new SplittableRandom(1));
+        Stream.concat(folder.administrators().stream(), other.administrators().stream()).toList();
   }
 
   /** Makes an orderer continue the chain. */
@@ -117,7 +98,7 @@ class LaterConfigurationTest {
   private EmbeddedNode start(BlockLog ledger, int configuration) throws IOException {
     Path file = temporary.resolve("newest.block");
     Files.write(file, block(configuration).toArray());
-    return EmbeddedNode.msp("Org1MSP", network.peer(0).mspFolder())
+    return EmbeddedNode.msp("Org1MSP", folder.peer(0).mspFolder())
         .endpoint("127.0.0.1:0")
         .withoutTls()
         .channel(file, ledger, block -> received.add(block.number()))
@@ -157,7 +138,7 @@ class LaterConfigurationTest {
   }
 
   @Test
-  void laterBlocksAreVerifiedByTheNewConfigurationAtOnce() throws IOException {
+  void laterBlocksAreVerifiedByTheNewConfigurationImmediately() throws IOException {
     order(orderer);
     configure(orderer, 0, toSuccessor);
     order(successor);

@@ -4,7 +4,6 @@ package dev.hearsay.bootstrap.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.crypto.generate.CertificateAuthority;
 import dev.hearsay.crypto.generate.CertificateRequest;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
@@ -25,26 +24,20 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** MSP folders with certificates that contradict each other. */
-@Timeout(300)
-class MspErrorsTest {
+class MspErrorsTest extends NodeFixture {
   private static final Duration DAY = Duration.ofDays(1);
 
-  @TempDir private Path temporary;
   private final KeyPairs pairs =
       new KeyPairs(
           SignatureProvider.select(ProviderPreference.AUTO).bouncyCastle(), new SecureRandom());
   private final KeyPair keys = pairs.generate(KeyAlgorithm.P256);
   private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-  private NodeFolder folder;
   private Path msp = Path.of("");
 
   @BeforeEach
-  void generateKeys() {
-    folder = new NodeFolder(temporary);
+  void configure() {
     msp = folder.peer(0).mspFolder();
   }
 
@@ -61,21 +54,13 @@ class MspErrorsTest {
     return file;
   }
 
-  private String error() {
-    CommandResult result =
-        CommandResult.of("node", "--config", folder.write("core.yaml").toString());
-    assertThat(result.exitCode()).isEqualTo(2);
-    assertThat(result.err().lines()).singleElement().asString().startsWith("hearsay: ");
-    return result.err();
-  }
-
   @Test
   void certificateOlderThanItsAuthorityIsRejected() throws IOException {
     Instant before = folder.authority().certificate().notBefore().minus(DAY);
 
     Path file = install(folder.authority().issue(peer().during(before, now.plus(DAY))));
 
-    assertThat(error())
+    assertThat(startupError())
         .contains(file + ": it is not a member of Org1MSP: ")
         .contains("'ca.org1'")
         .contains("is not valid until " + folder.authority().certificate().notBefore())
@@ -86,7 +71,7 @@ class MspErrorsTest {
   void certificateWithTwoRolesIsRejected() throws IOException {
     Path file = install(folder.authority().issue(peer().withUnits(List.of("peer", "client"))));
 
-    assertThat(error())
+    assertThat(startupError())
         .contains(file + ": it is not a member of Org1MSP: ")
         .contains("'peer0.org1'")
         .contains("has more than one role")
@@ -111,8 +96,7 @@ class MspErrorsTest {
     install(ended.issue(peer().during(begin.plus(DAY), now.plus(DAY))));
 
     try (LogCapture log = new LogCapture("dev.hearsay.crypto.BcCrypto");
-        CommandInThread node =
-            new CommandInThread("node", "--config", folder.write("core.yaml").toString())) {
+        CommandInThread node = new CommandInThread("node", "--config", config())) {
       node.awaitOutput("of Org1MSP");
 
       assertThat(log.contains("WARN " + file + ": the CA certificate 'old.org1'", 1)).isTrue();
@@ -128,8 +112,7 @@ class MspErrorsTest {
     Files.move(authority, msp.resolve("cacerts").resolve("cert.pem"));
 
     try (LogCapture log = new LogCapture("dev.hearsay.crypto.msp.MspFiles");
-        CommandInThread node =
-            new CommandInThread("node", "--config", folder.write("core.yaml").toString())) {
+        CommandInThread node = new CommandInThread("node", "--config", config())) {
       node.awaitOutput("of Org1MSP");
 
       assertThat(log.contains("WARN " + stray + ": skipped", 1)).isTrue();

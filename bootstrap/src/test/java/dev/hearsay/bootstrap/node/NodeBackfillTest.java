@@ -7,45 +7,28 @@ import static org.awaitility.Awaitility.await;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.bootstrap.TestPorts;
-import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
-import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
-import dev.hearsay.cli.generate.OrganizationFiles;
-import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.ledger.ChannelFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a node that joins with a configuration block in the middle of the chain. */
-@Timeout(300)
-class NodeBackfillTest {
+class NodeBackfillTest extends NodeFixture {
 
-  private static final ChannelId CHANNEL = ChannelId.of("mychannel");
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int OLD_BLOCKS = 20;
   private static final long JOIN_BLOCK = OLD_BLOCKS + 1;
 
-  @TempDir private Path temporary;
-  private final Endpoint admin = Endpoint.of("127.0.0.1", TestPorts.next());
   private final int metricsPort = TestPorts.next();
-  private NodeFolder folder;
+  private Endpoint admin;
   private Path sourceConfiguration;
   private ChannelFile genesis;
   private ChannelFile latest;
@@ -53,17 +36,9 @@ class NodeBackfillTest {
   /** Writes the whole chain to the block log of the first node, and configures the second node. */
   @BeforeEach
   void createChain() throws IOException {
-    folder = new NodeFolder(temporary);
-    String source = folder.value("peer.gossip.endpoint");
     genesis =
         ChannelFile.named("--channel", folder.channel("mychannel", folder.firstOrgInChannel()));
-    BlockMaker orderer =
-        new BlockMaker(
-                CHANNEL,
-                new OrganizationFiles("OrdererMSP", folder.ordererOrganization())
-                    .firstOrderer(new PluginAlgorithms()),
-                new SplittableRandom(1))
-            .after(0, genesis.headline().hash(), 0);
+    BlockMaker orderer = ordererAfter(genesis);
     try (BlockLog log = BlockLog.open(temporary.resolve("source.log"), 1)) {
       for (long number = 1; number <= OLD_BLOCKS; number++) {
         log.appendLater(number, orderer.next(10).serialized());
@@ -78,23 +53,12 @@ class NodeBackfillTest {
       latest = ChannelFile.read(Files.write(temporary.resolve("latest.block"), update.toArray()));
     }
     sourceConfiguration = folder.write("source.yaml");
-    folder
-        .configureSecondPeer()
-        .with("peer.gossip.bootstrap", source)
-        .with("hearsay.adminAddress", admin.text())
-        .with("metrics.address", "127.0.0.1:" + metricsPort);
+    configureFollower().with("metrics.address", "127.0.0.1:" + metricsPort);
+    admin = chooseAdminAddress();
   }
 
   private NodeProcess startSource() {
-    return NodeProcess.start(
-        new PeerSettingsReader().read(sourceConfiguration),
-        new NodeOptions(List.of(genesis), temporary.resolve("source.log"), null, List.of()));
-  }
-
-  private NodeProcess startLate() {
-    return NodeProcess.start(
-        new PeerSettingsReader().read(folder.write("late.yaml")),
-        NodeOptions.joining(List.of(latest)));
+    return start(sourceConfiguration, withBlockLog(genesis, temporary.resolve("source.log")));
   }
 
   private String channels() {
@@ -105,28 +69,26 @@ class NodeBackfillTest {
     await().atMost(TIMEOUT).untilAsserted(() -> assertThat(channels()).contains(sentence));
   }
 
-  private String metrics() throws IOException {
-    try (InputStream in =
-        URI.create("http://127.0.0.1:" + metricsPort + "/metrics").toURL().openStream()) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    }
+  private double remaining() {
+    return ScrapedMetrics.of(metricsPort)
+        .value("gossip_state_backfill_remaining", "channel", "mychannel");
   }
 
   @Test
-  void progressIsReportedUntilASourceAppears() throws IOException {
+  void progressIsReportedUntilASourceAppears() {
     try (LogCapture log = new LogCapture("hearsay.node");
-        NodeProcess _ = startLate()) {
+        NodeProcess _ = start(latest)) {
       awaitChannels("mychannel cannot be backfilled right now: no peer or orderer can be asked");
       assertThat(channels()).contains("mychannel is being backfilled: 21 to go");
-      assertThat(metrics()).contains("gossip_state_backfill_remaining{channel=\"mychannel\"} 21.0");
+      assertThat(remaining()).isEqualTo(21);
       assertThat(log.contains("backfilling old blocks, 21 to go", 1)).isTrue();
 
       try (NodeProcess _ = startSource()) {
-        await().atMost(TIMEOUT).until(() -> log.contains("backfill is complete", 1));
+        awaitLog(log, "backfill is complete", 1);
       }
 
       assertThat(channels()).contains("is stored starting at block 0").doesNotContain("backfilled");
-      assertThat(metrics()).contains("gossip_state_backfill_remaining{channel=\"mychannel\"} 0.0");
+      assertThat(remaining()).isZero();
     }
   }
 
@@ -135,7 +97,7 @@ class NodeBackfillTest {
   void ledgerWithoutHistoryIsBackfilledOnceTheSettingIsOn() throws IOException {
     try (NodeProcess _ = startSource()) {
       folder.with("hearsay.backfill", "off");
-      try (NodeProcess late = startLate()) {
+      try (NodeProcess late = start(latest)) {
         await().atMost(TIMEOUT).until(() -> !late.service().peersOfChannel(CHANNEL).isEmpty());
         assertThat(channels())
             .contains("is stored starting at block 21")
@@ -146,12 +108,12 @@ class NodeBackfillTest {
       }
 
       folder.without("hearsay.backfill");
-      try (NodeProcess _ = startLate()) {
+      try (NodeProcess _ = start(latest)) {
         awaitChannels("is stored starting at block 0");
       }
     }
     folder.with("hearsay.backfill", "off");
-    try (NodeProcess _ = startLate()) {
+    try (NodeProcess _ = start(latest)) {
       assertThat(channels()).contains("is stored starting at block 0");
     }
   }

@@ -9,8 +9,6 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import dev.hearsay.bootstrap.Main;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.plugin.PluginJar;
-import dev.hearsay.bootstrap.wiring.ListenerModule;
-import dev.hearsay.cli.node.NodeCommand;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.fixtures.LogCapture;
 import java.io.IOException;
@@ -26,30 +24,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /** {@code hearsay node} as an operator sees it. */
-@Timeout(300)
-class NodeCommandTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+class NodeCommandTest extends NodeFixture {
 
   /** A Java process takes long to start on a busy machine. */
   private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
-
-  @TempDir private Path temporary;
-  private NodeFolder folder;
-
-  @BeforeEach
-  void makeKeys() {
-    folder = new NodeFolder(temporary);
-  }
 
   @Test
   void printsAddressAndIdentityAndExitsWithZeroWhenStopped() {
@@ -66,24 +50,7 @@ class NodeCommandTest {
         CommandInThread node = node("core.yaml")) {
       node.awaitOutput("serving");
 
-      await()
-          .atMost(TIMEOUT)
-          .until(() -> log.contains("INFO no channel joined: specify one with --channel", 1));
-    }
-  }
-
-  @Test
-  void nodesFindEachOtherThroughABootstrapPeer() {
-    String first = folder.value("peer.gossip.endpoint");
-    try (LogCapture log = new LogCapture("hearsay.node");
-        CommandInThread one = node("one.yaml")) {
-      one.awaitOutput("serving");
-      folder.configureSecondPeer().with("peer.gossip.bootstrap", first);
-      try (CommandInThread other = node("other.yaml")) {
-        other.awaitOutput("serving");
-
-        await().atMost(TIMEOUT).until(() -> log.contains("is alive", 2));
-      }
+      awaitLog(log, "INFO no channel joined: specify one with --channel", 1);
     }
   }
 
@@ -105,7 +72,6 @@ class NodeCommandTest {
   void nodeBecomesReadyWhenItMeetsAPeerInItsChannel() throws IOException, InterruptedException {
     int port = TestPorts.next();
     String channel = folder.channel("mychannel");
-    String first = folder.value("peer.gossip.endpoint");
     folder.with("operations.listenAddress", "127.0.0.1:" + port);
     try (CommandInThread one = node("one.yaml", channel);
         HttpClient client = HttpClient.newHttpClient()) {
@@ -113,8 +79,7 @@ class NodeCommandTest {
       await().atMost(TIMEOUT).until(() -> get(client, port, "/readyz").contains("has no peers"));
       assertThat(get(client, port, "/healthz")).startsWith("{\"status\":\"OK\"");
 
-      folder.configureSecondPeer().without("operations.listenAddress");
-      folder.with("peer.gossip.bootstrap", first);
+      configureFollower().without("operations.listenAddress");
       try (CommandInThread _ = node("other.yaml", channel)) {
         await().atMost(TIMEOUT).until(() -> get(client, port, "/readyz").contains("\"OK\""));
       }
@@ -135,7 +100,7 @@ class NodeCommandTest {
         CommandInThread node = node("core.yaml")) {
       node.awaitOutput("serving");
 
-      await().atMost(TIMEOUT).until(() -> log.contains("bootstrap peer " + unavailable, 1));
+      awaitLog(log, "bootstrap peer " + unavailable, 1);
     }
   }
 
@@ -155,7 +120,7 @@ class NodeCommandTest {
       try (CommandInThread other = node("other.yaml")) {
         other.awaitOutput(" of Org2MSP");
 
-        await().atMost(TIMEOUT).until(() -> log.contains("bootstrap peer " + first, 1));
+        awaitLog(log, "bootstrap peer " + first, 1);
       }
     }
   }
@@ -163,16 +128,7 @@ class NodeCommandTest {
   @Test
   void exitsWithOneAfterABug() {
     folder.with("peer.gossip.bootstrap", "localhost:" + TestPorts.next());
-    String file = folder.write("core.yaml").toString();
-    ListenerModule buggy = new ListenerModule(List.of(NodeCommandTest::throwOnDial));
-    NodeCommand command =
-        new NodeCommand(
-            new CoreYamlLauncher(
-                (loaded, options) -> NodeProcess.start(loaded, options, List.of(buggy))));
-    try (CommandInThread node =
-        new CommandInThread((out, err) ->
-            new CommandLine(command).setOut(out).setErr(err).execute("--config", file))) {
-
+    try (CommandInThread node = CommandInThread.nodeWith(NodeCommandTest::throwOnDial, config())) {
       assertThat(node.awaitEnd()).isEqualTo(1);
       assertThat(node.err())
           .containsOnlyOnce("\n")
@@ -286,7 +242,7 @@ class NodeCommandTest {
         Main.class.getName(),
         "node",
         "--config",
-        folder.write("core.yaml").toString());
+        config());
   }
 
   private static void awaitServing(Process process) {

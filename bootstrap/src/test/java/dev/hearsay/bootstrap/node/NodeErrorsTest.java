@@ -10,26 +10,15 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** What is wrong with a configuration ends in one line that names it, and exit code 2. */
+/**
+ * What is wrong with a configuration ends in one line that names it, and exit code 2. {@code
+ * ConfigurationErrorsTest} has the errors that reading the configuration finds.
+ */
 @Tag("slow")
-class NodeErrorsTest {
-  @TempDir private Path temporary;
-  private NodeFolder folder;
-
-  @BeforeEach
-  void generateKeys() {
-    folder = new NodeFolder(temporary);
-  }
-
-  @Test
-  void missingConfigurationIsReported() {
-    assertThat(errorOf(temporary.resolve("absent.yaml"))).contains("absent.yaml: no such file");
-  }
+class NodeErrorsTest extends NodeFixture {
 
   @Test
   void missingOptionIsReported() {
@@ -43,34 +32,7 @@ class NodeErrorsTest {
   void unknownKeyIsReportedWithTheMostSimilarOne() {
     folder.with("peer.gossip.bootstrp", "localhost:7051");
 
-    assertThat(errorOf()).contains("peer.gossip.bootstrp").contains("peer.gossip.bootstrap");
-  }
-
-  @Test
-  void malformedEndpointsAreReported() {
-    folder.with("peer.gossip.endpoint", "somewhere");
-    assertThat(errorOf()).contains("peer.gossip.endpoint is 'somewhere'").contains("host:port");
-
-    folder.with("peer.gossip.endpoint", "localhost:7051");
-    folder.with("peer.gossip.externalEndpoint", "localhost:70510");
-    assertThat(errorOf()).contains("peer.gossip.externalEndpoint is 'localhost:70510'");
-
-    folder.without("peer.gossip.externalEndpoint").with("peer.gossip.bootstrap", "one,two");
-    assertThat(errorOf()).contains("peer.gossip.bootstrap").contains("one");
-  }
-
-  @Test
-  void addressWithoutPortIsRejectedAsInternalEndpoint() {
-    folder.without("peer.gossip.endpoint").with("peer.address", "peer0");
-
-    assertThat(errorOf()).contains("peer.address is 'peer0'").contains("host:port");
-  }
-
-  @Test
-  void missingMspFolderIsReported() {
-    folder.with("peer.mspConfigPath", "nowhere");
-
-    assertThat(errorOf()).contains("peer.mspConfigPath").contains("nowhere");
+    assertThat(startupError()).contains("peer.gossip.bootstrp").contains("peer.gossip.bootstrap");
   }
 
   @Test
@@ -78,7 +40,7 @@ class NodeErrorsTest {
     Path keystore = folder.peer(0).mspFolder().resolve("keystore");
     NodeFolder.clear(keystore);
 
-    assertThat(errorOf()).contains(keystore.toString());
+    assertThat(startupError()).contains(keystore.toString());
   }
 
   @Test
@@ -86,24 +48,16 @@ class NodeErrorsTest {
     Path keystore = folder.peer(0).mspFolder().resolve("keystore");
     NodeFolder.replace(keystore, folder.peer(1).mspFolder().resolve("keystore"));
 
-    assertThat(errorOf()).contains(keystore.toString()).contains("signcerts");
+    assertThat(startupError()).contains(keystore.toString()).contains("signcerts");
   }
 
   @Test
   void anyMspIdentifierIsAccepted() {
     folder.with("peer.localMspId", "AnyMSP");
 
-    CommandInThread node =
-        new CommandInThread("node", "--config", folder.write("core.yaml").toString());
+    CommandInThread node = new CommandInThread("node", "--config", config());
     node.awaitOutput("of AnyMSP");
     assertThat(node.interrupt()).isZero();
-  }
-
-  @Test
-  void missingTlsFileIsReported() {
-    folder.with("peer.tls.key.file", "absent.key");
-
-    assertThat(errorOf()).contains("peer.tls.key.file").contains("absent.key");
   }
 
   @Test
@@ -111,7 +65,9 @@ class NodeErrorsTest {
     Path other = folder.peer(1).tlsFolder().resolve("server.key");
     folder.with("peer.tls.key.file", other.toString());
 
-    assertThat(errorOf()).contains(other.toString()).contains("does not match the certificate");
+    assertThat(startupError())
+        .contains(other.toString())
+        .contains("does not match the certificate");
   }
 
   @Test
@@ -119,14 +75,7 @@ class NodeErrorsTest {
     Path garbage = Files.writeString(temporary.resolve("garbage.crt"), "-----BEGIN WHAT-----");
     folder.with("peer.tls.cert.file", garbage.toString());
 
-    assertThat(errorOf()).contains(garbage.toString());
-  }
-
-  @Test
-  void tlsWithoutFilesIsRejected() {
-    folder.without("peer.tls.cert.file");
-
-    assertThat(errorOf()).contains("peer.tls.cert.file").contains("required when TLS is enabled");
+    assertThat(startupError()).contains(garbage.toString());
   }
 
   @Test
@@ -135,7 +84,7 @@ class NodeErrorsTest {
       String address = "127.0.0.1:" + taken.getLocalPort();
       folder.with("peer.listenAddress", address);
 
-      assertThat(errorOf()).contains(address);
+      assertThat(startupError()).contains(address);
     }
   }
 
@@ -145,40 +94,20 @@ class NodeErrorsTest {
       folder.with("metrics.provider", "prometheus");
       folder.with("operations.listenAddress", "127.0.0.1:" + taken.getLocalPort());
 
-      assertThat(errorOf())
+      assertThat(startupError())
           .contains("operations.listenAddress")
           .contains("127.0.0.1:" + taken.getLocalPort());
 
       folder.without("operations.listenAddress");
       folder.with("metrics.address", "127.0.0.1:" + taken.getLocalPort());
-      assertThat(errorOf()).startsWith("hearsay: metrics.address: cannot serve metrics");
+      assertThat(startupError()).startsWith("hearsay: metrics.address: cannot serve metrics");
     }
-  }
-
-  @Test
-  void contradictoryTimesAreReported() {
-    folder.with("peer.gossip.aliveTimeInterval", "30s");
-    folder.with("peer.gossip.aliveExpirationTimeout", "10s");
-
-    assertThat(errorOf()).contains("aliveExpirationTimeout").contains("aliveTimeInterval");
   }
 
   @Test
   void unknownSignatureProviderIsRejected() {
     folder.with("hearsay.signatureProvider", "abacus");
 
-    assertThat(errorOf()).contains("hearsay.signatureProvider").contains("abacus");
-  }
-
-  private String errorOf() {
-    return errorOf(folder.write("core.yaml"));
-  }
-
-  private static String errorOf(Path config) {
-    CommandResult result = CommandResult.of("node", "--config", config.toString());
-
-    assertThat(result.exitCode()).as(result.err()).isEqualTo(2);
-    assertThat(result.err().lines().toList()).singleElement().asString().startsWith("hearsay: ");
-    return result.err();
+    assertThat(startupError()).contains("hearsay.signatureProvider").contains("abacus");
   }
 }

@@ -9,13 +9,8 @@ import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.SendCriteria;
 import dev.hearsay.bootstrap.TestPorts;
-import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
-import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
-import dev.hearsay.crypto.msp.SigningIdentity;
-import dev.hearsay.crypto.signature.ProviderPreference;
-import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -26,9 +21,7 @@ import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.message.TagRules;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -64,7 +57,7 @@ class NodeMetricsTest {
     NodeFolder folder = new NodeFolder(temporary);
     senderPort = TestPorts.next();
     receiverPort = TestPorts.next();
-    maker = maker(folder);
+    maker = folder.blockMaker(CHANNEL);
     sender = start(folder, senderPort);
     String first = folder.value("peer.gossip.endpoint");
     folder.configureSecondPeer().with("peer.gossip.bootstrap", first);
@@ -92,19 +85,7 @@ class NodeMetricsTest {
 
   private static NodeProcess start(NodeFolder folder, int metricsPort) {
     Path config = folder.with("metrics.address", "127.0.0.1:" + metricsPort).write("core.yaml");
-    return NodeProcess.start(
-        new PeerSettingsReader().read(config),
-        NodeOptions.joining(folder.channels(CHANNEL.toString())));
-  }
-
-  private static BlockMaker maker(NodeFolder folder) {
-    SigningIdentity orderer =
-        SigningIdentity.open(
-            folder.orderer(),
-            "OrdererMSP",
-            SignatureProvider.select(ProviderPreference.AUTO),
-            Instant.now());
-    return new BlockMaker(CHANNEL, orderer, new SplittableRandom(1));
+    return StartedNode.of(config, folder.channel(CHANNEL.toString()));
   }
 
   private void sendBlocks() {

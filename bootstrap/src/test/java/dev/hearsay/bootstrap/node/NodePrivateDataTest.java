@@ -13,14 +13,11 @@ import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.NotEnoughAcksException;
 import dev.hearsay.application.service.SendCriteria;
 import dev.hearsay.application.service.Subscription;
-import dev.hearsay.bootstrap.TestPorts;
-import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
@@ -42,25 +39,17 @@ import dev.hearsay.wire.peer.CollectionPolicyConfig;
 import dev.hearsay.wire.peer.StaticCollectionConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Private data between the nodes of two organizations, one of which may have them. */
-@Timeout(300)
-class NodePrivateDataTest {
-  private static final ChannelId CHANNEL = ChannelId.of("mychannel");
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+class NodePrivateDataTest extends NodeFixture {
   private static final Bytes RWSET = Bytes.utf8("private data");
   private static final PrivateDataDigest DIGEST =
       new PrivateDataDigest("tx1", "chaincode", "secrets", 1, 0);
 
-  @TempDir private Path temporary;
-  private NodeFolder folder;
   private ChannelFile channel;
   private Path endorser;
   private Path keeper;
@@ -68,7 +57,6 @@ class NodePrivateDataTest {
 
   @BeforeEach
   void configureThreeNodes() {
-    folder = new NodeFolder(temporary);
     Endpoint first = Endpoint.parse(folder.value("peer.gossip.endpoint"));
     channel =
         ChannelFile.named(
@@ -88,12 +76,11 @@ class NodePrivateDataTest {
   }
 
   private NodeProcess start(Path config) {
-    return NodeProcess.start(
-        new PeerSettingsReader().read(config), NodeOptions.joining(List.of(channel)));
+    return start(config, NodeOptions.joining(List.of(channel)));
   }
 
   @Test
-  void keptDataAreGivenOnlyToPeersOfTheCollectionAndSurviveARestart() throws Exception {
+  void storedDataIsGivenOnlyToPeersOfTheCollectionAndSurvivesARestart() throws Exception {
     try (NodeProcess one = start(endorser);
         NodeProcess other = start(outsider)) {
       try (NodeProcess node = start(keeper)) {
@@ -110,18 +97,11 @@ class NodePrivateDataTest {
 
   @Test
   void channelJoinedAtRunTimeStoresDataAndKeepsItAcrossALeave() throws Exception {
-    Endpoint admin = Endpoint.of("127.0.0.1", TestPorts.next());
+    Endpoint admin = chooseAdminAddress();
     Path config =
-        visible(
-            folder
-                .configureSecondPeer()
-                .with("peer.localMspId", "Org1MSP")
-                .with("hearsay.adminAddress", admin.text()),
-            "late.yaml");
+        visible(folder.configureSecondPeer().with("peer.localMspId", "Org1MSP"), "late.yaml");
     try (NodeProcess one = start(endorser);
-        NodeProcess node =
-            NodeProcess.start(
-                new PeerSettingsReader().read(config), NodeOptions.joining(List.of()));
+        NodeProcess node = start(config, NodeOptions.joining(List.of()));
         AdminClient client = new AdminClient(admin)) {
       client.join(CHANNEL, channel.block());
       assertThat(push(one, node).successes()).isEqualTo(1);
@@ -135,7 +115,7 @@ class NodePrivateDataTest {
   }
 
   @Test
-  void aNodeThatCannotWriteRefusesPrivateDataAtOnce() throws Exception {
+  void nodeThatCannotWriteRejectsPrivateDataImmediately() throws Exception {
     Path file = Files.createFile(temporary.resolve("file"));
     folder
         .with("peer.localMspId", "Org1MSP")

@@ -9,19 +9,12 @@ import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.recording.Replay;
 import dev.hearsay.application.recording.ReplayReport;
 import dev.hearsay.application.service.Await;
-import dev.hearsay.bootstrap.TestPorts;
-import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
-import dev.hearsay.bootstrap.wiring.ListenerModule;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.node.BlockTail;
 import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.crypto.block.BlockMaker;
-import dev.hearsay.crypto.msp.SigningIdentity;
-import dev.hearsay.crypto.signature.ProviderPreference;
-import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.event.GossipEvent;
-import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.GossipMetrics;
@@ -29,54 +22,19 @@ import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.testkit.memory.RecordingMetrics;
 import dev.hearsay.wire.ProtobufCodec;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A process uses renewed files without a restart. */
-@Timeout(300)
 @Tag("slow")
-class NodeRenewalTest {
-  private static final ChannelId CHANNEL = ChannelId.of("mychannel");
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
-
-  @TempDir private Path temporary;
-  private NodeFolder folder;
-
-  @BeforeEach
-  void generateKeys() {
-    folder = new NodeFolder(temporary);
-  }
+class NodeRenewalTest extends NodeFixture {
 
   // ---- nodes
-
-  private NodeProcess start(NodeOptions options, GossipMetrics... listeners) {
-    return NodeProcess.start(
-        new PeerSettingsReader().read(folder.write("core.yaml")),
-        options,
-        List.of(new ListenerModule(List.of(listeners))));
-  }
-
-  private NodeOptions joining() {
-    return NodeOptions.joining(folder.channels("mychannel"));
-  }
-
-  /** Changes the configuration to that of another peer, which contacts the first one. */
-  private void configureFollower() {
-    String first = folder.value("peer.gossip.endpoint");
-    folder
-        .configureSecondPeer()
-        .without("hearsay.adminAddress")
-        .with("peer.gossip.bootstrap", first);
-  }
 
   private static void renew(NodeProcess node) throws Exception {
     Await.result(node.renew(), TIMEOUT);
@@ -103,9 +61,9 @@ class NodeRenewalTest {
   @Test
   @Tag("smoke")
   void nodesFindEachOtherAgainAfterTheIdentityOfTheBootstrapPeerWasRenewed() throws Exception {
-    try (NodeProcess first = start(NodeOptions.joining(List.of()))) {
+    try (NodeProcess first = start()) {
       configureFollower();
-      try (NodeProcess other = start(NodeOptions.joining(List.of()))) {
+      try (NodeProcess other = start()) {
         awaitOnly(other, first);
         PkiId former = id(first);
 
@@ -123,7 +81,7 @@ class NodeRenewalTest {
   @Test
   void othersDoNotMissANodeWhoseTlsCertificateIsRenewed() throws Exception {
     RecordingMetrics events = new RecordingMetrics();
-    try (NodeProcess first = start(NodeOptions.joining(List.of()))) {
+    try (NodeProcess first = start()) {
       configureFollower();
       try (NodeProcess other = start(NodeOptions.joining(List.of()), events)) {
         awaitOnly(first, other);
@@ -140,10 +98,11 @@ class NodeRenewalTest {
     }
   }
 
-  @Test
-  void portThatTheSystemHasChosenStaysTheSame() throws Exception {
-    folder.with("peer.listenAddress", "127.0.0.1:0");
-    try (NodeProcess node = start(NodeOptions.joining(List.of()))) {
+  @ParameterizedTest
+  @ValueSource(strings = {"grpc", "tls-socket"})
+  void portThatTheSystemHasChosenStaysTheSame(String transport) throws Exception {
+    folder.with("hearsay.transport", transport).with("peer.listenAddress", "127.0.0.1:0");
+    try (NodeProcess node = start()) {
       String address = node.introduction().replaceFirst(" as .*", "");
       assertThat(address).doesNotEndWith(":0");
 
@@ -156,7 +115,7 @@ class NodeRenewalTest {
 
   @Test
   void nodeKeepsItsIdentityWhileTheNewFilesDoNotFit() throws Exception {
-    try (NodeProcess node = start(NodeOptions.joining(List.of()))) {
+    try (NodeProcess node = start()) {
       PkiId former = id(node);
       Path keystore = folder.peer(0).mspFolder().resolve("keystore");
       NodeFolder.replace(keystore, folder.peer(1).mspFolder().resolve("keystore"));
@@ -171,30 +130,14 @@ class NodeRenewalTest {
 
   // ---- blocks
 
-  private BlockMaker maker() {
-    SigningIdentity orderer =
-        SigningIdentity.open(
-            folder.orderer(),
-            "OrdererMSP",
-            SignatureProvider.select(ProviderPreference.AUTO),
-            Instant.now());
-    return new BlockMaker(CHANNEL, orderer, new SplittableRandom(1));
-  }
-
-  private Endpoint chooseAdminAddress() {
-    Endpoint address = Endpoint.of("127.0.0.1", TestPorts.next());
-    folder.with("hearsay.adminAddress", address.text());
-    return address;
-  }
-
   @Test
   void blockLogContinuesAndNoBlockIsPrintedTwice() throws Exception {
-    BlockMaker maker = maker();
+    BlockMaker maker = folder.blockMaker(CHANNEL);
     Path log = temporary.resolve("blocks.log");
-    ChannelFile channel = folder.channels("mychannel").getFirst();
+    ChannelFile channel = genesis("mychannel");
     List<String> lines = new CopyOnWriteArrayList<>();
     Endpoint address = chooseAdminAddress();
-    try (NodeProcess publisher = start(joining());
+    try (NodeProcess publisher = start(genesis("mychannel"));
         AdminClient admin = new AdminClient(address)) {
       configureFollower();
       NodeOptions options =
@@ -220,22 +163,19 @@ class NodeRenewalTest {
   }
 
   @Test
-  void publishedBlocksThatNobodyHasYetAreNotLost() throws Exception {
+  void publishedBlocksThatNoPeerHasYetAreNotLost() throws Exception {
     Endpoint address = chooseAdminAddress();
-    try (NodeProcess publisher = start(joining());
+    try (NodeProcess publisher = start(genesis("mychannel"));
         AdminClient admin = new AdminClient(address)) {
-      admin.publish(CHANNEL, maker().next(100).serialized());
+      admin.publish(CHANNEL, folder.blockMaker(CHANNEL).next(100).serialized());
 
       RenewedFiles.renewIdentity(folder.peer(0), folder.firstOrg());
       renew(publisher);
 
       assertThat(admin.ledger(CHANNEL).height()).isEqualTo(2);
       configureFollower();
-      try (NodeProcess follower = start(joining())) {
-        await()
-            .atMost(TIMEOUT)
-            .until(
-                () -> follower.service().view().channel(CHANNEL).orElseThrow().ledgerHeight() == 2);
+      try (NodeProcess follower = start(genesis("mychannel"))) {
+        awaitHeight(follower, 2);
       }
     }
   }
@@ -266,7 +206,7 @@ class NodeRenewalTest {
             throw new IllegalStateException("planted");
           }
         };
-    try (NodeProcess node = start(joining(), failing)) {
+    try (NodeProcess node = start(NodeOptions.joining(folder.channels("mychannel")), failing)) {
       RenewedFiles.renewIdentity(folder.peer(0), folder.firstOrg());
       var _ = node.renew();
 

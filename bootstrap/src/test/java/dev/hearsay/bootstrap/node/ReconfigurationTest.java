@@ -7,20 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.bootstrap.TestPorts;
-import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
-import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminException;
-import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
 import dev.hearsay.crypto.msp.SigningIdentity;
-import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
@@ -35,54 +29,46 @@ import dev.hearsay.wire.common.Payload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A channel whose configuration changes while nodes run, by the blocks that they are given. */
-@Timeout(300)
 @Tag("slow")
-class ReconfigurationTest {
-  private static final ChannelId CHANNEL = ChannelId.of("mychannel");
-  private static final Duration TIMEOUT = Duration.ofSeconds(40);
+class ReconfigurationTest extends NodeFixture {
   private static final String REFUSAL =
       "block 2 of channel 'mychannel' has a configuration that was rejected: group"
           + " /Channel/Application may only be changed with signatures that satisfy policy"
           + " /Channel/Application/Admins";
 
-  @TempDir private Path temporary;
-  private NodeFolder folder;
-  private Endpoint first = Endpoint.NONE;
+  private Endpoint first;
   private ChannelFile genesis;
   private BlockMaker orderer;
-  private Path config = Path.of("");
-  private List<SigningIdentity> administrators = List.of();
-  private Bytes newest = Bytes.EMPTY;
+  private Path config;
+  private Path blockLog;
+  private List<SigningIdentity> administrators;
+  private Bytes newest;
   private NodeProcess publisher;
   private AdminClient admin;
 
+  /** Starts the publisher, and leaves the configuration of a follower. */
   @BeforeEach
-  void startANodeInAChannel() throws IOException {
-    folder = new NodeFolder(Files.createDirectory(temporary.resolve("one")));
+  void startANodeInAChannel() {
     first = Endpoint.parse(folder.value("peer.gossip.endpoint"));
     folder.with("peer.gossip.externalEndpoint", first.text());
     genesis = file(folder.channel("mychannel", folder.firstOrgInChannel(first)));
-    orderer = orderer(folder).after(0, genesis.headline().hash(), 0);
+    orderer = ordererAfter(genesis);
     administrators = folder.administrators();
     newest = genesis.block();
-    Endpoint address = Endpoint.of("127.0.0.1", TestPorts.next());
-    config = folder.with("hearsay.adminAddress", address.text()).write("first.yaml");
-    publisher = start(config);
-    admin = new AdminClient(address);
-    folder.without("hearsay.adminAddress");
+    blockLog = temporary.resolve("blocks.log");
+    admin = new AdminClient(chooseAdminAddress());
+    config = folder.write("first.yaml");
+    publisher = start(genesis);
+    configureFollower().without("peer.gossip.externalEndpoint");
   }
 
   @AfterEach
@@ -95,22 +81,6 @@ class ReconfigurationTest {
     return ChannelFile.named("--channel", option);
   }
 
-  private static BlockMaker orderer(NodeFolder of) {
-    return new BlockMaker(
-        CHANNEL,
-        new OrganizationFiles("OrdererMSP", of.ordererOrganization())
-            .firstOrderer(new PluginAlgorithms()),
-        new SplittableRandom(1));
-  }
-
-  private NodeProcess start(Path config) {
-    return start(config, NodeOptions.joining(List.of(genesis)));
-  }
-
-  private static NodeProcess start(Path config, NodeOptions options) {
-    return NodeProcess.start(new PeerSettingsReader().read(config), options);
-  }
-
   /** Publishes the configuration after a change to which all administrators agree. */
   private MadeBlock configure(UnaryOperator<ConfigGroup.Builder> change)
       throws InterruptedException {
@@ -120,28 +90,27 @@ class ReconfigurationTest {
     return block;
   }
 
-  private static ChannelConfig config(NodeProcess node) {
-    return node.service().view().channel(CHANNEL).orElseThrow().config();
+  /** Writes a block to a file, from which a node can join. */
+  private ChannelFile joinBlock(MadeBlock block) throws IOException {
+    return ChannelFile.read(
+        Files.write(temporary.resolve("config.block"), block.serialized().toArray()));
   }
 
-  private static long height(NodeProcess node) {
-    return node.service().view().channel(CHANNEL).orElseThrow().ledgerHeight();
-  }
-
-  private static void awaitHeight(NodeProcess node, long height) {
-    await().atMost(TIMEOUT).until(() -> height(node) == height);
+  /** Publishes the first block, which is also in the block log of the follower. */
+  private void publishBlockThatTheFollowerHas() throws InterruptedException {
+    MadeBlock block = orderer.next(10);
+    try (BlockLog blocks = BlockLog.open(blockLog, 1)) {
+      blocks.append(block.number(), block.serialized());
+    }
+    admin.publish(CHANNEL, block.serialized());
   }
 
   @Test
   void blocksAreVerifiedByTheConfigurationBeforeThem() throws IOException, InterruptedException {
     NodeFolder others = new NodeFolder(Files.createDirectory(temporary.resolve("two")));
     Path theirs = file(others.channel("mychannel", folder.firstOrgInChannel(first))).file();
-    folder.configureSecondPeer().without("peer.gossip.externalEndpoint");
-    Path other = folder.with("peer.gossip.bootstrap", first.text()).write("second.yaml");
-    NodeOptions logging =
-        new NodeOptions(List.of(genesis), temporary.resolve("blocks.log"), null, List.of());
 
-    try (NodeProcess follower = start(other, logging)) {
+    try (NodeProcess follower = start(withBlockLog(genesis, blockLog))) {
       admin.publish(CHANNEL, orderer.next(10).serialized());
       configure(NewConfigurations.groupOf(theirs, "Orderer"));
       assertThatThrownBy(() -> admin.publish(CHANNEL, orderer.next(10).serialized()))
@@ -149,18 +118,19 @@ class ReconfigurationTest {
           .hasMessageContaining(
               "rejected block 3: its signatures do not satisfy the channel's policy");
       LedgerInfo ledger = admin.ledger(CHANNEL);
-      BlockMaker successor = orderer(others).after(2, ledger.hash(), ledger.lastConfig());
+      BlockMaker successor =
+          others.blockMaker(CHANNEL).after(2, ledger.hash(), ledger.lastConfig());
       admin.publish(CHANNEL, successor.next(10).serialized());
       admin.publish(CHANNEL, successor.next(10).serialized());
 
       awaitHeight(follower, 5);
       assertThat(ledger.lastConfig()).isEqualTo(2);
-      assertThat(config(follower).sequence()).isEqualTo(1);
+      assertThat(channelOf(follower).config().sequence()).isEqualTo(1);
     }
 
-    try (NodeProcess restarted = start(other, logging)) {
-      assertThat(config(restarted).sequence()).isEqualTo(1);
-      assertThat(height(restarted)).isEqualTo(5);
+    try (NodeProcess restarted = start(withBlockLog(genesis, blockLog))) {
+      assertThat(channelOf(restarted).config().sequence()).isEqualTo(1);
+      assertThat(channelOf(restarted).ledgerHeight()).isEqualTo(5);
     }
   }
 
@@ -173,10 +143,9 @@ class ReconfigurationTest {
   }
 
   private NodeProcess startOtherOrganization(ChannelFile channel) {
-    folder.configureSecondOrgPeer();
-    String endpoint = folder.value("peer.gossip.endpoint");
-    Path other = folder.with("peer.gossip.externalEndpoint", endpoint).write("other.yaml");
-    return start(other, NodeOptions.joining(List.of(channel)));
+    folder.configureSecondOrgPeer().without("peer.gossip.bootstrap");
+    folder.with("peer.gossip.externalEndpoint", folder.value("peer.gossip.endpoint"));
+    return start(channel);
   }
 
   private void awaitPeers(int count) {
@@ -192,11 +161,9 @@ class ReconfigurationTest {
     List<Path> groups = List.of(theirs, genesis.file());
     administrators =
         Stream.concat(administrators.stream(), others.administrators().stream()).toList();
-    List<BlockMaker> orderers = List.of(orderer, orderer(others));
-    folder.configureSecondPeer().without("peer.gossip.externalEndpoint");
-    Path other = folder.with("peer.gossip.bootstrap", first.text()).write("second.yaml");
+    List<BlockMaker> orderers = List.of(orderer, others.blockMaker(CHANNEL));
 
-    try (NodeProcess follower = start(other)) {
+    try (NodeProcess follower = start(genesis)) {
       awaitPeers(1);
       for (int change = 0; change < 10; change++) {
         LedgerInfo ledger = admin.ledger(CHANNEL);
@@ -209,7 +176,7 @@ class ReconfigurationTest {
       }
 
       awaitHeight(follower, 61);
-      assertThat(config(follower).sequence()).isEqualTo(10);
+      assertThat(channelOf(follower).config().sequence()).isEqualTo(10);
     }
   }
 
@@ -218,12 +185,10 @@ class ReconfigurationTest {
   void newOrganizationsAndRevocationsTakeEffectWithoutARestart()
       throws IOException, InterruptedException {
     MadeBlock block = publishMembers(folder.firstOrgInChannel(first), folder.secondOrgInChannel());
-    Path written = temporary.resolve("config.block");
-    Files.write(written, block.serialized().toArray());
 
-    try (NodeProcess other = startOtherOrganization(file("mychannel=" + written))) {
+    try (NodeProcess other = startOtherOrganization(joinBlock(block))) {
       awaitPeers(1);
-      assertThat(height(other)).isEqualTo(2);
+      assertThat(channelOf(other).ledgerHeight()).isEqualTo(2);
 
       folder.revokeSecondOrgPeer();
       publishMembers(folder.firstOrgInChannel(first), folder.secondOrgInChannel());
@@ -235,10 +200,8 @@ class ReconfigurationTest {
 
   @Test
   void nodesOfARemovedOrganizationLeaveTheChannel() throws IOException, InterruptedException {
-    folder.configureSecondPeer().without("peer.gossip.externalEndpoint");
-    Path other = folder.with("peer.gossip.bootstrap", first.text()).write("second.yaml");
     try (LogCapture log = new LogCapture("hearsay.node");
-        NodeProcess follower = start(other)) {
+        NodeProcess follower = start(genesis)) {
       awaitPeers(1);
 
       publishMembers(folder.secondOrgInChannel());
@@ -248,7 +211,7 @@ class ReconfigurationTest {
         assertThat(node.termination().toCompletableFuture()).isNotDone();
       }
       String line = "block 1 of channel 'mychannel' removes Org1MSP from the channel";
-      await().atMost(TIMEOUT).until(() -> log.contains(line, 2));
+      awaitLog(log, line, 2);
       assertThatThrownBy(() -> admin.ledger(CHANNEL))
           .hasMessageContaining("has not joined channel");
     }
@@ -263,7 +226,7 @@ class ReconfigurationTest {
     publisher.close();
 
     try (LogCapture log = new LogCapture("hearsay.node")) {
-      publisher = start(config);
+      publisher = start(config, NodeOptions.joining(List.of(genesis)));
 
       String line = "Org1MSP was removed from channel 'mychannel', so the node does not join it";
       assertThat(log.contains(line, 1)).isTrue();
@@ -273,22 +236,11 @@ class ReconfigurationTest {
 
   @Test
   void blockFromWhichTheNodeJoinedCausesNoWarning() throws IOException, InterruptedException {
-    MadeBlock before = orderer.next(10);
-    Path blockLog = temporary.resolve("blocks.log");
-    try (BlockLog blocks = BlockLog.open(blockLog, 1)) {
-      blocks.append(before.number(), before.serialized());
-    }
-    admin.publish(CHANNEL, before.serialized());
-    Path joined = temporary.resolve("config.block");
-    Files.write(joined, configure(NewConfigurations::addPolicy).serialized().toArray());
-    folder.configureSecondPeer().without("peer.gossip.externalEndpoint");
-    Path other = folder.with("peer.gossip.bootstrap", first.text()).write("second.yaml");
+    publishBlockThatTheFollowerHas();
+    ChannelFile joined = joinBlock(configure(NewConfigurations::addPolicy));
 
     try (LogCapture log = new LogCapture("hearsay.node");
-        NodeProcess late =
-            start(
-                other,
-                new NodeOptions(List.of(file("mychannel=" + joined)), blockLog, null, List.of()))) {
+        NodeProcess late = start(withBlockLog(joined, blockLog))) {
       awaitHeight(late, 3);
 
       assertThat(log.contains("is ignored", 1)).isFalse();
@@ -311,19 +263,15 @@ class ReconfigurationTest {
   @Test
   void configurationInAnInvalidTransactionNeverTakesEffect()
       throws IOException, InterruptedException {
-    folder.configureSecondPeer().without("peer.gossip.externalEndpoint");
-    Path other = folder.with("peer.gossip.bootstrap", first.text()).write("second.yaml");
-    NodeOptions logging =
-        new NodeOptions(List.of(genesis), temporary.resolve("blocks.log"), null, List.of());
     ConfigEnvelope next =
         NewConfigurations.after(newest, NewConfigurations::addPolicy, administrators);
     admin.publish(CHANNEL, orderer.configuring(unsignedTransaction(next)).serialized());
     admin.publish(CHANNEL, orderer.next(10).serialized());
 
     for (int run = 0; run < 2; run++) {
-      try (NodeProcess follower = start(other, logging)) {
+      try (NodeProcess follower = start(withBlockLog(genesis, blockLog))) {
         awaitHeight(follower, 3);
-        assertThat(config(follower).sequence()).isZero();
+        assertThat(channelOf(follower).config().sequence()).isZero();
       }
       Files.delete(temporary.resolve("blocks.log.index"));
     }
@@ -332,28 +280,17 @@ class ReconfigurationTest {
   @Test
   void invalidConfigurationBeforeTheOneFromWhichTheNodeJoinedNeverTakesEffect()
       throws IOException, InterruptedException {
-    MadeBlock before = orderer.next(10);
-    Path blockLog = temporary.resolve("blocks.log");
-    try (BlockLog blocks = BlockLog.open(blockLog, 1)) {
-      blocks.append(before.number(), before.serialized());
-    }
-    admin.publish(CHANNEL, before.serialized());
+    publishBlockThatTheFollowerHas();
     ConfigEnvelope.Builder forged =
         NewConfigurations.after(newest, NewConfigurations::addPolicy, administrators).toBuilder();
     forged.getConfigBuilder().setSequence(9);
     admin.publish(CHANNEL, orderer.configuring(unsignedTransaction(forged.build())).serialized());
-    Path joined = temporary.resolve("config.block");
-    Files.write(joined, configure(NewConfigurations::addPolicy).serialized().toArray());
-    folder.configureSecondPeer().without("peer.gossip.externalEndpoint");
-    Path other = folder.with("peer.gossip.bootstrap", first.text()).write("second.yaml");
+    ChannelFile joined = joinBlock(configure(NewConfigurations::addPolicy));
 
     for (int run = 0; run < 2; run++) {
-      try (NodeProcess late =
-          start(
-              other,
-              new NodeOptions(List.of(file("mychannel=" + joined)), blockLog, null, List.of()))) {
+      try (NodeProcess late = start(withBlockLog(joined, blockLog))) {
         awaitHeight(late, 4);
-        assertThat(config(late).sequence()).isEqualTo(1);
+        assertThat(channelOf(late).config().sequence()).isEqualTo(1);
       }
       Files.delete(temporary.resolve("blocks.log.index"));
     }
@@ -381,17 +318,15 @@ class ReconfigurationTest {
   @Test
   void refusedConfigurationStopsItsChannelOnly() throws IOException, InterruptedException {
     ChannelFile second = file(folder.channel("other", folder.firstOrgInChannel(first)));
-    folder.configureSecondPeer().without("peer.gossip.externalEndpoint");
-    Path other = folder.with("peer.gossip.bootstrap", first.text()).write("second.yaml");
     try (LogCapture log = new LogCapture("dev.hearsay.application.ledger");
-        NodeProcess follower = start(other, NodeOptions.joining(List.of(genesis, second)))) {
+        NodeProcess follower = start(genesis, second)) {
       awaitPeers(1);
       admin.publish(CHANNEL, orderer.next(10).serialized());
       publishRefused();
 
-      await().atMost(TIMEOUT).until(() -> log.contains(REFUSAL, 2));
+      awaitLog(log, REFUSAL, 2);
       awaitHeight(follower, 2);
-      assertThat(config(follower).sequence()).isZero();
+      assertThat(channelOf(follower).config().sequence()).isZero();
       assertThat(follower.termination().toCompletableFuture()).isNotDone();
       assertThat(follower.service().view().channel(second.channel())).isPresent();
     }
@@ -401,17 +336,13 @@ class ReconfigurationTest {
 
   @Test
   void refusedConfigurationIsRefusedAgainAfterARestart() throws IOException, InterruptedException {
-    folder.configureSecondPeer().without("peer.gossip.externalEndpoint");
-    Path other = folder.with("peer.gossip.bootstrap", first.text()).write("second.yaml");
-    NodeOptions logging =
-        new NodeOptions(List.of(genesis), temporary.resolve("blocks.log"), null, List.of());
     admin.publish(CHANNEL, orderer.next(10).serialized());
     publishRefused();
 
     for (int run = 0; run < 2; run++) {
       try (LogCapture log = new LogCapture("dev.hearsay.application.ledger");
-          NodeProcess follower = start(other, logging)) {
-        await().atMost(TIMEOUT).until(() -> log.contains(REFUSAL, 1));
+          NodeProcess follower = start(withBlockLog(genesis, blockLog))) {
+        awaitLog(log, REFUSAL, 1);
         awaitHeight(follower, 2);
       }
     }

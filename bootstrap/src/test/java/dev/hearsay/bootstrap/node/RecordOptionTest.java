@@ -3,7 +3,6 @@
 package dev.hearsay.bootstrap.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hearsay.bootstrap.Main;
@@ -13,26 +12,18 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** {@code hearsay node --record} with {@code hearsay replay}. */
-@Timeout(300)
-class RecordOptionTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+class RecordOptionTest extends NodeFixture {
 
-  @TempDir private Path temporary;
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
-  private NodeFolder folder;
   private Path recording;
 
   @BeforeEach
-  void generateKeys() {
-    folder = new NodeFolder(temporary);
+  void configure() {
     recording = temporary.resolve("node.rec");
   }
 
@@ -57,11 +48,9 @@ class RecordOptionTest {
   }
 
   private void recordTwoNodes() {
-    String first = folder.value("peer.gossip.endpoint");
     String one = folder.write("one.yaml").toString();
     String channel = folder.channel("mychannel");
-    folder.configureSecondPeer().with("peer.gossip.bootstrap", first);
-    String two = folder.write("two.yaml").toString();
+    String two = configureFollower().write("two.yaml").toString();
     try (LogCapture log = new LogCapture("hearsay.node");
         CommandInThread recorded =
             new CommandInThread(
@@ -70,7 +59,7 @@ class RecordOptionTest {
             new CommandInThread("node", "--config", two, "--channel", channel)) {
       recorded.awaitOutput("serving");
       other.awaitOutput("serving");
-      await().atMost(TIMEOUT).until(() -> log.contains("is online", 2));
+      awaitLog(log, "is online", 2);
       assertThat(recorded.interrupt()).isZero();
     }
   }
@@ -78,11 +67,8 @@ class RecordOptionTest {
   @Test
   void existingRecordingIsNotOverwritten() throws IOException {
     Files.writeString(recording, "existing");
-    String config = folder.write("core.yaml").toString();
 
-    assertThat(hearsay("node", "--config", config, "--record", recording.toString())).isEqualTo(2);
-
-    assertThat(err.toString())
+    assertThat(startupError("--record", recording.toString()))
         .isEqualToIgnoringNewLines(
             "hearsay: --record: "
                 + recording

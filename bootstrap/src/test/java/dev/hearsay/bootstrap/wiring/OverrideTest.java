@@ -31,6 +31,7 @@ import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.startup.FullNode;
 import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.application.startup.StartupPlan;
+import dev.hearsay.bootstrap.Repository;
 import dev.hearsay.bootstrap.node.NodeFolder;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
@@ -193,7 +194,7 @@ class OverrideTest {
 
   /** Returns the names in the first column of the rows for one direction. */
   private static List<String> documentedPorts(String direction) throws IOException {
-    return Files.readAllLines(Path.of("..", "docs", "architecture.md")).stream()
+    return Files.readAllLines(Repository.file("docs/architecture.md")).stream()
         .filter(row -> row.contains("` | " + direction + " |"))
         .flatMap(row -> Stream.of(row.substring(1, row.indexOf('|', 1)).split(",")))
         .map(name -> name.replace("`", "").strip())

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.commit.LoadedJoinBlock;
 import dev.hearsay.application.testing.Chain;
 import dev.hearsay.domain.id.ChannelId;
 import java.util.ArrayList;
@@ -94,6 +95,18 @@ class ChannelParticipationTest {
     assertThat(channels.joinAvailable(node)).containsExactly("refused");
 
     assertThat(node.attempts).containsExactly(UNUSABLE, NEWER);
+  }
+
+  /** A source returns a new instance after the block's file was touched. */
+  @Test
+  void unusableBlockIsTriedAgainOnceItsSourceHasReadItAgain() {
+    directory.add(UNUSABLE);
+    channels.joinAvailable(node);
+
+    directory.set(0, LoadedJoinBlock.of(UNUSABLE));
+
+    assertThat(channels.joinAvailable(node)).containsExactly("refused");
+    assertThat(node.attempts).hasSize(2);
   }
 
   private static final class Host implements ChannelHost {
