@@ -413,13 +413,14 @@ public final class Committer implements ChannelLedger, AutoCloseable {
   }
 
   private void continueFromLedger() {
-    requireSameChain(joinBlock, joinNumber, joinLink);
+    StoredChain chain = new StoredChain(ledger, crypto);
+    chain.requireSameChain(joinBlock, joinNumber, joinLink);
     ledger
         .configuration()
         .ifPresent(block -> {
           long number = blocks.summary(block).number();
           ChannelConfig stored = blocks.configuration(block).orElseThrow();
-          requireSameOrder(number, stored);
+          chain.requireSameOrder(joinBlock, joinNumber, number, stored);
           configurations.resume(number, block, stored, ledger.height());
           position = after(block, number);
         });
@@ -440,38 +441,8 @@ public final class Committer implements ChannelLedger, AutoCloseable {
    */
   public void requireSameChain(JoinBlock other) {
     Bytes block = other.block();
-    requireSameChain(other, blocks.summary(block).number(), crypto.linkOf(block));
-  }
-
-  /** Compares a join block with the stored block that has its number, and with both neighbors. */
-  private void requireSameChain(JoinBlock start, long number, BlockLink link) {
-    BlockLink same = storedLink(number);
-    if (same.isKnown() && !same.equals(link)) {
-      throw new ForeignChainException(start, ledger, number, "does not match");
-    }
-    if (!storedLink(number + 1).follows(number + 1, link.hash())) {
-      throw new ForeignChainException(start, ledger, number + 1, "does not follow");
-    }
-    if (number != 0 && !link.follows(number, storedLink(number - 1).hash())) {
-      throw new ForeignChainException(start, ledger, number - 1, "does not precede");
-    }
-  }
-
-  /** Within one chain, a later configuration block has a higher sequence number. */
-  private void requireSameOrder(long number, ChannelConfig stored) {
-    int bySequence = Long.compareUnsigned(stored.sequence(), joinBlock.config().sequence());
-    if (Integer.signum(Long.compareUnsigned(number, joinNumber)) != Integer.signum(bySequence)) {
-      throw new ForeignChainException(
-          joinBlock, ledger, number, "has a configuration that does not fit");
-    }
-  }
-
-  private BlockLink storedLink(long number) {
-    try {
-      return ledger.read(number).map(crypto::linkOf).orElse(BlockLink.UNKNOWN);
-    } catch (UncheckedIOException damaged) {
-      return BlockLink.UNKNOWN;
-    }
+    new StoredChain(ledger, crypto)
+        .requireSameChain(other, blocks.summary(block).number(), crypto.linkOf(block));
   }
 
   private Position after(Bytes block, long lastConfig) {
