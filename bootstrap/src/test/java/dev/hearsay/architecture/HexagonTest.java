@@ -126,7 +126,8 @@ final class HexagonTest {
           // Exception: the HTTP endpoints serve the Prometheus registry on the metrics adapter's
           // server.
           .ignoreDependency(in("http.."), in("metrics.."))
-          // Exception: a block file's hashes are checked before there is a node with a crypto port.
+          // Exception: both are public API, and the record ChannelFile has a BlockHeadline
+          // component.
           .ignoreDependency(named("ledger.ChannelFile"), named("crypto.block.BlockHeadline"))
           .because("each adapter can be replaced without changing another one");
 
