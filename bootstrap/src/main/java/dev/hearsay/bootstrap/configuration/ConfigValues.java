@@ -82,7 +82,7 @@ final class ConfigValues {
 
   private static List<String> misspelled(String what, List<KeyCatalog.Unknown> unknown) {
     return unknown.stream()
-        .filter(KeyCatalog.Unknown::misspelt)
+        .filter(KeyCatalog.Unknown::misspelled)
         .map(name -> "%s %s, the closest match is %s".formatted(what, name.name(), name.nearest()))
         .toList();
   }

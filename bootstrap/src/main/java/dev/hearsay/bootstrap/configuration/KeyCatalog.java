@@ -106,9 +106,9 @@ final class KeyCatalog {
    *
    * @param name the key or environment variable
    * @param nearest the most similar known name if {@code name} is misspelled, and empty otherwise
-   * @param misspelt whether the name is probably a misspelling of {@code nearest}
+   * @param misspelled whether the name is probably a misspelling of {@code nearest}
    */
-  record Unknown(String name, String nearest, boolean misspelt) {}
+  record Unknown(String name, String nearest, boolean misspelled) {}
 
   /**
    * Describes an unrecognized key in a file. Returns empty if Fabric or Hearsay recognizes the key.

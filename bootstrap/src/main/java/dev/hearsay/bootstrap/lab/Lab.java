@@ -67,8 +67,7 @@ public final class Lab implements LabHost {
 
   @Override
   public GossipMetrics openMetrics(String name, NodeSlot node, Closer closer) {
-    return PluginMetrics.open(
-        PluginMetrics.find(option(Kind.METRICS), name), configured(node), closer);
+    return PluginMetrics.open(option(Kind.METRICS), name, configured(node), closer);
   }
 
   @Override

@@ -277,7 +277,7 @@ final class AdapterModules {
   // ---- Metrics, ledgers and private data
 
   private GossipMetrics openMetrics(String name, Closer closer) {
-    return PluginMetrics.open(PluginMetrics.find("hearsay.metrics", name), node(), closer);
+    return PluginMetrics.open("hearsay.metrics", name, node(), closer);
   }
 
   private LedgerModule ledgers(boolean keepsLedgers) {

@@ -17,23 +17,15 @@ public final class PluginMetrics {
   }
 
   /**
-   * Finds a metrics provider.
-   *
-   * @param option the key or option that specified the name, for error messages
-   * @throws dev.hearsay.application.base.SetupException if no provider has this name
-   */
-  public static MetricsProvider find(String option, String name) {
-    return choice().find(option, name).create();
-  }
-
-  /**
    * Creates a metrics listener.
    *
+   * @param option the key or option that specified the name, for error messages
    * @param closer closes the listener, if it is closeable
-   * @throws dev.hearsay.application.base.SetupException if the listener cannot be used
+   * @throws dev.hearsay.application.base.SetupException if no provider has this name, or the
+   *     listener cannot be used
    */
-  public static GossipMetrics open(MetricsProvider provider, ConfiguredNode node, Closer closer) {
-    GossipMetrics created = Plugins.create(provider, node);
+  public static GossipMetrics open(String option, String name, ConfiguredNode node, Closer closer) {
+    GossipMetrics created = Plugins.create(choice().find(option, name).create(), node);
     if (created instanceof AutoCloseable resource) {
       closer.register(resource);
     }

@@ -17,17 +17,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyCatalogTest {
-  private final KeyCatalog catalogue = KeyCatalog.ofFabric();
+  private final KeyCatalog catalog = KeyCatalog.ofFabric();
 
   @Test
   void keysInUseComeFirstInTheOrderOfTheirDeclarations() {
-    assertThat(catalogue.all()).startsWith(PeerKeys.MSP_ID, PeerKeys.MSP_FOLDER);
-    assertThat(catalogue.all()).filteredOn(Key::used).isEqualTo(PeerKeys.all());
+    assertThat(catalog.all()).startsWith(PeerKeys.MSP_ID, PeerKeys.MSP_FOLDER);
+    assertThat(catalog.all()).filteredOn(Key::used).isEqualTo(PeerKeys.all());
   }
 
   @Test
   void everyPathIsUnique() {
-    List<String> folded = catalogue.all().stream().map(Key::folded).toList();
+    List<String> folded = catalog.all().stream().map(Key::folded).toList();
 
     assertThat(folded).doesNotHaveDuplicates();
     assertThat(folded).hasSizeGreaterThan(PeerKeys.all().size());
@@ -35,8 +35,8 @@ class KeyCatalogTest {
 
   @Test
   void keysAreFoundWhateverTheirCase() {
-    assertThat(catalogue.find("PEER.gossip.ALIVEtimeinterval")).contains(PeerKeys.ALIVE_INTERVAL);
-    assertThat(catalogue.find("peer.gossip.nothing")).isEmpty();
+    assertThat(catalog.find("PEER.gossip.ALIVEtimeinterval")).contains(PeerKeys.ALIVE_INTERVAL);
+    assertThat(catalog.find("peer.gossip.nothing")).isEmpty();
   }
 
   @Test
@@ -48,8 +48,8 @@ class KeyCatalogTest {
   @ParameterizedTest
   @MethodSource("pathsOfFabric")
   void everyKeyOfFabricIsReadOrListedAsUnused(String path) {
-    assertThat(catalogue.unknown(path)).isEmpty();
-    assertThat(catalogue.unknownVariable(Key.variable(path))).isEmpty();
+    assertThat(catalog.unknown(path)).isEmpty();
+    assertThat(catalog.unknownVariable(Key.variable(path))).isEmpty();
   }
 
   static List<String> pathsOfFabric() throws IOException {
@@ -67,24 +67,24 @@ class KeyCatalogTest {
     "peer.tsl.enabled, peer.tls.enabled",
     "hearsay.signProvider, hearsay.signatureProvider"
   })
-  void aNameLikeAKnownOneIsMisspelt(String path, String meant) {
-    assertThat(catalogue.unknown(path)).contains(new Unknown(path, meant, true));
-    assertThat(catalogue.unknownVariable(Key.variable(path)))
+  void aNameLikeAKnownOneIsMisspelled(String path, String meant) {
+    assertThat(catalog.unknown(path)).contains(new Unknown(path, meant, true));
+    assertThat(catalog.unknownVariable(Key.variable(path)))
         .contains(new Unknown(Key.variable(path), Key.variable(meant), true));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"peer.ids", "peer.gossip.skipHandshake", "peer.jobs", "metrics.port"})
-  void aNameLikeNoOtherIsNotMisspelt(String path) {
-    assertThat(catalogue.unknown(path).map(Unknown::misspelt)).contains(false);
-    assertThat(catalogue.unknownVariable(Key.variable(path)).map(Unknown::misspelt))
+  void aNameLikeNoOtherIsNotMisspelled(String path) {
+    assertThat(catalog.unknown(path).map(Unknown::misspelled)).contains(false);
+    assertThat(catalog.unknownVariable(Key.variable(path)).map(Unknown::misspelled))
         .contains(false);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"PEER.ID", "peer.bccsp.sw.hash", "vm.endpoint", "ledger.state"})
   void keysOfOtherPartsOfAPeerAreKnown(String path) {
-    assertThat(catalogue.unknown(path)).isEmpty();
-    assertThat(catalogue.unknownVariable(Key.variable(path))).isEmpty();
+    assertThat(catalog.unknown(path)).isEmpty();
+    assertThat(catalog.unknownVariable(Key.variable(path))).isEmpty();
   }
 }

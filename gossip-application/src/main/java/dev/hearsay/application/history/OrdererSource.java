@@ -2,6 +2,7 @@
 package dev.hearsay.application.history;
 
 import dev.hearsay.application.history.BatchResult.Outcome;
+import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.delivery.DeliveryWindow;
@@ -32,6 +33,7 @@ final class OrdererSource implements BlockSource {
   private static final int MAX_DOUBLINGS = 5;
 
   private final HistoryPorts ports;
+  private final LoopScope loop;
   private final Supplier<OrderingService> orderers;
   private final OrdererSelector selector;
   private final BatchSize size = new BatchSize(MAX_BYTES);
@@ -44,6 +46,7 @@ final class OrdererSource implements BlockSource {
 
   OrdererSource(HistoryPorts ports, Supplier<OrderingService> orderers) {
     this.ports = ports;
+    this.loop = ports.loop();
     this.orderers = orderers;
     this.selector = new OrdererSelector(ports.delivery().patience(), ports.loop().randomness());
   }
@@ -67,15 +70,13 @@ final class OrdererSource implements BlockSource {
 
   /** Runs an action after a delay, unless the delivery has finished by then. */
   private void during(long delivery, Duration delay, Consumer<Fetch> action) {
-    ports
-        .loop()
-        .after(
-            delay,
-            () -> {
-              if (current != null && current.delivery == delivery) {
-                action.accept(current);
-              }
-            });
+    loop.after(
+        delay,
+        () -> {
+          if (current != null && current.delivery == delivery) {
+            action.accept(current);
+          }
+        });
   }
 
   /** Moves the client's events to the loop. */

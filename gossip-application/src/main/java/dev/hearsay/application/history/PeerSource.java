@@ -2,6 +2,7 @@
 package dev.hearsay.application.history;
 
 import dev.hearsay.application.history.BatchResult.Outcome;
+import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.TransferPeer;
 import dev.hearsay.domain.discovery.NetworkMember;
@@ -42,6 +43,7 @@ final class PeerSource implements BlockSource {
   private static final Duration RECHECK = Duration.ofSeconds(1);
 
   private final HistoryPorts ports;
+  private final LoopScope loop;
   private final LongFunction<List<NetworkMember>> candidates;
   private final BatchSize size = new BatchSize(MAX_BYTES);
   private final Map<PkiId, TransferPeer> known = new HashMap<>();
@@ -54,6 +56,7 @@ final class PeerSource implements BlockSource {
    */
   PeerSource(HistoryPorts ports, LongFunction<List<NetworkMember>> candidates) {
     this.ports = ports;
+    this.loop = ports.loop();
     this.candidates = candidates;
   }
 
@@ -119,29 +122,23 @@ final class PeerSource implements BlockSource {
       unanswered.addAll(ranges);
       checkAfter(TIMEOUT.plus(size.timeFor(count)), ++timers);
       ranges.forEach(range ->
-          ports
-              .loop()
-              .when(
-                  ports.gossip().fetch(peer.address(), range),
-                  blocks -> receive(range, blocks),
-                  failure -> {}));
+          loop.when(
+              ports.gossip().fetch(peer.address(), range),
+              blocks -> receive(range, blocks),
+              failure -> {}));
     }
 
     private void checkAfter(Duration delay, long timer) {
-      ports
-          .loop()
-          .after(
-              delay,
-              () -> {
-                if (!isFinished && timer == timers) {
-                  ports
-                      .loop()
-                      .when(
-                          ports.gossip().respondingPeers(ports.now().since(activeNanos)),
-                          responding -> check(responding, timer),
-                          failure -> finish());
-                }
-              });
+      loop.after(
+          delay,
+          () -> {
+            if (!isFinished && timer == timers) {
+              loop.when(
+                  ports.gossip().respondingPeers(ports.now().since(activeNanos)),
+                  responding -> check(responding, timer),
+                  failure -> finish());
+            }
+          });
     }
 
     private void check(List<PkiId> responding, long timer) {
