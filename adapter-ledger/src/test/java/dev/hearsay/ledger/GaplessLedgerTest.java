@@ -54,8 +54,18 @@ class GaplessLedgerTest {
   }
 
   private GaplessLedger open() {
-    return new GaplessLedger(
-        file(), blocks.getFirst(), new FabricBlockFormat(), (before, block) -> false);
+    return open((before, block) -> false);
+  }
+
+  private GaplessLedger open(BiPredicate<Ledger, Bytes> configures) {
+    return new GaplessLedger(file(), blocks.getFirst(), new FabricBlockFormat(), configures);
+  }
+
+  /** Writes the log of an earlier version, which has no join block and may have gaps. */
+  private void writeOldLog(int... numbers) {
+    try (BlockLog old = BlockLog.open(file(), 1)) {
+      IntStream.of(numbers).forEach(number -> old.append(number, blocks.get(number)));
+    }
   }
 
   /** Appends blocks; that with the number {@code configuration} has one. */
@@ -106,7 +116,7 @@ class GaplessLedgerTest {
   }
 
   @Test
-  void ledgerBeginsAgainBehindMissingBlocksAndKeepsTheOldOnes() throws IOException {
+  void ledgerRestartsAfterMissingBlocksAndKeepsTheOldOnes() throws IOException {
     try (LogCapture log = new LogCapture("hearsay.node");
         GaplessLedger ledger = open()) {
       append(ledger, 1, 5, 3);
@@ -127,18 +137,9 @@ class GaplessLedgerTest {
 
   @Test
   void logWithGapsIsTakenOverFromTheLastGapOn() throws IOException {
-    try (BlockLog old = BlockLog.open(file(), 1)) {
-      for (int number : new int[] {1, 2, 3, 6, 7, 12, 13, 14}) {
-        old.append(number, blocks.get(number));
-      }
-    }
+    writeOldLog(1, 2, 3, 6, 7, 12, 13, 14);
 
-    try (GaplessLedger ledger =
-        new GaplessLedger(
-            file(),
-            blocks.getFirst(),
-            new FabricBlockFormat(),
-            (before, block) -> block.equals(blocks.get(6)))) {
+    try (GaplessLedger ledger = open((before, block) -> block.equals(blocks.get(6)))) {
       assertHas(ledger, 12, 15, 6);
       append(ledger, 15, 17, -1);
     }
@@ -181,21 +182,19 @@ class GaplessLedgerTest {
   }
 
   @Test
-  void damagedLedgerGoesOnBehindTheLastBlockBeforeTheDamage() throws IOException {
+  void damagedLedgerResumesAfterTheLastBlockBeforeTheDamage() throws IOException {
     try (GaplessLedger ledger = open()) {
       append(ledger, 1, 9, 3);
     }
     damage(blocks.get(6));
     byte[] damaged = Files.readAllBytes(file());
     BiPredicate<Ledger, Bytes> configures = (before, block) -> block.equals(blocks.get(3));
-    try (GaplessLedger ledger =
-        new GaplessLedger(file(), blocks.getFirst(), new FabricBlockFormat(), configures)) {
+    try (GaplessLedger ledger = open(configures)) {
       assertThatThrownBy(() -> ledger.read(6)).hasMessageContaining("damaged");
     }
 
     try (LogCapture log = new LogCapture("hearsay.node");
-        GaplessLedger ledger =
-            new GaplessLedger(file(), blocks.getFirst(), new FabricBlockFormat(), configures)) {
+        GaplessLedger ledger = open(configures)) {
       assertThat(log.contains("it resumes after the last intact block", 1)).isTrue();
       assertHas(ledger, 0, 6, 3);
       append(ledger, 6, 9, -1);
@@ -217,8 +216,7 @@ class GaplessLedgerTest {
     }
 
     for (int run = 0; run < 2; run++) {
-      try (GaplessLedger ledger =
-          new GaplessLedger(file(), blocks.getFirst(), new FabricBlockFormat(), hasConfiguration)) {
+      try (GaplessLedger ledger = open(hasConfiguration)) {
         assertHas(ledger, 6, 8, 2);
       }
       Files.delete(folder.resolve("mychannel.blocks.index"));
@@ -259,11 +257,7 @@ class GaplessLedgerTest {
 
   @Test
   void logWithoutGapsIsTakenOverAsItIs() throws IOException {
-    try (BlockLog old = BlockLog.open(file(), 1)) {
-      for (int number = 1; number < 5; number++) {
-        old.append(number, blocks.get(number));
-      }
-    }
+    writeOldLog(1, 2, 3, 4);
 
     try (GaplessLedger ledger = open()) {
       append(ledger, 5, 7, -1);

@@ -155,7 +155,7 @@ class EmbeddedNodeTest {
   }
 
   @Test
-  void blockLogIsNotBackfilledIfTheProgramSaysSo() {
+  void blockLogIsNotBackfilledIfThatIsDisabled() {
     Path log = folder.resolve("blocks.log");
     try (EmbeddedNode node =
         network.first().channel(network.genesis(), log, this::receive).withoutBackfill().start()) {
@@ -166,7 +166,7 @@ class EmbeddedNodeTest {
   }
 
   @Test
-  void ledgerOfTheProgramIsContinued() {
+  void ledgerOfTheApplicationIsContinued() {
     Ledger ledger = new SimulatedLedger();
     for (String payload : List.of("one", "two")) {
       try (EmbeddedNode node =
@@ -280,7 +280,7 @@ class EmbeddedNodeTest {
   }
 
   @Test
-  void nodeServesOnTheServerOfTheProgram() throws IOException, InterruptedException {
+  void nodeServesOnTheServerOfTheApplication() throws IOException, InterruptedException {
     Path tls = network.peer(0).resolve("tls");
     NodeBuilder builder = network.first().channel(network.genesis(), this::receive);
     Server server =
@@ -338,7 +338,7 @@ class EmbeddedNodeTest {
   }
 
   @Test
-  void nodeThatReachesNobodySaysWhy() {
+  void nodeThatReachesNoPeerSaysWhy() {
     try (LogCapture log = new LogCapture("hearsay.node.peer0-org1");
         EmbeddedNode _ = network.first().bootstrap("localhost:1").start()) {
       await().atMost(TIMEOUT).until(() -> log.contains("WARN bootstrap peer localhost:1: ", 1));
@@ -346,33 +346,32 @@ class EmbeddedNodeTest {
   }
 
   @Test
-  void everyMistakeIsOneLine() throws NoSuchAlgorithmException {
+  void everyStartupErrorIsOneLine() throws NoSuchAlgorithmException {
     Path msp = network.peer(0).resolve("msp");
     try (EmbeddedNode running = network.first().start()) {
-      assertMistake(EmbeddedNode.member("Org1MSP", network.peer(0)), "endpoint is missing");
-      assertMistake(
+      assertStartFails(EmbeddedNode.member("Org1MSP", network.peer(0)), "endpoint is missing");
+      assertStartFails(
           EmbeddedNode.msp("Org1MSP", msp).endpoint("localhost:0"), "TLS files are missing");
-      assertMistake(
+      assertStartFails(
           EmbeddedNode.member("Org1MSP", folder.resolve("peer7")).endpoint("localhost:0"), "peer7");
-      assertMistake(
+      assertStartFails(
           EmbeddedNode.msp("Org1MSP", msp)
               .tls(folder.resolve("no.crt"), folder.resolve("no.key"))
               .endpoint("localhost:0"),
           "no.crt");
-      assertMistake(
+      assertStartFails(
           EmbeddedNode.member("Org1MSP", network.peer(1)).endpoint(running.endpoint()), "use");
-      assertMistake(network.first().channel(folder.resolve("no.block")), "no.block: no such file");
-      assertMistake(
+      assertStartFails(
           network.first().channel(network.genesis()).channel(network.genesis()), "specified twice");
-      assertMistake(
+      assertStartFails(
           EmbeddedNode.member("Org2MSP", network.peer(0))
               .endpoint("localhost:0")
               .channel(network.genesis()),
           "Org2MSP is not a member of channel 'mychannel'");
       PrivateKey other = KeyPairGenerator.getInstance("EC").generateKeyPair().getPrivate();
-      assertMistake(
+      assertStartFails(
           network.first().privateKey(other), "private key does not match the certificate");
-      assertMistake(
+      assertStartFails(
           inMemory(new MemoryNetwork(Delivery.immediate()), 0).privateKey(other),
           "the crypto adapter does the signing");
     }
@@ -380,11 +379,11 @@ class EmbeddedNodeTest {
         .hasMessage("endpoint 'localhost' is not host:port, such as localhost:7051");
   }
 
-  private static void assertMistake(NodeBuilder builder, String text) {
-    assertMistake(builder, RuntimeException.class, text);
+  private static void assertStartFails(NodeBuilder builder, String text) {
+    assertStartFails(builder, RuntimeException.class, text);
   }
 
-  private static void assertMistake(
+  private static void assertStartFails(
       NodeBuilder builder, Class<? extends RuntimeException> type, String text) {
     assertThatThrownBy(builder::start)
         .isInstanceOf(type)
@@ -426,7 +425,7 @@ class EmbeddedNodeTest {
   }
 
   private static void assertCannotJoin(NodeBuilder builder, String text) {
-    assertMistake(builder, ConfigurationException.class, text);
+    assertStartFails(builder, ConfigurationException.class, text);
   }
 
   @Test

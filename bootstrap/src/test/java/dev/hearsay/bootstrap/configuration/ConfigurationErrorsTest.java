@@ -6,24 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.hearsay.application.base.SetupException;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ConfigurationErrorsTest {
-  @TempDir private Path folder;
-  private ConfigFolder config;
-
-  @BeforeEach
-  void prepare() {
-    config = new ConfigFolder(folder);
-  }
+class ConfigurationErrorsTest extends ConfigFixture {
 
   @Test
-  void aKeyInAHardwareModuleIsNamedUnlessThereIsAFile() {
+  void keyInAnHsmIsReportedUnlessThereIsAFile() {
     String yaml = "peer: {mspConfigPath: msp, BCCSP: {Default: PKCS11, PKCS11: {Pin: 98765432}}}";
 
     assertThat(config.errorOf(yaml))
@@ -66,48 +56,20 @@ class ConfigurationErrorsTest {
     "'peer: {listenAdress: a}', peer.listenAdress, peer.listenAddress",
     "'peer: {tsl: {enabled: true}}', peer.tsl.enabled, peer.tls.enabled"
   })
-  void misspeltKeyIsReportedInEverySectionThatIsRead(String yaml, String misspelt, String nearest) {
+  void misspelledKeyIsReportedInEverySectionThatIsRead(
+      String yaml, String misspelled, String nearest) {
     assertThat(config.errorOf(yaml))
-        .endsWith("unknown key %s, the closest match is %s".formatted(misspelt, nearest));
+        .endsWith("unknown key %s, the closest match is %s".formatted(misspelled, nearest));
   }
 
   @Test
-  void misspeltVariableIsReportedInEverySectionThatIsRead() {
+  void misspelledVariableIsReportedInEverySectionThatIsRead() {
     config.variable("CORE_PEER_TLS_ENABELD", "true");
     config.variable("CORE_OPERATIONS_LISTENADRESS", "a");
 
     assertThat(config.errorOf("peer: {}"))
         .contains("CORE_PEER_TLS_ENABELD, the closest match is CORE_PEER_TLS_ENABLED")
         .contains("the closest match is CORE_OPERATIONS_LISTENADDRESS");
-  }
-
-  @Test
-  void unknownMetricsProviderOrAddressIsRejected() {
-    assertThat(config.errorOf("metrics: {provider: carbon}"))
-        .contains("metrics.provider is 'carbon'")
-        .contains("use prometheus or disabled");
-    assertThat(
-            config.errorOf(
-                "{metrics: {provider: prometheus}, operations: {listenAddress: nowhere}}"))
-        .contains("operations.listenAddress is 'nowhere': not host:port");
-    assertThat(config.errorOf("metrics: {address: nowhere}"))
-        .contains("metrics.address is 'nowhere': not host:port");
-  }
-
-  @Test
-  void twoDifferentMetricsAddressesAreRejected() {
-    assertThat(config.errorOf("{metrics: {address: 'a:1'}, operations: {listenAddress: 'b:2'}}"))
-        .endsWith(
-            "metrics.address is 'a:1': it conflicts with operations.listenAddress, which is b:2;"
-                + " remove one of the two settings");
-  }
-
-  @Test
-  void metricsAddressWithDisabledProviderIsRejected() {
-    assertThat(config.errorOf("metrics: {provider: disabled, address: 'a:1'}"))
-        .endsWith(
-            "metrics.address is 'a:1': metrics.provider is disabled; remove one of the two"
-                + " settings");
   }
 
   @Test
@@ -127,14 +89,42 @@ class ConfigurationErrorsTest {
             config.path()
                 + ": peer.gossip.pullInterval is '4 bananas': not a duration with a unit; use a"
                 + " duration such as 4s or 1500ms");
-    assertThat(config.errorOf("peer: {gossip: {pullInterval: 4}}"))
-        .contains("not a duration with a unit");
-    assertThat(config.errorOf("peer: {gossip: {pullPeerNum: many}}"))
-        .contains("peer.gossip.pullPeerNum is 'many': not a whole number");
-    assertThat(config.errorOf("peer: {gossip: {pullPeerNum: -1}}")).contains("negative");
-    assertThat(config.errorOf("peer: {addressAutoDetect: perhaps}"))
-        .contains("neither true nor false");
-    assertThat(config.errorOf("peer: {localMspId: [a, b]}")).contains("it is a list");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          peer: {gossip: {pullInterval: 4}}                  | not a duration with a unit
+          peer: {gossip: {pullPeerNum: many}}                | peer.gossip.pullPeerNum is 'many': not a whole number
+          peer: {gossip: {pullPeerNum: -1}}                  | negative
+          peer: {addressAutoDetect: perhaps}                 | neither true nor false
+          peer: {localMspId: [a, b]}                         | it is a list
+          peer: {gossip: {bootstrap: 'a:1 b'}}               | peer.gossip.bootstrap is 'a:1 b': 'b' is not host:port
+          peer: {gossip: {externalEndpoint: 'a:99999'}}      | peer.gossip.externalEndpoint is 'a:99999': not host:port
+          peer: {gossip: {endpoint: a}}                      | peer.gossip.endpoint is 'a': not host:port
+          peer: {address: a}                                 | peer.address is 'a': not host:port
+          peer: {listenAddress: 'a:b'}                       | peer.listenAddress is 'a:b'
+          peer: {gossip: {externalEndpoint: 'a\u2011b:1'}}   | it contains a non-breaking hyphen (U+2011); replace it with an ASCII character
+          peer: {gossip: {bootstrap: ['a\u200b.org1:7051']}} | it contains a zero width space (U+200B)
+          peer: {address: 'peer0\u2011org1:7051'}            | it contains a non-breaking hyphen (U+2011)
+          metrics: {provider: carbon}                        | metrics.provider is 'carbon': not a supported provider; use prometheus or disabled
+          metrics: {address: nowhere}                        | metrics.address is 'nowhere': not host:port
+          metrics: {provider: disabled, address: 'a:1'}      | metrics.address is 'a:1': metrics.provider is disabled; remove one of the two settings
+          {metrics: {provider: prometheus}, operations: {listenAddress: a}} | operations.listenAddress is 'a': not host:port
+          {metrics: {address: 'a:1'}, operations: {listenAddress: 'b:2'}}   | metrics.address is 'a:1': it conflicts with operations.listenAddress, which is b:2; remove one of the two settings
+          """)
+  void invalidValueIsReported(String yaml, String problem) {
+    assertThat(config.errorOf(yaml)).contains(problem);
+  }
+
+  @Test
+  void missingMspDirectoryIsReported() {
+    assertThat(config.errorOf("peer: {mspConfigPath: nowhere}"))
+        .contains("peer.mspConfigPath is 'nowhere': no such directory")
+        .contains("cacerts, signcerts, and keystore");
   }
 
   @Test
@@ -143,29 +133,6 @@ class ConfigurationErrorsTest {
 
     assertThat(config.errorOf("peer: {}"))
         .startsWith("environment: CORE_PEER_GOSSIP_DIALTIMEOUT is 'soon'");
-  }
-
-  @Test
-  void malformedEndpointIsReportedForEveryKey() {
-    assertThat(config.errorOf("peer: {gossip: {bootstrap: 'a:1 b'}}"))
-        .contains("peer.gossip.bootstrap is 'a:1 b': 'b' is not host:port");
-    assertThat(config.errorOf("peer: {gossip: {externalEndpoint: 'a:99999'}}"))
-        .contains("peer.gossip.externalEndpoint is 'a:99999': not host:port");
-    assertThat(config.errorOf("peer: {gossip: {endpoint: a}}"))
-        .contains("peer.gossip.endpoint is 'a'");
-    assertThat(config.errorOf("peer: {address: a}")).contains("peer.address is 'a'");
-    assertThat(config.errorOf("peer: {listenAddress: 'a:b'}"))
-        .contains("peer.listenAddress is 'a:b'");
-  }
-
-  @Test
-  void addressWithATypographicCharacterIsReportedWithItsName() {
-    assertThat(config.errorOf("peer: {gossip: {externalEndpoint: 'peer0\u2011org1:7051'}}"))
-        .contains("it contains a non-breaking hyphen (U+2011); replace it with an ASCII character");
-    assertThat(config.errorOf("peer: {gossip: {bootstrap: ['a\u200b.org1:7051']}}"))
-        .contains("it contains a zero width space (U+200B)");
-    assertThat(config.errorOf("peer: {address: 'peer0\u2011org1:7051'}"))
-        .contains("it contains a non-breaking hyphen (U+2011)");
   }
 
   /** As {@code docker run --env-file} leaves them. */
@@ -248,14 +215,7 @@ class ConfigurationErrorsTest {
   }
 
   @Test
-  void missingMspFolderIsReported() {
-    assertThat(config.errorOf("peer: {mspConfigPath: nowhere}"))
-        .contains("peer.mspConfigPath is 'nowhere': no such directory")
-        .contains("cacerts, signcerts, and keystore");
-  }
-
-  @Test
-  void contradictoryTimesAreReported() {
+  void contradictoryTimeoutsAreReported() {
     assertThat(config.errorOf("peer: {gossip: {aliveExpirationTimeout: 1s}}"))
         .startsWith(config.path() + ": aliveExpirationTimeout")
         .contains("aliveTimeInterval")

@@ -22,23 +22,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class DeliverySectionTest {
+class DeliverySectionTest extends ConfigFixture {
   private static final Orderer ORDERER = orderer("orderer.example:7050", "configured");
-
-  @TempDir private Path folder;
-  private ConfigFolder config;
-
-  @BeforeEach
-  void prepare() {
-    config = new ConfigFolder(folder);
-  }
 
   private static Orderer orderer(String address, String authority) {
     return new Orderer(new Endpoint(address), List.of(Bytes.utf8(authority)));

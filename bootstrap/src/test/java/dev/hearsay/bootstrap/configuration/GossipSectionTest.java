@@ -10,14 +10,11 @@ import dev.hearsay.domain.channel.ChannelSettings;
 import dev.hearsay.domain.connection.ConnectionSettings.Dialling;
 import dev.hearsay.domain.discovery.DiscoverySettings;
 import dev.hearsay.domain.emitter.EmitterSettings;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class GossipSectionTest {
+class GossipSectionTest extends ConfigFixture {
   private static final NodeSettings DEFAULTS = NodeSettings.defaults();
 
   /** Every period is a tenth of the default, except for {@code publishCertPeriod}. */
@@ -36,14 +33,6 @@ class GossipSectionTest {
           membershipTrackerInterval: 500ms
           election: {leaderAliveThreshold: 1s}
       """;
-
-  @TempDir private Path folder;
-  private ConfigFolder config;
-
-  @BeforeEach
-  void prepare() {
-    config = new ConfigFolder(folder);
-  }
 
   private NodeSettings read(String yaml) {
     return config.read(yaml).node();
@@ -181,13 +170,6 @@ class GossipSectionTest {
                 .dialling()
                 .longestBackOff())
         .isEqualTo(Duration.ofDays(1));
-  }
-
-  @Test
-  void errorNamesTheSettingThatIsOutOfRange() {
-    assertThat(
-            config.errorOf("peer: {gossip: {aliveTimeInterval: 5s, aliveExpirationTimeout: 5s}}"))
-        .contains("aliveExpirationTimeout");
   }
 
   @Test

@@ -9,24 +9,14 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.pkcs11.TokenSettings;
 import java.nio.file.Path;
 import java.util.Objects;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class HsmSectionTest {
+class HsmSectionTest extends ConfigFixture {
   private static final String PIN = "0471";
   private static final Bytes SKI = Bytes.hex("2a6dac");
-
-  @TempDir private Path folder;
-  private ConfigFolder config;
-
-  @BeforeEach
-  void prepare() {
-    config = new ConfigFolder(folder);
-  }
 
   /** The section of Fabric's sample configuration, with values. */
   private HardwareModule module(String more) {

@@ -17,18 +17,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.InstanceOfAssertFactories;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class PeerSettingsReaderTest {
-  @TempDir private Path folder;
-  private ConfigFolder config;
-
-  @BeforeEach
-  void prepare() {
-    config = new ConfigFolder(folder);
-  }
+class PeerSettingsReaderTest extends ConfigFixture {
 
   @Test
   void withoutConfigurationFabricsDefaultsApply() {
@@ -114,7 +105,7 @@ class PeerSettingsReaderTest {
   }
 
   @Test
-  void privateDataLieInAFolderForEachPort() {
+  void privateDataIsInADirectoryForEachPort() {
     PeerSettings settings =
         config.read(
             """
@@ -132,7 +123,7 @@ class PeerSettingsReaderTest {
   }
 
   @Test
-  void privateDataLieBesideTheFileUnlessItSaysOtherwise() {
+  void privateDataIsNextToTheFileByDefault() {
     PeerSettings.PrivateData privateData = config.read("peer: {}").privateData();
 
     assertThat(privateData.folder())
@@ -293,7 +284,7 @@ class PeerSettingsReaderTest {
   }
 
   @Test
-  void doubtfulAddressIsReportedWithTheOthers() {
+  void ambiguousAddressIsReportedWithTheOthers() {
     config.machineAddresses("192.0.2.7", "172.17.0.1", "198.51.100.9");
 
     PeerSettings settings = config.read("peer: {}");
@@ -335,7 +326,7 @@ class PeerSettingsReaderTest {
   }
 
   @Test
-  void theKeyMayLieInAnotherFolder() {
+  void keyMayBeInAnotherDirectory() {
     assertThat(config.read("peer: {mspConfigPath: msp}").msp().keystore())
         .isEqualTo(folder.resolve("msp/keystore"));
     assertThat(

@@ -14,10 +14,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class TransportSectionTest {
-  @TempDir private Path folder;
+class TransportSectionTest extends ConfigFixture {
 
   @Test
   void withoutConfigurationTheDefaultsOfTheTransportApply() {
@@ -56,9 +54,7 @@ class TransportSectionTest {
 
   @Test
   void tlsFilesReachTheTransport() {
-    for (String name : new String[] {"a.crt", "a.key", "ca.crt", "b.crt", "b.key"}) {
-      new ConfigFolder(folder).file(name);
-    }
+    List.of("a.crt", "a.key", "ca.crt", "b.crt", "b.key").forEach(config::file);
 
     GrpcSettings settings =
         read(
@@ -87,9 +83,7 @@ class TransportSectionTest {
 
   @Test
   void tlsNeedsNoRootCertificate() {
-    for (String name : new String[] {"a.crt", "a.key"}) {
-      new ConfigFolder(folder).file(name);
-    }
+    List.of("a.crt", "a.key").forEach(config::file);
 
     GrpcSettings settings =
         read(
@@ -106,9 +100,7 @@ class TransportSectionTest {
 
   @Test
   void clientRootsNeedNotExistIfClientsNeedNotAuthenticate() {
-    for (String name : new String[] {"a.crt", "a.key", "ca.crt"}) {
-      new ConfigFolder(folder).file(name);
-    }
+    List.of("a.crt", "a.key", "ca.crt").forEach(config::file);
 
     GrpcSettings settings =
         read(
@@ -127,6 +119,6 @@ class TransportSectionTest {
   }
 
   private GrpcSettings read(String yaml) {
-    return new ConfigFolder(folder).read(yaml).transport();
+    return config.read(yaml).transport();
   }
 }

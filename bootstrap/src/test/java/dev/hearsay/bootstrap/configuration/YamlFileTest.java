@@ -79,12 +79,9 @@ class YamlFileTest {
         "peer:~  id: \u201ca\u201d | line 2: a left double quotation mark (U+201C)"
       })
   void spacesAndQuotesOfWordProcessorsAreReported(String lines, String problem) {
-    assertThatExceptionOfType(SetupException.class)
-        .isThrownBy(() -> value(lines.replace('~', '\n'), "peer.id"))
-        .withMessageEndingWith(
-            "core.yaml: "
-                + problem
-                + ", which YAML treats as a letter; replace it with the ASCII equivalent");
+    assertRejected(
+        lines.replace('~', '\n'),
+        problem + ", which YAML treats as a letter; replace it with the ASCII equivalent");
   }
 
   @Test
@@ -96,9 +93,7 @@ class YamlFileTest {
   @ParameterizedTest
   @ValueSource(strings = {"[", "{a: "})
   void tooManyLevelsAreReported(String level) {
-    assertThatExceptionOfType(SetupException.class)
-        .isThrownBy(() -> value("peer: " + level.repeat(200_000), "peer.address"))
-        .withMessageEndingWith("core.yaml: is nested too deeply; correct the YAML");
+    assertRejected("peer: " + level.repeat(200_000), "is nested too deeply; correct the YAML");
   }
 
   @Test

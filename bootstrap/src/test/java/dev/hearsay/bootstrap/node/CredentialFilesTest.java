@@ -17,19 +17,15 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** How changes in a node's own files are found. */
-class CredentialFilesTest {
-  @TempDir private Path temporary;
-  private NodeFolder folder;
+class CredentialFilesTest extends NodeFixture {
   private Path signcerts;
   private Path serverCertificate;
   private CredentialFiles files;
 
   @BeforeEach
-  void generateKeys() {
-    folder = new NodeFolder(temporary);
+  void findFiles() {
     signcerts = folder.peer(0).mspFolder().resolve("signcerts");
     serverCertificate = folder.peer(0).tlsFolder().resolve("server.crt");
     files = files();

@@ -39,7 +39,7 @@ class CredentialRenewalTest {
     log.close();
   }
 
-  private void look(int times) {
+  private void poll(int times) {
     for (int i = 0; i < times; i++) {
       renewal.poll();
     }
@@ -47,18 +47,18 @@ class CredentialRenewalTest {
 
   @Test
   void unchangedFilesAreNotRead() {
-    look(3);
+    poll(3);
 
     assertThat(loads).isZero();
   }
 
   @Test
-  void changedFilesAreTakenAtTheSecondLookAndOnce() {
+  void changedFilesAreAdoptedOnceAtTheSecondPoll() {
     files = "new";
-    look(1);
+    poll(1);
     assertThat(taken).isEmpty();
 
-    look(3);
+    poll(3);
 
     assertThat(taken).containsExactly("new");
   }
@@ -66,9 +66,9 @@ class CredentialRenewalTest {
   @Test
   void filesThatArriveOneAfterTheOtherAreTakenTogether() {
     files = "key?";
-    look(1);
+    poll(1);
     files = "key and certificate";
-    look(2);
+    poll(2);
 
     assertThat(taken).containsExactly("key and certificate");
     assertThat(loads).isOne();
@@ -77,9 +77,9 @@ class CredentialRenewalTest {
   @Test
   void halfOfThePairIsWaitedForWithoutAWarning() {
     files = "key?";
-    look(4);
+    poll(4);
     files = "key and certificate";
-    look(2);
+    poll(2);
 
     assertThat(taken).containsExactly("key and certificate");
     assertThat(log.contains(UNUSABLE, 1)).isFalse();
@@ -88,7 +88,7 @@ class CredentialRenewalTest {
   @Test
   void filesThatStayUnusableAreReadOnceAndCauseOneWarning() {
     files = "key?";
-    look(50);
+    poll(50);
 
     assertThat(loads).isOne();
     assertThat(log.contains("WARN", 1)).isTrue();
@@ -99,16 +99,16 @@ class CredentialRenewalTest {
   @Test
   void formerFilesThatAreBackNeedNoChange() {
     files = "key?";
-    look(2);
+    poll(2);
     files = "old";
-    look(10);
+    poll(10);
 
     assertThat(taken).isEmpty();
     assertThat(log.contains(UNUSABLE, 1)).isFalse();
   }
 
   @Test
-  void requestedFilesAreTakenAtOnce() {
+  void requestedFilesAreTakenImmediately() {
     files = "new";
     renewal.request();
 
@@ -116,7 +116,7 @@ class CredentialRenewalTest {
   }
 
   @Test
-  void requestSaysAtOnceWhyFilesCannotBeUsed() {
+  void requestSaysImmediatelyWhyFilesCannotBeUsed() {
     files = "key?";
     renewal.request();
 

@@ -30,9 +30,6 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Metrics of two nodes in a channel after one has sent blocks, private data and an invalid message
@@ -167,58 +164,12 @@ class NodeMetricsTest {
     return ScrapedMetrics.of(receiverPort);
   }
 
-  // ---- names
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "gossip_comm_messages_sent",
-        "gossip_comm_messages_received",
-        "gossip_comm_overflow_count",
-        "gossip_signatures_checked_total"
-      })
-  void metricsOfTheNodeHaveNoLabel(String metric) {
-    assertThat(sent().labelsOf(metric)).isEmpty();
-    assertThat(received().labelsOf(metric)).isEmpty();
+  /** {@code MetricNamesTest} checks the names and labels of all metrics. */
+  @Test
+  void metricsOfAChannelHaveItsLabel() {
+    assertThat(sent().labelsOf("gossip_comm_messages_sent")).isEmpty();
+    assertThat(sent().labelsOf("gossip_privdata_pull_duration_bucket")).containsExactly("channel");
   }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "gossip_membership_total_peers_known",
-        "gossip_leader_election_leader",
-        "gossip_state_height",
-        "gossip_state_commit_duration_bucket",
-        "gossip_payload_buffer_size",
-        "gossip_privdata_validation_duration_bucket",
-        "gossip_privdata_list_missing_duration_bucket",
-        "gossip_privdata_fetch_duration_bucket",
-        "gossip_privdata_commit_block_duration_bucket",
-        "gossip_privdata_purge_duration_bucket",
-        "gossip_privdata_send_duration_bucket",
-        "gossip_privdata_reconciliation_duration_bucket",
-        "gossip_privdata_pull_duration_bucket",
-        "gossip_privdata_retrieve_duration_bucket"
-      })
-  void metricsOfAChannelHaveItsLabel(String metric) {
-    assertThat(sent().labelsOf(metric)).containsExactly("channel");
-    assertThat(received().labelsOf(metric)).containsExactly("channel");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "gossip_rejections_total, reason",
-    "gossip_drops_total, queue reason",
-    "gossip_duplicates_total, type",
-    "gossip_verification_duration_bucket, lane",
-    "gossip_block_delivery_latency_bucket, channel route",
-    "gossip_blocks_delivered_total, channel route"
-  })
-  void metricsThatFabricLacksHaveTheirLabels(String metric, String labels) {
-    assertThat(received().labelsOf(metric)).containsExactlyInAnyOrder(labels.split(" "));
-  }
-
-  // ---- values
 
   @Test
   void blocksAreCountedOnBothSides() {

@@ -5,8 +5,6 @@ package dev.hearsay.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
-import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -16,7 +14,6 @@ import dev.hearsay.ledger.ChannelFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
@@ -29,12 +26,7 @@ class PublishedBlocksTest {
   void nextNodePublishesBlocksWithAnyHashesAgain() {
     NodeFolder network = new NodeFolder(temporary);
     ChannelFile genesis = network.channels("mychannel").getFirst();
-    BlockMaker orderer =
-        new BlockMaker(
-            genesis.channel(),
-            new OrganizationFiles("OrdererMSP", network.ordererOrganization())
-                .firstOrderer(new PluginAlgorithms()),
-            new SplittableRandom(1));
+    BlockMaker orderer = network.blockMaker(genesis.channel());
     SealCrypto crypto = new SealCrypto(network.peer(0).mspFolder(), "SHA3-256");
     Bytes block = crypto.seal(orderer.next(10).serialized(), SealCrypto.ZEROS, genesis.config());
     PublishedBlocks published = new PublishedBlocks();

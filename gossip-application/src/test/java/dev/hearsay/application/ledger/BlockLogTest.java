@@ -65,13 +65,6 @@ class BlockLogTest {
     assertThat(numbers()).containsExactly(1L, 2L);
   }
 
-  @Test
-  void blocksAreReadAsTheyWereWritten() throws IOException {
-    write(1);
-
-    assertThat(records()).containsExactly(new BlockLogRecord(1, Bytes.utf8("block 1"), false));
-  }
-
   @ParameterizedTest
   @ValueSource(ints = {0, 65_535, 65_536, 65_537, 131_072, 200_000})
   void blockThatIsWrittenInChunksIsReadWhole(int length) throws IOException {
@@ -269,13 +262,6 @@ class BlockLogTest {
   }
 
   @Test
-  void closedLogCanBeOpenedAgain() {
-    open().close();
-
-    open().close();
-  }
-
-  @Test
   void skippedBlocksMayBeMissing() throws IOException {
     write(1, 5);
 
@@ -296,12 +282,14 @@ class BlockLogTest {
   }
 
   @Test
-  void closedLogRejectsBlocks() {
+  void closedLogRejectsBlocksAndHasNoneToRead() {
     BlockLog log = open();
+    append(log, 1);
     log.close();
 
-    assertThatThrownBy(() -> append(log, 1)).isInstanceOf(UncheckedIOException.class);
-    assertThat(log.height()).isEqualTo(1);
+    assertThatThrownBy(() -> append(log, 2)).isInstanceOf(UncheckedIOException.class);
+    assertThat(log.height()).isEqualTo(2);
+    assertThat(log.read(1)).isEmpty();
   }
 
   @Test
@@ -332,16 +320,7 @@ class BlockLogTest {
   }
 
   @Test
-  void closedLogHasNoBlocksToRead() {
-    BlockLog log = open();
-    append(log, 1);
-    log.close();
-
-    assertThat(log.read(1)).isEmpty();
-  }
-
-  @Test
-  void missingFolderIsNamedInTheError() {
+  void missingDirectoryIsNamedInTheError() {
     assertThatThrownBy(() -> BlockLog.open(folder.resolve("none/blocks.log"), 1))
         .hasMessageContaining("none");
   }

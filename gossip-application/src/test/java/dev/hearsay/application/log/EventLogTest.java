@@ -23,6 +23,7 @@ import org.slf4j.event.Level;
 
 class EventLogTest {
   private static final Endpoint ENDPOINT = Endpoint.parse("peer0.org1:7051");
+  private static final PkiId PEER = GossipEvents.peer(1);
 
   private final LogLines lines = new LogLines(Level.DEBUG);
   private final AtomicLong elapsedNanos = new AtomicLong();
@@ -75,12 +76,8 @@ class EventLogTest {
 
   @Test
   void unavailableBootstrapPeerIsLoggedOnce() {
-    log.on(
-        new GossipEvent.SeedUnavailable(
-            ENDPOINT, GossipEvent.SeedKind.BOOTSTRAP, "connection refused"));
-    log.on(
-        new GossipEvent.SeedUnavailable(
-            ENDPOINT, GossipEvent.SeedKind.BOOTSTRAP, "connection refused"));
+    log.on(new GossipEvent.SeedUnavailable(ENDPOINT, SeedKind.BOOTSTRAP, "connection refused"));
+    log.on(new GossipEvent.SeedUnavailable(ENDPOINT, SeedKind.BOOTSTRAP, "connection refused"));
 
     assertThat(lines.texts())
         .containsExactly("WARN bootstrap peer peer0.org1:7051: connection refused; still trying");
@@ -103,9 +100,9 @@ class EventLogTest {
   void seedThatWasUnavailableIsLoggedWhenItIsReached() {
     GossipEvent unavailable =
         new GossipEvent.SeedUnavailable(ENDPOINT, SeedKind.ANCHOR, "connection refused");
-    log.seedReached(ENDPOINT, SeedKind.ANCHOR, GossipEvents.peer(1));
+    log.seedReached(ENDPOINT, SeedKind.ANCHOR, PEER);
     log.on(unavailable);
-    log.seedReached(ENDPOINT, SeedKind.ANCHOR, GossipEvents.peer(1));
+    log.seedReached(ENDPOINT, SeedKind.ANCHOR, PEER);
     log.on(unavailable);
 
     assertThat(lines.texts())
@@ -119,13 +116,12 @@ class EventLogTest {
   void peersAreCalledByTheNamesInTheirCertificates() {
     EventLog log = new EventLog(lines.logger(), elapsedNanos::get, peer -> Optional.of("a\nb"));
     GossipEvent alive =
-        new GossipEvent.MemberAlive(
-            GossipEvents.peer(1), ENDPOINT, GossipEvent.AliveCause.RESURRECTED);
+        new GossipEvent.MemberAlive(PEER, ENDPOINT, GossipEvent.AliveCause.RESURRECTED);
 
     log.on(alive);
-    log.on(new GossipEvent.IdentityLearned(GossipEvents.peer(1), new OrgId("Org1MSP")));
+    log.on(new GossipEvent.IdentityLearned(PEER, new OrgId("Org1MSP")));
     log.on(alive);
-    log.on(new GossipEvent.Rejected(Rejection.ILLEGAL_TAG, GossipEvents.peer(1).toString(), ""));
+    log.on(new GossipEvent.Rejected(Rejection.ILLEGAL_TAG, PEER.toString(), ""));
 
     assertThat(lines.texts())
         .containsExactly(
@@ -148,16 +144,6 @@ class EventLogTest {
             "DEBUG rejected data from peer1: foreign identity",
             "INFO channel mychannel: configuration 0 is in effect",
             "WARN rejected data from peer1: foreign identity");
-  }
-
-  @Test
-  void unavailableAnchorPeerIsLogged() {
-    log.on(
-        new GossipEvent.SeedUnavailable(
-            ENDPOINT, GossipEvent.SeedKind.ANCHOR, "connection refused"));
-
-    assertThat(lines.texts())
-        .containsExactly("WARN anchor peer peer0.org1:7051: connection refused; still trying");
   }
 
   @Test
@@ -198,14 +184,9 @@ class EventLogTest {
 
   @Test
   void membershipChangesAreLogged() {
-    log.on(
-        new GossipEvent.MemberAlive(
-            GossipEvents.peer(1), ENDPOINT, GossipEvent.AliveCause.LEARNED));
-    log.on(
-        new GossipEvent.MemberDead(GossipEvents.peer(1), ENDPOINT, GossipEvent.DeathCause.SILENT));
-    log.on(
-        new GossipEvent.MemberForgotten(
-            GossipEvents.peer(1), GossipEvent.ForgetCause.IDENTITY_PURGED));
+    log.on(new GossipEvent.MemberAlive(PEER, ENDPOINT, GossipEvent.AliveCause.LEARNED));
+    log.on(new GossipEvent.MemberDead(PEER, ENDPOINT, GossipEvent.DeathCause.SILENT));
+    log.on(new GossipEvent.MemberForgotten(PEER, GossipEvent.ForgetCause.IDENTITY_PURGED));
 
     assertThat(lines.texts())
         .containsExactly(
@@ -216,15 +197,14 @@ class EventLogTest {
 
   @Test
   void deathAndReturnOfAMemberAreNotRepeatedForItsChannels() {
-    PkiId peer = GossipEvents.peer(1);
     ChannelId channel = ChannelId.of("mychannel");
-    GossipEvent online = new GossipEvent.ChannelPeerOnline(channel, peer, ENDPOINT);
-    GossipEvent offline = new GossipEvent.ChannelPeerOffline(channel, peer, ENDPOINT);
+    GossipEvent online = new GossipEvent.ChannelPeerOnline(channel, PEER, ENDPOINT);
+    GossipEvent offline = new GossipEvent.ChannelPeerOffline(channel, PEER, ENDPOINT);
 
     log.on(online);
-    log.on(new GossipEvent.MemberDead(peer, ENDPOINT, GossipEvent.DeathCause.SILENT));
+    log.on(new GossipEvent.MemberDead(PEER, ENDPOINT, GossipEvent.DeathCause.SILENT));
     log.on(offline);
-    log.on(new GossipEvent.MemberAlive(peer, ENDPOINT, GossipEvent.AliveCause.RESURRECTED));
+    log.on(new GossipEvent.MemberAlive(PEER, ENDPOINT, GossipEvent.AliveCause.RESURRECTED));
     log.on(online);
     log.on(offline);
 
@@ -252,8 +232,8 @@ class EventLogTest {
 
   @Test
   void messagesAreNotLogged() {
-    log.on(new GossipEvent.MessageSent(GossipEvents.peer(1), Lane.BLOCKS, 1));
-    log.on(new GossipEvent.MessageReceived(GossipEvents.peer(1), Lane.BLOCKS, 1));
+    log.on(new GossipEvent.MessageSent(PEER, Lane.BLOCKS, 1));
+    log.on(new GossipEvent.MessageReceived(PEER, Lane.BLOCKS, 1));
     log.on(new GossipEvent.SignaturesChecked(1));
 
     assertThat(lines.texts()).isEmpty();
