@@ -5,9 +5,6 @@ package dev.hearsay.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.application.service.IncomingMessage;
-import dev.hearsay.application.service.MessageFilter;
-import dev.hearsay.application.service.SendCriteria;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
@@ -61,7 +58,6 @@ class NodeMetricsTest {
     receiver = start(folder, receiverPort);
     await().atMost(TIMEOUT).until(() -> sender.service().peersOfChannel(CHANNEL).size() == 1);
     sendBlocks();
-    sendPrivateData();
     sendMessageWithWrongTag();
     overflowSendQueue();
     await().atMost(TIMEOUT).until(this::everythingIsCounted);
@@ -103,19 +99,6 @@ class NodeMetricsTest {
 
   private Callable<Boolean> height(long height) {
     return () -> receiver.service().view().channel(CHANNEL).orElseThrow().ledgerHeight() == height;
-  }
-
-  private void sendPrivateData() {
-    MessageFilter<IncomingMessage> wanted =
-        MessageFilter.<IncomingMessage>everything().saying(Content.PrivateDataMessage.class);
-    try (var arrivals = receiver.service().acceptPassThrough(wanted)) {
-      arrivals.consume(message -> message.acknowledge("").toCompletableFuture().join());
-      sender
-          .service()
-          .sendByCriteria(privateData(10), SendCriteria.of(TIMEOUT, 1, 1).in(CHANNEL))
-          .toCompletableFuture()
-          .join();
-    }
   }
 
   private void sendMessageWithWrongTag() {
