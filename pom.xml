@@ -186,7 +186,8 @@
       dev.hearsay:gossip-pki, dev.hearsay:adapter-socket, io.netty:*
     </allowed.adapter-websocket>
     <allowed.adapter-ledger>
-      dev.hearsay:gossip-application, dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, org.slf4j:slf4j-api
+      dev.hearsay:gossip-application, dev.hearsay:gossip-proto, dev.hearsay:gossip-pki,
+      dev.hearsay:adapter-crypto-bc, org.slf4j:slf4j-api
     </allowed.adapter-ledger>
     <allowed.adapter-metrics>dev.hearsay:gossip-pki, io.prometheus:*, org.slf4j:slf4j-api</allowed.adapter-metrics>
     <allowed.adapter-mvstore>com.h2database:h2-mvstore</allowed.adapter-mvstore>

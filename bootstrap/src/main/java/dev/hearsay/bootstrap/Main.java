@@ -8,6 +8,7 @@ import dev.hearsay.bootstrap.commands.HttpMapHost;
 import dev.hearsay.bootstrap.lab.Lab;
 import dev.hearsay.bootstrap.log.LogLibrary;
 import dev.hearsay.bootstrap.node.CoreYamlLauncher;
+import dev.hearsay.bootstrap.node.NodeProcess;
 import dev.hearsay.cli.channel.ChannelCommand;
 import dev.hearsay.cli.client.PublishCommand;
 import dev.hearsay.cli.doctor.CheckCommand;
@@ -152,7 +153,7 @@ public final class Main extends CommandGroup {
         new CommandLine(
             new Main(),
             new CommandFactory(
-                new CoreYamlLauncher(),
+                new CoreYamlLauncher(NodeProcess::start),
                 new BcCertificateFiles(),
                 new FabricBlockFiles(),
                 new HttpMapHost(),

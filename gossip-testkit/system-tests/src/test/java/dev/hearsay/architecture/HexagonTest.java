@@ -118,7 +118,8 @@ final class HexagonTest {
           .ignoreDependency(alwaysTrue(), in("wire.."))
           // Exception: the WebSocket transport only carries the socket adapter's byte streams.
           .ignoreDependency(in("websocket.."), in("socket.."))
-          // Exception: a block file's hashes are checked before there is a node with a crypto port.
+          // Exception: both are public API, and the record ChannelFile has a BlockHeadline
+          // component.
           .ignoreDependency(named("ledger.ChannelFile"), named("crypto.block.BlockHeadline"))
           .because("each adapter can be replaced without changing another one");
 

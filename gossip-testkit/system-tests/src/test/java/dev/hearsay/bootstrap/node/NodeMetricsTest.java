@@ -5,17 +5,9 @@ package dev.hearsay.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.application.service.IncomingMessage;
-import dev.hearsay.application.service.MessageFilter;
-import dev.hearsay.application.service.SendCriteria;
 import dev.hearsay.bootstrap.TestPorts;
-import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
-import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
-import dev.hearsay.crypto.msp.SigningIdentity;
-import dev.hearsay.crypto.signature.ProviderPreference;
-import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -26,9 +18,7 @@ import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.message.TagRules;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,9 +27,6 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Metrics of two nodes in a channel after one has sent blocks, private data and an invalid message
@@ -64,14 +51,13 @@ class NodeMetricsTest {
     NodeFolder folder = new NodeFolder(temporary);
     senderPort = TestPorts.next();
     receiverPort = TestPorts.next();
-    maker = maker(folder);
+    maker = folder.blockMaker(CHANNEL);
     sender = start(folder, senderPort);
     String first = folder.value("peer.gossip.endpoint");
     folder.configureSecondPeer().with("peer.gossip.bootstrap", first);
     receiver = start(folder, receiverPort);
     await().atMost(TIMEOUT).until(() -> sender.service().peersOfChannel(CHANNEL).size() == 1);
     sendBlocks();
-    sendPrivateData();
     sendMessageWithWrongTag();
     overflowSendQueue();
     await().atMost(TIMEOUT).until(this::everythingIsCounted);
@@ -92,19 +78,7 @@ class NodeMetricsTest {
 
   private static NodeProcess start(NodeFolder folder, int metricsPort) {
     Path config = folder.with("metrics.address", "127.0.0.1:" + metricsPort).write("core.yaml");
-    return NodeProcess.start(
-        new PeerSettingsReader().read(config),
-        NodeOptions.joining(folder.channels(CHANNEL.toString())));
-  }
-
-  private static BlockMaker maker(NodeFolder folder) {
-    SigningIdentity orderer =
-        SigningIdentity.open(
-            folder.orderer(),
-            "OrdererMSP",
-            SignatureProvider.select(ProviderPreference.AUTO),
-            Instant.now());
-    return new BlockMaker(CHANNEL, orderer, new SplittableRandom(1));
+    return StartedNode.of(config, folder.channel(CHANNEL.toString()));
   }
 
   private void sendBlocks() {
@@ -125,19 +99,6 @@ class NodeMetricsTest {
 
   private Callable<Boolean> height(long height) {
     return () -> receiver.service().view().channel(CHANNEL).orElseThrow().ledgerHeight() == height;
-  }
-
-  private void sendPrivateData() {
-    MessageFilter<IncomingMessage> wanted =
-        MessageFilter.<IncomingMessage>everything().saying(Content.PrivateDataMessage.class);
-    try (var arrivals = receiver.service().acceptPassThrough(wanted)) {
-      arrivals.consume(message -> message.acknowledge("").toCompletableFuture().join());
-      sender
-          .service()
-          .sendByCriteria(privateData(10), SendCriteria.of(TIMEOUT, 1, 1).in(CHANNEL))
-          .toCompletableFuture()
-          .join();
-    }
   }
 
   private void sendMessageWithWrongTag() {
@@ -186,58 +147,12 @@ class NodeMetricsTest {
     return ScrapedMetrics.of(receiverPort);
   }
 
-  // ---- names
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "gossip_comm_messages_sent",
-        "gossip_comm_messages_received",
-        "gossip_comm_overflow_count",
-        "gossip_signatures_checked_total"
-      })
-  void metricsOfTheNodeHaveNoLabel(String metric) {
-    assertThat(sent().labelsOf(metric)).isEmpty();
-    assertThat(received().labelsOf(metric)).isEmpty();
+  /** {@code MetricNamesTest} checks the names and labels of all metrics. */
+  @Test
+  void metricsOfAChannelHaveItsLabel() {
+    assertThat(sent().labelsOf("gossip_comm_messages_sent")).isEmpty();
+    assertThat(sent().labelsOf("gossip_privdata_pull_duration_bucket")).containsExactly("channel");
   }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "gossip_membership_total_peers_known",
-        "gossip_leader_election_leader",
-        "gossip_state_height",
-        "gossip_state_commit_duration_bucket",
-        "gossip_payload_buffer_size",
-        "gossip_privdata_validation_duration_bucket",
-        "gossip_privdata_list_missing_duration_bucket",
-        "gossip_privdata_fetch_duration_bucket",
-        "gossip_privdata_commit_block_duration_bucket",
-        "gossip_privdata_purge_duration_bucket",
-        "gossip_privdata_send_duration_bucket",
-        "gossip_privdata_reconciliation_duration_bucket",
-        "gossip_privdata_pull_duration_bucket",
-        "gossip_privdata_retrieve_duration_bucket"
-      })
-  void metricsOfAChannelHaveItsLabel(String metric) {
-    assertThat(sent().labelsOf(metric)).containsExactly("channel");
-    assertThat(received().labelsOf(metric)).containsExactly("channel");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "gossip_rejections_total, reason",
-    "gossip_drops_total, queue reason",
-    "gossip_duplicates_total, type",
-    "gossip_verification_duration_bucket, lane",
-    "gossip_block_delivery_latency_bucket, channel route",
-    "gossip_blocks_delivered_total, channel route"
-  })
-  void metricsThatFabricLacksHaveTheirLabels(String metric, String labels) {
-    assertThat(received().labelsOf(metric)).containsExactlyInAnyOrder(labels.split(" "));
-  }
-
-  // ---- values
 
   @Test
   void blocksAreCountedOnBothSides() {
