@@ -36,6 +36,10 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-pki</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
       <artifactId>adapter-crypto-bc</artifactId>
     </dependency>
     <dependency>

@@ -18,6 +18,7 @@ import dev.hearsay.wire.config.FileKind;
 import dev.hearsay.wire.config.GenesisBlocks;
 import dev.hearsay.wire.config.NewChannel;
 import dev.hearsay.wire.config.UnusableConfigException;
+import dev.hearsay.wire.der.BoundedFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -258,8 +259,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
     long memory = Runtime.getRuntime().maxMemory();
     int max = maxBytes();
     try {
-      return WholeFile.read(file, max)
-          .map(Bytes::wrap)
+      return BoundedFile.read(file, max)
           .orElseThrow(() ->
               max == MAX_BYTES
                   ? error(file, "larger than any configuration block")

@@ -4,7 +4,6 @@ package dev.hearsay.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.crypto.block.BlockMaker;
@@ -193,16 +192,6 @@ class ChannelFileTest {
       assertRejected(
           "mychannel", written(kind.getKey()), kind.getValue(), "peer channel fetch config");
     }
-  }
-
-  @Test
-  void fileWithoutEndIsReadInPart() throws IOException {
-    Path endless = Path.of("/dev/zero");
-    assumeTrue(Files.exists(endless));
-
-    assertThat(WholeFile.read(endless, 10)).isEmpty();
-    assertThat(WholeFile.read(written(Bytes.utf8("0123456789")), 10)).isPresent();
-    assertThat(WholeFile.read(written(Bytes.utf8("0123456789a")), 10)).isEmpty();
   }
 
   @Test

@@ -3,7 +3,8 @@
 package dev.hearsay.bootstrap.configuration;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.ledger.WholeFile;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.wire.der.BoundedFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.Reader;
@@ -76,7 +77,8 @@ final class YamlFile {
 
   private static byte[] bytes(Path file) {
     try {
-      return WholeFile.read(file, MAX_BYTES)
+      return BoundedFile.read(file, MAX_BYTES)
+          .map(Bytes::toArray)
           .orElseThrow(() ->
               new SetupException(
                   file

@@ -11,8 +11,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Reads files into memory, subject to a size limit. The limit applies to the bytes that are read,
- * because pipes and devices such as {@code /dev/zero} do not report a size.
+ * Reads files into memory, subject to a size limit. The limit applies to the reported size and also
+ * to the bytes that are read, because pipes and devices such as {@code /dev/zero} do not report a
+ * size.
  */
 @InternalApi
 public final class BoundedFile {
@@ -21,6 +22,9 @@ public final class BoundedFile {
 
   /** Returns a file's content, or empty if the file is larger than {@code maxBytes}. */
   public static Optional<Bytes> read(Path file, int maxBytes) throws IOException {
+    if (Files.size(file) > maxBytes) {
+      return Optional.empty();
+    }
     return Optional.of(prefix(file, maxBytes + 1)).filter(content -> content.length() <= maxBytes);
   }
 
