@@ -34,19 +34,26 @@ final class RemoteNode implements AutoCloseable {
 
   /** Starts passing the node's events to a consumer. */
   void follow(Consumer<Map<String, Object>> events) {
-    var ignored =
-        reader.submit(() -> {
-          while (true) {
-            try {
-              refresh();
-              client.follow(events);
-            } catch (AdminException gone) {
-              // The map keeps the nodes, but not the view of a node that no longer responds.
-              network = Map.of("nodes", network.getOrDefault("nodes", List.of()));
-              Pacer.pause(RETRY);
-            }
-          }
-        });
+    reader.execute(() -> {
+      try {
+        while (true) {
+          followUntilGone(events);
+          Pacer.pause(RETRY);
+        }
+      } catch (InterruptedException closed) {
+        Thread.currentThread().interrupt();
+      }
+    });
+  }
+
+  private void followUntilGone(Consumer<Map<String, Object>> events) throws InterruptedException {
+    try {
+      refresh();
+      client.follow(events);
+    } catch (AdminException gone) {
+      // The map keeps the nodes, but not the view of a node that no longer responds.
+      network = Map.of("nodes", network.getOrDefault("nodes", List.of()));
+    }
   }
 
   /** Fetches the node's current state. */
