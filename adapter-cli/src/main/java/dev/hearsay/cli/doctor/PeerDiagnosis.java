@@ -222,7 +222,8 @@ final class PeerDiagnosis {
           otherHost(server);
       // A peer that verifies its clients does not identify itself to a node that it does not trust.
       case Failed failure when failure.tls() == TlsFailure.CERTIFICATE_REJECTED ->
-          new Contact(null, false, unknownCa(endpoint.text(), server));
+          new Contact(
+              null, false, unknownCa(endpoint + ", or a proxy that terminates TLS there,", server));
       case Failed failure ->
           failed(
               Problem.TLS_ENDED_BY_PROXY,
