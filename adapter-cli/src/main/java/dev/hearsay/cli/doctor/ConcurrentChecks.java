@@ -2,6 +2,7 @@
 
 package dev.hearsay.cli.doctor;
 
+import dev.hearsay.cli.node.NodePreview;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.function.Predicate;
  */
 final class ConcurrentChecks {
   /** The maximum number of concurrent checks. Additional checks are queued. */
-  static final int MAX_CONCURRENT = 32;
+  static final int MAX_CONCURRENT = NodePreview.MAX_CONCURRENT_CHECKS;
 
   private ConcurrentChecks() {}
 

@@ -33,6 +33,10 @@ public record NodePreview(
     List<Bytes> tlsRoots,
     Adapters adapters)
     implements AutoCloseable {
+
+  /** The number of peers or orderers that may be contacted through the adapters at a time. */
+  public static final int MAX_CONCURRENT_CHECKS = 32;
+
   /** The adapters that the node's configuration selects. Thread-safe. */
   public interface Adapters extends AutoCloseable {
     /** Returns the codec for gossip messages. */

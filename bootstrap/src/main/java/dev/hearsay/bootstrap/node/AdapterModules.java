@@ -86,6 +86,7 @@ final class AdapterModules {
    *
    * @param listeners the modules whose listeners receive each event before the metrics plugins do
    * @param keepsLedgers whether blocks are stored even if no block log is specified
+   * @param transports the threads and the dial limit that the nodes share
    * @param closer closes the resources that the nodes share
    * @throws SetupException if a configured adapter does not exist or cannot be loaded
    */
@@ -94,10 +95,11 @@ final class AdapterModules {
       NodeOptions options,
       List<Module> listeners,
       boolean keepsLedgers,
+      GrpcTransports transports,
       Closer closer) {
     this.settings = settings;
     this.options = options;
-    this.transports = closer.register(new GrpcTransports());
+    this.transports = transports;
     AdapterNames names = settings.adapters();
     this.transport = findTransport(names.transport()).create();
     this.crypto = findCrypto(names.crypto());

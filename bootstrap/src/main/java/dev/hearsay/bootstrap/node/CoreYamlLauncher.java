@@ -25,6 +25,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.grpc.GrpcSettings;
+import dev.hearsay.grpc.GrpcTransports;
 import dev.hearsay.grpc.TransportSecurity;
 import dev.hearsay.grpc.TransportSecurity.MutualTls;
 import dev.hearsay.http.operations.OperationsTls;
@@ -114,8 +115,11 @@ public final class CoreYamlLauncher implements NodeLauncher {
       Closer closer = new Closer();
       try {
         NodeRuntime runtime = closer.register(new NodeRuntime());
+        GrpcTransports transports =
+            closer.register(new GrpcTransports(1, NodePreview.MAX_CONCURRENT_CHECKS));
         AdapterModules adapters =
-            new AdapterModules(settings, options, List.of(), /* keepsLedgers= */ false, closer);
+            new AdapterModules(
+                settings, options, List.of(), /* keepsLedgers= */ false, transports, closer);
         Injector node =
             Assembly.injector(
                 NodeProcess.hearsayModule(

@@ -25,6 +25,7 @@ import dev.hearsay.cli.node.NodeLauncher;
 import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.provider.TransportAdapter;
+import dev.hearsay.grpc.GrpcTransports;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -86,13 +87,15 @@ public final class NodeProcess implements NodeLauncher.Launched {
     try {
       this.runtime = closer.register(new NodeRuntime());
       this.monitor = closer.register(new NodeMonitor(settings, current));
+      Closer adapterResources = closer.register(new Closer());
       this.adapters =
           new AdapterModules(
               settings,
               options,
               monitor.listeners(options),
               settings.keepsLedgers(),
-              closer.register(new Closer()));
+              adapterResources.register(new GrpcTransports()),
+              adapterResources);
       this.credentials =
           new CredentialWatcher(
               new CredentialFiles(settings),
