@@ -239,6 +239,7 @@ class AdminClientTest {
   }
 
   @Test
+  @Tag("smoke")
   void onlyATokenFileIsRead(@TempDir Path directory) throws IOException {
     Path key = Files.write(directory.resolve("key"), new byte[32]);
     InetSocketAddress address = (InetSocketAddress) server.getLocalSocketAddress();
@@ -247,6 +248,7 @@ class AdminClientTest {
   }
 
   @Test
+  @Tag("smoke")
   void closedConnectionIsAnError() {
     answer(OutputStream::close);
     assertFails(

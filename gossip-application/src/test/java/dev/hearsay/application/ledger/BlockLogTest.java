@@ -36,6 +36,8 @@ class BlockLogTest {
 
   @Test
   void emptyLogStartsWithTheFirstWantedBlock() {
+    open().close();
+
     try (BlockLog log = open()) {
       assertThat(log.height()).isEqualTo(1);
     }

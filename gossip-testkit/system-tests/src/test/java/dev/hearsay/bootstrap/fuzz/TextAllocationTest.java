@@ -8,6 +8,7 @@ import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import dev.hearsay.bootstrap.configuration.InMemoryConfiguration;
 import dev.hearsay.cli.client.JsonObject;
+import dev.hearsay.http.operations.LogSpecHandler;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -90,6 +91,17 @@ class TextAllocationTest {
         () -> {
           try {
             JsonObject.parse(text);
+          } catch (IllegalArgumentException rejected) {
+            // the documented rejection
+          }
+        });
+    String body = text.substring(0, Math.min(text.length(), 64 << 10));
+    JSON.check(
+        "log specification, " + test.getDisplayName(),
+        body.length(),
+        () -> {
+          try {
+            LogSpecHandler.specIn(body);
           } catch (IllegalArgumentException rejected) {
             // the documented rejection
           }
