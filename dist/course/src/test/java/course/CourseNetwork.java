@@ -16,14 +16,18 @@ final class CourseNetwork {
 
   private CourseNetwork() {}
 
+  /** Creates a network without nodes. */
+  static Simulation empty(long seed, NodeSettings settings) {
+    return new Simulation(
+        new SimulationSettings(
+            seed, Duration.ofMillis(20), Duration.ofMillis(80), Duration.ofMillis(1), settings),
+        new ProtobufCodec(),
+        List.of(ORG));
+  }
+
   /** Starts {@code peer0}, {@code peer1}, and so on, and waits for discovery to complete. */
   static Simulation of(int size, long seed, NodeSettings settings) {
-    Simulation simulation =
-        new Simulation(
-            new SimulationSettings(
-                seed, Duration.ofMillis(20), Duration.ofMillis(80), Duration.ofMillis(1), settings),
-            new ProtobufCodec(),
-            List.of(ORG));
+    Simulation simulation = empty(seed, settings);
     for (int i = 0; i < size; i++) {
       SimulatedNode node = simulation.add("peer" + i, ORG);
       node.start();

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.platform.engine.DiscoverySelector;
@@ -54,10 +55,13 @@ record CourseProject(Path jar) {
     return new CourseProject(project.build(folder.resolve("course.jar")));
   }
 
-  /** Compiles the project with another class in place of its own. */
-  static CourseProject with(Path folder, String name, String source) throws IOException {
-    return new CourseProject(
-        sources(folder).with("course." + name, source).build(folder.resolve("course.jar")));
+  /**
+   * Compiles the project with these sources, by class name, in addition to or in place of its own.
+   */
+  static CourseProject with(Path folder, Map<String, String> classes) throws IOException {
+    PluginJar project = sources(folder);
+    classes.forEach((name, source) -> project.with("course." + name, source));
+    return new CourseProject(project.build(folder.resolve("course.jar")));
   }
 
   private static PluginJar sources(Path folder) throws IOException {
