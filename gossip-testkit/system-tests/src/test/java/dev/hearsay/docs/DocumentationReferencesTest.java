@@ -50,12 +50,16 @@ class DocumentationReferencesTest {
     }
 
     @Test
-    void everyTypeInTheTourExists() {
-      String prose = Repository.read("docs/tour.md").replaceAll("(?s)```.*?```", "");
+    void everyTypeInTheTourAndTheIndexExists() {
+      String[] index = Repository.read("docs/code-index.md").split("## From Fabric|### The `", -1);
+      // The first column of the map has Fabric's names.
+      String components = index[1].replaceAll("(?m)^(\\|[^|]*\\||[^|\n].*)", "");
+      String prose =
+          Repository.read("docs/tour.md").replaceAll("(?s)```.*?```", "") + index[0] + components;
 
       assertThat(found(CODE, prose))
           .filteredOn(name -> name.chars().anyMatch(Character::isUpperCase))
-          .hasSizeGreaterThan(30)
+          .hasSizeGreaterThan(200)
           .allMatch(references::hasType);
     }
 

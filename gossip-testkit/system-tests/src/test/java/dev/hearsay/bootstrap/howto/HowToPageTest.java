@@ -16,8 +16,10 @@ class HowToPageTest {
   @ParameterizedTest
   @CsvSource({
     "../../README.md, java",
+    "../tour.md, java",
     "embed.md, java",
     "get-the-artifacts.md, xml",
+    "membership.md, java",
     "spread-blocks.md, java xml",
     "swap-an-adapter.md, java xml",
     "test-with-containers.md, java xml"
