@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Runs the Maven version specified below, downloading it first if necessary. The download uses MVNW_REPOURL (the root of
 # a Maven repository) if it is set, and otherwise the installed Maven and its configured repositories. This keeps
-# repository URLs out of the source tree. See docs/adr/0003.
+# repository URLs out of the source tree. See docs/adr/0001.
 set -euo pipefail
 version=3.9.16
 sha512=ed41650d42485cfc243fad22158caf9cbb5dc408ce7a09ddb94dd42a019de929ca43065bfa450612cf12bf78b5cafa3884b96c090de326ff590448c933454af3
