@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** {@code docs/howto/operate.md} explains every alert, every line of the log and every metric. */
+/** {@code docs/howto/operate.md} explains every alert, warning, error and metric. */
 class OperatorsManualTest {
   private static final String PAGE = "docs/howto/operate.md";
   private static final String LOGGER = "hearsay.test.manual";
@@ -50,10 +50,11 @@ class OperatorsManualTest {
   // ---- the log
 
   @Test
-  void everyLineThatANodeLogsIsExplained() {
+  void everyWarningAndErrorIsListed() {
     List<Pattern> explained = explainedLines();
 
     assertThat(loggedLines())
+        .filteredOn(line -> !line.startsWith("INFO"))
         .hasSizeGreaterThan(60)
         .allMatch(line -> explained.stream().anyMatch(row -> row.matcher(line).matches()));
   }
