@@ -137,6 +137,13 @@
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
     </dependency>
+    <dependency>
+      <!-- The fake orderer -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-grpc</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+    </dependency>
   </dependencies>
 
   <build>

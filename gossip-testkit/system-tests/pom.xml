@@ -143,6 +143,14 @@
       <artifactId>jazzer-junit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- The fake orderer -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-grpc</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -56,8 +56,8 @@ import org.jspecify.annotations.Nullable;
  * An orderer on the loopback interface that checks requests as Fabric's do, except for signatures,
  * which only have to be there.
  */
-final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBase
-    implements OrdererStation {
+public final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBase
+    implements OrdererStation, AutoCloseable {
 
   private static final Context.Key<SSLSession> SESSION = Context.key("session");
   private static final Duration TIME_WINDOW = Duration.ofMinutes(15);
@@ -77,7 +77,7 @@ final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBase
    * @param channel its only channel
    * @param tlsRoots what the configuration of the channel says about it
    */
-  TestOrderer(String channel, SslContext tls, List<Bytes> tlsRoots) {
+  public TestOrderer(String channel, SslContext tls, List<Bytes> tlsRoots) {
     this.channel = channel;
     try {
       server =
@@ -91,7 +91,7 @@ final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBase
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    orderer = new Orderer(Endpoint.of(TestNodes.HOST, server.getPort()), tlsRoots);
+    orderer = new Orderer(Endpoint.of("127.0.0.1", server.getPort()), tlsRoots);
   }
 
   @Override
@@ -106,16 +106,33 @@ final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBase
 
   @Override
   public Bytes order(int bytes) {
+    return append(
+        Block.newBuilder()
+            .setHeader(BlockHeader.newBuilder().setNumber(height()))
+            .setData(BlockData.newBuilder().addData(ByteString.copyFrom(new byte[bytes])))
+            .build());
+  }
+
+  /** Serves a block as the next one, whatever its header says. */
+  public void append(Bytes block) {
+    try {
+      append(Block.parseFrom(block.toArray()));
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalArgumentException("not a block", e);
+    }
+  }
+
+  private Bytes append(Block block) {
     return locked(() -> {
-      Block block =
-          Block.newBuilder()
-              .setHeader(BlockHeader.newBuilder().setNumber(blocks.size()))
-              .setData(BlockData.newBuilder().addData(ByteString.copyFrom(new byte[bytes])))
-              .build();
       blocks.add(block);
       deliveries.forEach(Delivery::sendMissing);
       return Bytes.wrap(block.toByteArray());
     });
+  }
+
+  /** The endpoint as {@code host:port}. */
+  public String address() {
+    return orderer.endpoint().text();
   }
 
   @Override
@@ -138,6 +155,11 @@ final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBase
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  @Override
+  public void close() {
+    stop();
   }
 
   /** Waits until all clients have closed their connections. */
@@ -215,8 +237,9 @@ final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBase
   private Optional<Status> problem(
       ChannelHeader header, ByteString signature, @Nullable SSLSession session, Delivery delivery) {
     Instant sent = Instant.ofEpochSecond(header.getTimestamp().getSeconds());
+    Bytes claimed = Bytes.wrap(header.getTlsCertHash().toByteArray());
     if (Duration.between(sent, Instant.now()).abs().compareTo(TIME_WINDOW) > 0
-        || !hash(session).equals(Bytes.wrap(header.getTlsCertHash().toByteArray()))) {
+        || !hash(session).map(claimed::equals).orElse(true)) {
       return Optional.of(Status.BAD_REQUEST);
     }
     if (!header.getChannelId().equals(channel) || delivery.next > blocks.size()) {
@@ -225,12 +248,14 @@ final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBase
     return signature.isEmpty() ? Optional.of(Status.FORBIDDEN) : Optional.empty();
   }
 
-  /** The hash of the client's certificate. */
-  private static Bytes hash(@Nullable SSLSession session) {
+  /** The hash of the client's certificate. Without mutual TLS, there is none to check. */
+  private static Optional<Bytes> hash(@Nullable SSLSession session) {
     try {
-      return session == null ? Bytes.EMPTY : TlsBinding.hash(session.getPeerCertificates()[0]);
+      return session == null
+          ? Optional.empty()
+          : Optional.of(TlsBinding.hash(session.getPeerCertificates()[0]));
     } catch (SSLPeerUnverifiedException noCertificate) {
-      return Bytes.EMPTY;
+      return Optional.empty();
     }
   }
 

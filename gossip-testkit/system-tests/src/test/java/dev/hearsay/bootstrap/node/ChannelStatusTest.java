@@ -11,7 +11,9 @@ import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.compatibility.Promises;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.fixtures.NewConfigurations;
+import dev.hearsay.grpc.TestOrderer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +48,7 @@ class ChannelStatusTest extends NodeFixture {
 
   @Test
   void organizationKnowsItsLeaderAndTheLeaderItsOrderer() {
-    try (StubOrderer orderer = StubOrderer.sending(folder, genesis, maker.next(10).serialized());
+    try (TestOrderer orderer = SampleOrderer.sending(folder, genesis, maker.next(10).serialized());
         Running leader = startWithAdmin()) {
       leader.awaitLine("mychannel receives its blocks from orderer " + orderer.address());
       leader.awaitLine("mychannel is stored starting at block 0");
@@ -72,7 +74,7 @@ class ChannelStatusTest extends NodeFixture {
   @Test
   void ordererSendsBlocksThatNoPeerMaySend() {
     folder.with("peer.maxRecvMsgSize", "10000");
-    try (StubOrderer _ = StubOrderer.sending(folder, genesis, maker.next(20_000).serialized());
+    try (TestOrderer _ = SampleOrderer.sending(folder, genesis, maker.next(20_000).serialized());
         Running leader = startWithAdmin()) {
       await()
           .atMost(TIMEOUT)
@@ -83,7 +85,7 @@ class ChannelStatusTest extends NodeFixture {
 
   @Test
   void leaderSaysWhyNoOrdererSendsBlocks() {
-    try (StubOrderer orderer = StubOrderer.answering(folder, 403);
+    try (TestOrderer orderer = SampleOrderer.answering(folder, DeliveryEnd.FORBIDDEN);
         Running leader = startWithAdmin()) {
       leader.awaitLine(
           "mychannel receives no blocks from orderers: " + orderer.address() + ": FORBIDDEN: ");
@@ -97,7 +99,7 @@ class ChannelStatusTest extends NodeFixture {
 
   @Test
   void leaderSaysWhyItRejectsTheBlocksOfOrderers() {
-    try (StubOrderer orderer = StubOrderer.sending(folder, genesis, genesis);
+    try (TestOrderer orderer = SampleOrderer.sending(folder, genesis, genesis);
         Running leader = startWithAdmin()) {
       leader.awaitLine(
           "mychannel receives no blocks from orderers: "
@@ -120,7 +122,7 @@ class ChannelStatusTest extends NodeFixture {
                     NewConfigurations::addPolicy,
                     List.of(folder.administrators().getLast())))
             .serialized();
-    try (StubOrderer _ = StubOrderer.sending(folder, genesis, refused);
+    try (TestOrderer _ = SampleOrderer.sending(folder, genesis, refused);
         Running leader = startWithAdmin()) {
       leader.awaitLine(
           "mychannel has stopped: block 1 of channel 'mychannel' has a configuration that was"
@@ -132,7 +134,7 @@ class ChannelStatusTest extends NodeFixture {
   @Test
   void everyPromisedKeyOfTheStateIsThere() throws IOException {
     SortedMap<String, String> keys = new TreeMap<>();
-    try (StubOrderer _ = StubOrderer.sending(folder, genesis);
+    try (TestOrderer _ = SampleOrderer.sending(folder, genesis);
         Running leader = startWithAdmin()) {
       configureFollower();
       try (Running _ = startWithAdmin()) {

@@ -18,6 +18,7 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.fixtures.LogCapture;
+import dev.hearsay.grpc.TestOrderer;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -86,7 +87,7 @@ class MonitoringFilesTest {
             .with("metrics.address", "127.0.0.1:" + port)
             .with("hearsay.channelDirectory", "blocks")
             .with("peer.gossip.orgLeader", "true");
-    try (StubOrderer _ = StubOrderer.sending(folder);
+    try (TestOrderer _ = SampleOrderer.sending(folder);
         NodeProcess ignored =
             NodeProcess.start(
                 new PeerSettingsReader().read(folder.write("core.yaml")),

@@ -18,9 +18,11 @@ import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.domain.delivery.Stall.Cause;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
+import dev.hearsay.grpc.TestOrderer;
 import dev.hearsay.ledger.ChannelFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -94,7 +96,7 @@ class StalledChannelTest {
           yield "contains text";
         }
         case NOT_A_MEMBER -> {
-          lead(StubOrderer.sending(folder, genesis.block(), removal(folder.administrators())));
+          lead(SampleOrderer.sending(folder, genesis.block(), removal(folder.administrators())));
           yield "does not accept this node's organization";
         }
         case CANNOT_STORE -> {
@@ -106,7 +108,7 @@ class StalledChannelTest {
         }
         case BLOCK_REJECTED -> {
           Bytes unauthorized = removal(List.of(folder.administrators().getLast()));
-          lead(StubOrderer.sending(folder, genesis.block(), unauthorized));
+          lead(SampleOrderer.sending(folder, genesis.block(), unauthorized));
           yield "/Channel/Application";
         }
         case BLOCK_TOO_LARGE -> {
@@ -123,7 +125,7 @@ class StalledChannelTest {
           yield "block 1 has not arrived, although later blocks exist";
         }
         case NO_ORDERER -> {
-          lead(StubOrderer.answering(folder, SERVICE_UNAVAILABLE));
+          lead(SampleOrderer.answering(folder, DeliveryEnd.SERVICE_UNAVAILABLE));
           yield "127.0.0.1:";
         }
         case NO_PEERS -> {
@@ -142,7 +144,7 @@ class StalledChannelTest {
               List.of(overrides)));
     }
 
-    private void lead(StubOrderer orderer) {
+    private void lead(TestOrderer orderer) {
       closer.register(orderer);
       folder.with("peer.gossip.orgLeader", "true");
       start(List.of(genesis));

@@ -8,13 +8,15 @@ import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.node.CoreYamlLauncher;
 import dev.hearsay.bootstrap.node.NodeFolder;
 import dev.hearsay.bootstrap.node.NodeProcess;
-import dev.hearsay.bootstrap.node.StubOrderer;
+import dev.hearsay.bootstrap.node.SampleOrderer;
 import dev.hearsay.cli.doctor.TwoOrganizations.Diagnosis;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.DeliveryEnd;
+import dev.hearsay.grpc.TestOrderer;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.testkit.memory.RecordingMetrics;
 import java.io.IOException;
@@ -139,7 +141,7 @@ class DoctorCommandTest {
 
   @Test
   void findsAJoinBlockThatPredatesTheOrganization() {
-    try (StubOrderer _ = StubOrderer.sending(configuration(), genesis(), ordered())) {
+    try (TestOrderer _ = SampleOrderer.sending(configuration(), "earlier", genesis(), ordered())) {
       String earlier = configuration().channel("earlier", network.otherOrg());
 
       network.examine(earlier).assertFound(Problem.OTHER_CONFIGURATION, "does not list Org1MSP");
@@ -292,7 +294,7 @@ class DoctorCommandTest {
   @Tag("smoke")
   void acceptsAnOrdererThatSendsBlocks() {
     configuration().with("peer.gossip.orgLeader", "true");
-    try (StubOrderer _ = StubOrderer.sending(configuration(), genesis(), ordered())) {
+    try (TestOrderer _ = SampleOrderer.sending(configuration(), genesis(), ordered())) {
       network.examine(channel).assertHealthy();
     }
   }
@@ -300,7 +302,7 @@ class DoctorCommandTest {
   @Test
   void acceptsAnOrdererWithoutNewBlocks() {
     configuration().with("peer.gossip.orgLeader", "true");
-    try (StubOrderer _ = StubOrderer.sending(configuration(), genesis())) {
+    try (TestOrderer _ = SampleOrderer.sending(configuration(), genesis())) {
       network.examine(channel).assertHealthy();
     }
   }
@@ -313,8 +315,8 @@ class DoctorCommandTest {
         .with("peer.gossip.orgLeader", String.valueOf(leads))
         .with("hearsay.adminAddress", "127.0.0.1:" + TestPorts.next());
     Path peer = Objects.requireNonNull(configuration().peer(0).mspFolder().getParent());
-    try (StubOrderer orderer =
-        StubOrderer.sending(configuration(), genesis(), firstBlock("Org1MSP", peer))) {
+    try (TestOrderer orderer =
+        SampleOrderer.sending(configuration(), genesis(), firstBlock("Org1MSP", peer))) {
       assertFoundWhileTheNodeRuns(
           Problem.BLOCKS_REJECTED,
           orderer.address() + ": block 1: its signatures do not satisfy the channel's policy");
@@ -324,7 +326,7 @@ class DoctorCommandTest {
   @Test
   void findsThatTheOrderersHaveAnotherLedger() {
     configuration().with("peer.gossip.orgLeader", "true");
-    try (StubOrderer _ = StubOrderer.sending(configuration(), genesis(), genesis())) {
+    try (TestOrderer _ = SampleOrderer.sending(configuration(), genesis(), genesis())) {
       assertFound(
           channel, Problem.BLOCKS_REJECTED, "block 1: it does not extend the node's ledger");
     }
@@ -354,17 +356,20 @@ class DoctorCommandTest {
   @Test
   void findsOrderersThatCannotBeReached() {
     configuration().with("peer.gossip.orgLeader", "true");
-    StubOrderer stopped = StubOrderer.sending(configuration());
+    TestOrderer stopped = SampleOrderer.sending(configuration());
     stopped.close();
 
     assertFound(channel, Problem.ORDERERS_UNREACHABLE, "channel mychannel: " + stopped.address());
   }
 
   @ParameterizedTest
-  @CsvSource({"400, BAD_REQUEST: this machine's clock", "403, FORBIDDEN: this node may not read"})
-  void findsOrderersThatRefuseTheNode(int status, String evidence) {
+  @CsvSource({
+    "BAD_REQUEST, BAD_REQUEST: this machine's clock",
+    "FORBIDDEN, FORBIDDEN: this node may not read"
+  })
+  void findsOrderersThatRefuseTheNode(DeliveryEnd status, String evidence) {
     configuration().with("peer.gossip.orgLeader", "true");
-    try (StubOrderer _ = StubOrderer.answering(configuration(), status)) {
+    try (TestOrderer _ = SampleOrderer.answering(configuration(), status)) {
       network.examine(channel).assertFound(Problem.ORDERERS_REFUSE, evidence);
     }
   }
@@ -372,7 +377,7 @@ class DoctorCommandTest {
   @Test
   void findsThatNobodyFetchesBlocks() {
     configuration().with("hearsay.adminAddress", "127.0.0.1:" + TestPorts.next());
-    try (StubOrderer _ = StubOrderer.sending(configuration(), genesis(), ordered())) {
+    try (TestOrderer _ = SampleOrderer.sending(configuration(), genesis(), ordered())) {
       assertFoundWhileTheNodeRuns(Problem.NOBODY_FETCHES_BLOCKS, "the orderers have block 1");
     }
   }

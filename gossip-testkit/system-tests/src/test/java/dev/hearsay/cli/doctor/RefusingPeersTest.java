@@ -5,9 +5,10 @@ package dev.hearsay.cli.doctor;
 import dev.hearsay.bootstrap.node.NodeFolder;
 import dev.hearsay.bootstrap.node.NodeProcess;
 import dev.hearsay.bootstrap.node.RenewedFiles;
+import dev.hearsay.bootstrap.node.SampleOrderer;
 import dev.hearsay.bootstrap.node.StartedNode;
-import dev.hearsay.bootstrap.node.StubOrderer;
 import dev.hearsay.cli.doctor.TwoOrganizations.Diagnosis;
+import dev.hearsay.grpc.TestOrderer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,7 +103,7 @@ class RefusingPeersTest {
     renewFirst(KeyPurposeId.id_kp_serverAuth);
     network.folder().with("peer.gossip.orgLeader", "true");
 
-    try (StubOrderer orderer = StubOrderer.demandingCertificates(network.folder())) {
+    try (TestOrderer orderer = SampleOrderer.requiringCertificates(network.folder())) {
       network.examine(channel).assertFound(Problem.CERTIFICATE_PURPOSE, orderer.address());
     }
   }
