@@ -29,8 +29,8 @@
       <artifactId>gossip-proto</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-crypto-bc</artifactId>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -62,6 +62,14 @@
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-testkit-simulator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- The test CA -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-pki</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -31,7 +31,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Shares the test CA with adapter-grpc. -->
+        <!-- Shares the test CA with other modules. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

@@ -49,5 +49,18 @@
       <artifactId>adapter-crypto-bc</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-ledger</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Shared test fixtures -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-ledger</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

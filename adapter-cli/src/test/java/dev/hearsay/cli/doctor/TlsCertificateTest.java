@@ -5,15 +5,12 @@ package dev.hearsay.cli.doctor;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.crypto.generate.CryptoGenerator;
-import dev.hearsay.crypto.generate.GeneratorSettings;
-import dev.hearsay.crypto.generate.KeyAlgorithm;
-import dev.hearsay.crypto.generate.OrganizationPlan;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.wire.tls.TestAuthority;
+import dev.hearsay.wire.tls.TestAuthority.Issued;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -60,23 +57,11 @@ class TlsCertificateTest {
   @BeforeAll
   void generate(@TempDir Path temporary) throws IOException {
     folder = temporary;
-    Path tls =
-        new CryptoGenerator(Clock.systemUTC())
-            .generate(
-                new GeneratorSettings(
-                    folder.resolve("crypto"),
-                    List.of(OrganizationPlan.of("Org1MSP", 1)),
-                    List.of(),
-                    KeyAlgorithm.P256,
-                    List.of()))
-            .peerOrganizations()
-            .getFirst()
-            .nodes()
-            .getFirst()
-            .tlsFolder();
-    certificate = Files.readString(tls.resolve("server.crt"));
-    authority = Files.readString(tls.resolve("ca.crt"));
-    key = Files.readString(tls.resolve("server.key"));
+    TestAuthority issuer = new TestAuthority(folder, "authority");
+    Issued server = issuer.issue("peer0", "localhost");
+    certificate = Files.readString(server.certificate());
+    authority = issuer.rootPem();
+    key = Files.readString(server.key());
   }
 
   private static String der(String pem) {

@@ -23,7 +23,6 @@ import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.fixtures.SampleNetwork;
-import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
 import dev.hearsay.testkit.simulation.SimulatedLedger;
@@ -417,8 +416,7 @@ class EmbeddedNodeTest {
   @Test
   void channelOfOtherOrganizationsIsAConfigurationException() {
     SampleNetwork keys = new SampleNetwork(folder);
-    Path genesis = folder.resolve("foreign.block");
-    var _ = ChannelFile.create(genesis, keys.newChannel("foreign", keys.secondOrgInChannel()));
+    Path genesis = keys.genesis("foreign", keys.secondOrgInChannel());
 
     assertCannotJoin(
         network.first().channel(genesis), "Org1MSP is not a member of channel 'foreign'");

@@ -4,42 +4,26 @@ package dev.hearsay.bootstrap.embed;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
 import dev.hearsay.crypto.msp.SigningIdentity;
-import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
-import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.fixtures.SampleNetwork;
-import dev.hearsay.ledger.ChannelFile;
 import java.nio.file.Path;
 
 /**
  * The channel {@code mychannel} of one organization, and node builders for its two peers.
  *
  * @param genesis the file with the genesis block
- * @param signatures supports the algorithm of the keys
  */
-record SampleChannel(SampleNetwork keys, Path genesis, SignatureProvider signatures) {
+record SampleChannel(SampleNetwork keys, Path genesis) {
 
   /** Generates P-256 keys and the genesis block. */
   static SampleChannel create(Path folder) {
-    return create(
-        folder, KeyAlgorithm.P256.algorithm(), SignatureProvider.select(ProviderPreference.AUTO));
+    return create(folder, KeyAlgorithm.P256.algorithm());
   }
 
-  /** Generates the genesis block and keys of an algorithm that Fabric does not support. */
+  /** Generates keys of another algorithm and the genesis block. */
   static SampleChannel create(Path folder, SignatureAlgorithm algorithm) {
-    return create(
-        folder, algorithm, SignatureProvider.select(ProviderPreference.AUTO).with(algorithm));
-  }
-
-  private static SampleChannel create(
-      Path folder, SignatureAlgorithm algorithm, SignatureProvider signatures) {
     SampleNetwork keys = SampleNetwork.withOneOrganization(folder, algorithm);
-    ChannelFile genesis =
-        ChannelFile.create(
-            folder.resolve("mychannel.block"),
-            keys.newChannel("mychannel", keys.firstOrgInChannel()),
-            signatures.hash());
-    return new SampleChannel(keys, genesis.file(), signatures);
+    return new SampleChannel(keys, keys.genesis("mychannel", keys.firstOrgInChannel()));
   }
 
   SigningIdentity administrator() {
@@ -65,6 +49,7 @@ record SampleChannel(SampleNetwork keys, Path genesis, SignatureProvider signatu
 
   /** The orderer, ready to sign block 1. */
   BlockMaker orderer() {
-    return BlockMaker.open("OrdererMSP", keys.orderer().resolveSibling(""), genesis, signatures);
+    return BlockMaker.open(
+        "OrdererMSP", keys.orderer().resolveSibling(""), genesis, keys.signatures());
   }
 }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,17 +28,11 @@ public final class NodeFolder extends SampleNetwork {
 
   /** A network with other keys, and channels that permit them. */
   NodeFolder(Path folder, KeyAlgorithm algorithm, ChannelLevel level) {
-    super(folder, algorithm, level);
+    super(folder, Clock.systemUTC(), algorithm.algorithm(), level, 2, 1);
     this.folder = folder;
-    int port = TestPorts.next();
-    with("peer.localMspId", "Org1MSP");
-    with("peer.mspConfigPath", peer(0).mspFolder().toString());
-    with("peer.listenAddress", "127.0.0.1:" + port);
-    with("peer.gossip.endpoint", "localhost:" + port);
+    configureFirstPeer();
     with("peer.tls.enabled", "true");
     with("hearsay.adminAddress", "off");
-    with("peer.tls.cert.file", peer(0).tlsFolder().resolve("server.crt").toString());
-    with("peer.tls.key.file", peer(0).tlsFolder().resolve("server.key").toString());
     with("peer.tls.rootcert.file", peer(0).tlsFolder().resolve("ca.crt").toString());
   }
 

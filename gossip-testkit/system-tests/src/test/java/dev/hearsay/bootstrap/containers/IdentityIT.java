@@ -80,7 +80,7 @@ final class IdentityIT {
     HearsayContainer node = network.node(NAME);
     network.awaitMembership();
     Path own = own().mspFolder();
-    Path forged = SampleNetwork.withOneOrganization(folder, 2).peer(1).mspFolder();
+    Path forged = new SampleNetwork(folder, 2).peer(1).mspFolder();
 
     restartWith(node, forged);
     awaitMembersOfOthers(1);

@@ -15,14 +15,12 @@ import dev.hearsay.crypto.block.BlockHashes;
 import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.ConfigUpdateMaker;
-import dev.hearsay.crypto.generate.KeyAlgorithm;
 import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.fixtures.SampleNetwork;
-import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.wire.SignedEnvelopes;
 import dev.hearsay.wire.Transaction;
 import dev.hearsay.wire.ZeroCopy;
@@ -56,14 +54,10 @@ final class ChannelUnderTest {
   private final ConfigUpdateMaker administrator;
 
   ChannelUnderTest(Path directory) throws IOException {
-    SampleNetwork keys =
-        SampleNetwork.withOneOrganization(directory, KeyAlgorithm.P256.algorithm());
-    ChannelFile file =
-        ChannelFile.create(
-            directory.resolve("mychannel.block"),
-            keys.newChannel(NAME.toString(), keys.firstOrgInChannel()));
+    SampleNetwork keys = new SampleNetwork(directory, 2);
+    Path file = keys.genesis(NAME.toString(), keys.firstOrgInChannel());
     peer = keys.peer(0).mspFolder().resolveSibling("");
-    genesis = Bytes.wrap(Files.readAllBytes(file.file()));
+    genesis = Bytes.wrap(Files.readAllBytes(file));
     crypto =
         BcCrypto.open(
             CryptoSettings.of(peer.resolve("msp"), "Org1MSP"),

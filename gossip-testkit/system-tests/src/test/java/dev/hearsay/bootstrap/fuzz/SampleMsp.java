@@ -5,11 +5,7 @@ import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.generate.CertificateAuthority;
 import dev.hearsay.crypto.generate.CertificateRequest;
-import dev.hearsay.crypto.generate.CryptoGenerator;
-import dev.hearsay.crypto.generate.GeneratedNetwork;
-import dev.hearsay.crypto.generate.GeneratorSettings;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
-import dev.hearsay.crypto.generate.OrganizationPlan;
 import dev.hearsay.crypto.msp.MspConfiguration;
 import dev.hearsay.crypto.msp.MspFolder;
 import dev.hearsay.crypto.msp.MspPart;
@@ -18,9 +14,11 @@ import dev.hearsay.crypto.msp.Role;
 import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.crypto.x509.Certificate;
+import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
+import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.wire.der.Der;
 import dev.hearsay.wire.der.PemBlock;
 import dev.hearsay.wire.der.PemFile;
@@ -66,23 +64,15 @@ final class SampleMsp {
   SampleMsp() {
     try {
       Path directory = Files.createTempDirectory("msp");
-      GeneratorSettings settings =
-          new GeneratorSettings(
-              directory.resolve("crypto"),
-              List.of(OrganizationPlan.of(ORG.mspId(), 1)),
-              List.of(),
-              KeyAlgorithm.P256,
-              List.of());
-      GeneratedNetwork.Organization org =
-          new CryptoGenerator(Clock.fixed(NOW, ZoneOffset.UTC))
-              .generate(settings)
-              .peerOrganizations()
-              .getFirst();
-      Path msp = org.nodes().getFirst().mspFolder();
+      Clock clock = Clock.fixed(NOW, ZoneOffset.UTC);
+      SampleNetwork network =
+          new SampleNetwork(
+              directory, clock, KeyAlgorithm.P256.algorithm(), ChannelLevel.V1_4_3, 1);
+      Path msp = network.peer(0).mspFolder();
       MspFolder member = MspFolder.member(msp, ORG.mspId());
       crypto = BcCrypto.open(CryptoSettings.of(msp, ORG.mspId()), PROVIDER, NOW);
       configuration = member.configuration();
-      ca = org.authorities().identities();
+      ca = network.authority();
       certificate = Certificate.parsePem(member.certificate().content()).orElseThrow();
       privateKey = member.keys().getFirst().key();
       configYaml = PemFile.read(msp.resolve("config.yaml"));

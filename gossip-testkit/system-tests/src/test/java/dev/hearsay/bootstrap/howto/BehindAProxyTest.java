@@ -14,11 +14,8 @@ import dev.hearsay.bootstrap.lab.LinkSource;
 import dev.hearsay.bootstrap.lab.LocalWiring;
 import dev.hearsay.bootstrap.plugin.PluginContext;
 import dev.hearsay.bootstrap.wiring.TransportAdapterModule;
-import dev.hearsay.crypto.generate.CryptoGenerator;
-import dev.hearsay.crypto.generate.GeneratorSettings;
-import dev.hearsay.crypto.generate.KeyAlgorithm;
-import dev.hearsay.crypto.generate.OrganizationPlan;
 import dev.hearsay.domain.provider.TlsCredentials;
+import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.testkit.lab.network.LocalNetwork;
 import dev.hearsay.testkit.lab.network.NetworkPlan;
 import dev.hearsay.testkit.lab.network.NodeSlot;
@@ -26,7 +23,6 @@ import dev.hearsay.websocket.WebSocketTransport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -84,16 +80,7 @@ class BehindAProxyTest {
 
   /** Returns the directory of a certificate from a CA that has nothing to do with the nodes. */
   private Path generateProxyCertificate() {
-    List<OrganizationPlan> owner = List.of(OrganizationPlan.of("IngressMSP", 1));
-    return new CryptoGenerator(Clock.systemUTC())
-        .generate(
-            new GeneratorSettings(
-                directory.resolve("keys"), owner, List.of(), KeyAlgorithm.P256, List.of()))
-        .peerOrganizations()
-        .getFirst()
-        .nodes()
-        .getFirst()
-        .tlsFolder();
+    return new SampleNetwork(directory.resolve("proxy"), 1).peer(0).tlsFolder();
   }
 
   private ChildProcess startNginx(Path tls) throws IOException {

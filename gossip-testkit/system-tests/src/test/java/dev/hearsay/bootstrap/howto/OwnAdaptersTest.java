@@ -10,11 +10,8 @@ import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.bootstrap.TestPorts;
-import dev.hearsay.crypto.generate.CryptoGenerator;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
-import dev.hearsay.crypto.generate.GeneratorSettings;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
-import dev.hearsay.crypto.generate.OrganizationPlan;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.event.GossipEvent;
@@ -25,6 +22,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.provider.TlsCredentials;
+import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.socket.StreamComm;
 import dev.hearsay.socket.StreamSettings;
 import dev.hearsay.socket.TcpTransport;
@@ -32,7 +30,6 @@ import dev.hearsay.testkit.examples.ed25519.Ed25519Crypto;
 import dev.hearsay.testkit.examples.ed25519.Ed25519Settings;
 import dev.hearsay.wire.ProtobufCodec;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +45,8 @@ class OwnAdaptersTest {
 
   @Test
   void nodesWithOtherAdaptersFindEachOther(@TempDir Path folder) {
-    List<Member> members = generateKeys(folder);
+    SampleNetwork keys =
+        SampleNetwork.withOneOrganization(folder, KeyAlgorithm.ED25519.algorithm());
     Endpoint first = Endpoint.of("127.0.0.1", TestPorts.next());
     Endpoint second = Endpoint.of("127.0.0.1", TestPorts.next());
     CompletableFuture<PkiId> found = new CompletableFuture<>();
@@ -60,8 +58,8 @@ class OwnAdaptersTest {
         };
 
     try (NodeRuntime runtime = new NodeRuntime();
-        GossipService _ = start(members.get(0), first, listener, runtime);
-        GossipService secondNode = start(members.get(1), second, event -> {}, runtime)) {
+        GossipService _ = start(keys.peer(0), first, listener, runtime);
+        GossipService secondNode = start(keys.peer(1), second, event -> {}, runtime)) {
       secondNode.connect(new Seed.Bootstrap(first));
 
       assertThat(found.join()).isEqualTo(secondNode.selfMembershipInfo().pkiId());
@@ -84,19 +82,5 @@ class OwnAdaptersTest {
     NodePorts ports = new NodePorts(comm, codec, crypto, crypto, crypto, comm, listener);
     SelfDescription self = new SelfDescription(endpoint, endpoint, Bytes.EMPTY, crypto.self());
     return RunningNode.start(NodeSettings.defaults().faster(10), self, ports, runtime);
-  }
-
-  private static List<Member> generateKeys(Path folder) {
-    return new CryptoGenerator(Clock.systemUTC())
-        .generate(
-            new GeneratorSettings(
-                folder.resolve("keys"),
-                List.of(OrganizationPlan.of(ORG.mspId(), 2)),
-                List.of(),
-                KeyAlgorithm.ED25519,
-                List.of()))
-        .peerOrganizations()
-        .getFirst()
-        .nodes();
   }
 }

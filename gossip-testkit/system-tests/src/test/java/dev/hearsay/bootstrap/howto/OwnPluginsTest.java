@@ -170,7 +170,7 @@ class OwnPluginsTest {
   }
 
   private Path configure(String more) throws IOException {
-    Member peer = SampleNetwork.withOneOrganization(temporary, 1).peer(0);
+    Member peer = new SampleNetwork(temporary, 1).peer(0);
     return Files.writeString(
         temporary.resolve("core.yaml"),
         """

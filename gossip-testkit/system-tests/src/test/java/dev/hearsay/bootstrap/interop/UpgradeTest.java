@@ -65,7 +65,7 @@ class UpgradeTest {
     LeftoverProcesses.endAll();
     Path directory =
         NetworkPerClass.emptyFolder("UpgradeTest-%s-%s-%s".formatted(old, transport, blockBytes));
-    SampleNetwork network = SampleNetwork.withOneOrganization(directory, NODES);
+    SampleNetwork network = new SampleNetwork(directory, NODES);
     String channel = network.channel(CHANNEL.toString(), network.firstOrgInChannel());
     Path genesis = ChannelFile.named("--channel", channel).file();
     List<HearsayPeer> nodes = new ArrayList<>();

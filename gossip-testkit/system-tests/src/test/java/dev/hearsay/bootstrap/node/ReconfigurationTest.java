@@ -13,12 +13,14 @@ import dev.hearsay.cli.client.AdminException;
 import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
+import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
+import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.wire.common.ChannelHeader;
 import dev.hearsay.wire.common.ConfigEnvelope;
@@ -190,7 +192,8 @@ class ReconfigurationTest extends NodeFixture {
       awaitPeers(1);
       assertThat(channelOf(other).ledgerHeight()).isEqualTo(2);
 
-      folder.revokeSecondOrgPeer();
+      Member revoked = folder.secondOrgPeer();
+      folder.revoke("Org2MSP", SampleNetwork.certificate(revoked).serial(), revoked.mspFolder());
       publishMembers(folder.firstOrgInChannel(first), folder.secondOrgInChannel());
 
       awaitPeers(0);

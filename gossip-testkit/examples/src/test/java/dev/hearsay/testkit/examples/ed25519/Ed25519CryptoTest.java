@@ -118,7 +118,7 @@ class Ed25519CryptoTest {
   void anIdentityThatOneChannelRevokesIsRevokedInAll() throws IOException {
     Ed25519Crypto other = network.node(ORG2, 0);
     Organization withRevocationList = network.organization(ORG1);
-    Files.delete(network.mspFolder(ORG1, 1).resolve("crls/list.pem"));
+    Files.delete(network.mspFolder(ORG1, 1).resolve("crls/revoked.pem"));
     Organization withoutRevocationList =
         ChannelOrganizations.read(network.mspFolder(ORG1, 1), ORG1.mspId(), List.of());
 
@@ -193,7 +193,7 @@ class Ed25519CryptoTest {
     Path otherRoot = network.mspFolder(ORG2, 1).resolve("cacerts/ca.org2-cert.pem");
     Files.copy(otherRoot, folder.resolve("cacerts/ca.org2-cert.pem"));
     Files.delete(folder.resolve("cacerts/ca.org1-cert.pem"));
-    Files.delete(folder.resolve("crls/list.pem"));
+    Files.delete(folder.resolve("crls/revoked.pem"));
 
     assertOpenFails(folder, NOW, "did not issue it");
   }

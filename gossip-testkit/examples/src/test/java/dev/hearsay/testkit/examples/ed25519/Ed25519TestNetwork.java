@@ -5,27 +5,24 @@ import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
 import dev.hearsay.crypto.generate.CertificateAuthority;
 import dev.hearsay.crypto.generate.CertificateRequest;
-import dev.hearsay.crypto.generate.CryptoGenerator;
 import dev.hearsay.crypto.generate.GeneratedNetwork;
-import dev.hearsay.crypto.generate.GeneratorSettings;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
 import dev.hearsay.crypto.generate.KeyPairs;
-import dev.hearsay.crypto.generate.OrganizationPlan;
 import dev.hearsay.crypto.msp.ChannelOrganizations;
 import dev.hearsay.crypto.msp.Role;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
+import dev.hearsay.fixtures.SampleNetwork;
+import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.testkit.examples.ed25519.Ed25519Settings.TrustedFolder;
 import dev.hearsay.testkit.examples.pem.PemReader;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -38,8 +35,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Keys and certificates for tests: two application organizations, one orderer organization and one
- * that nobody trusts, with two nodes each.
+ * A sample network as the example adapter sees it: two application organizations, one orderer
+ * organization and one that nobody trusts.
  */
 final class Ed25519TestNetwork {
 
@@ -51,7 +48,7 @@ final class Ed25519TestNetwork {
 
   private static final Instant LATER = NOW.plusSeconds(3600);
 
-  private final GeneratedNetwork network;
+  private final SampleNetwork network;
   private final PeerIdentity revokedIdentity;
 
   Ed25519TestNetwork(Path folder) {
@@ -59,43 +56,17 @@ final class Ed25519TestNetwork {
   }
 
   Ed25519TestNetwork(Path folder, KeyAlgorithm algorithm) {
-    network =
-        new CryptoGenerator(Clock.fixed(NOW, ZoneOffset.UTC))
-            .generate(
-                new GeneratorSettings(
-                    folder.resolve("keys"),
-                    List.of(twoNodes(ORG1), twoNodes(ORG2), twoNodes(UNTRUSTED_ORG)),
-                    List.of(twoNodes(ORDERER_ORG)),
-                    algorithm,
-                    List.of()));
+    Clock clock = Clock.fixed(NOW, ZoneOffset.UTC);
+    network = new SampleNetwork(folder, clock, algorithm.algorithm(), ChannelLevel.V3_0, 2, 2, 2);
     X509Certificate revoked = issueCertificate(ORG1, LATER);
     revokedIdentity = identity(ORG1, revoked);
-    Bytes list = rootAuthority(ORG1).revocationList(List.of(revoked.getSerialNumber()), NOW);
     for (Path msp : List.of(generated(ORG1).mspFolder(), mspFolder(ORG1, 0), mspFolder(ORG1, 1))) {
-      write(msp.resolve("crls/list.pem"), list);
-    }
-  }
-
-  private static OrganizationPlan twoNodes(OrgId org) {
-    return OrganizationPlan.of(org.mspId(), 2);
-  }
-
-  private static void write(Path file, Bytes content) {
-    try {
-      Files.createDirectories(file.getParent());
-      Files.write(file, content.toArray());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      network.revoke(ORG1.mspId(), revoked.getSerialNumber(), msp);
     }
   }
 
   private GeneratedNetwork.Organization generated(OrgId org) {
-    return org.equals(ORDERER_ORG)
-        ? network.ordererOrganizations().getFirst()
-        : network.peerOrganizations().stream()
-            .filter(organization -> organization.plan().mspId().equals(org.mspId()))
-            .findFirst()
-            .orElseThrow();
+    return network.organization(org.mspId());
   }
 
   CertificateAuthority rootAuthority(OrgId org) {
@@ -205,6 +176,11 @@ final class Ed25519TestNetwork {
   /** Makes blocks that a member of {@code org} signs. */
   BlockMaker blockMaker(ChannelId channel, OrgId org) {
     return new BlockMaker(channel, firstNode(org), new SplittableRandom(1));
+  }
+
+  /** The genesis block of a channel whose only member is the first organization. */
+  Bytes genesis(ChannelId channel) {
+    return ChannelFile.read(network.genesis(channel.toString(), organization(ORG1))).block();
   }
 
   /** A block of the channel's chain, which is always the same. */
