@@ -45,7 +45,7 @@
       <artifactId>gossip-testkit-containers-core</artifactId>
     </dependency>
     <dependency>
-      <!-- The test CA -->
+      <!-- The test CA and the child process fixture -->
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-pki</artifactId>
       <version>${project.version}</version>

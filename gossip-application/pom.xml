@@ -34,5 +34,13 @@
       <artifactId>gossip-proto</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- The child process fixture -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-pki</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

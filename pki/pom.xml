@@ -26,12 +26,17 @@
       <artifactId>bcpkix-jdk18on</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
       <plugin>
-        <!-- Shares the test CA with other modules. -->
+        <!-- Shares the test CA and the child process fixture with other modules. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
@@ -44,6 +49,7 @@
               <includes>
                 <include>**/TestAuthority*</include>
                 <include>**/KeyType*</include>
+                <include>dev/hearsay/fixtures/**</include>
               </includes>
               <!-- The reactor needs this jar even when tests are skipped. -->
               <skip>false</skip>

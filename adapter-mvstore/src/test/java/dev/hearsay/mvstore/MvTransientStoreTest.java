@@ -13,8 +13,9 @@ import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.port.TransientStore;
 import dev.hearsay.domain.port.TransientStore.Lifetime;
 import dev.hearsay.domain.port.TransientStore.Outcome;
+import dev.hearsay.fixtures.process.ChildProcess;
+import dev.hearsay.fixtures.process.CommandResult;
 import dev.hearsay.testkit.contracts.TransientStoreContract;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -23,7 +24,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +90,7 @@ final class MvTransientStoreTest extends TransientStoreContract {
 
   /** Without the capability FOWNER, even root cannot change the mode of another user's file. */
   @Test
-  void storeOfAnotherUserInTheSameGroupIsUsed() throws IOException, InterruptedException {
+  void storeOfAnotherUserInTheSameGroupIsUsed() throws IOException {
     List<String> unprivileged = List.of("/usr/bin/setpriv", "--bounding-set=-fowner");
     assumeTrue(Files.isExecutable(Path.of(unprivileged.getFirst())), "requires setpriv");
     assumeTrue(Files.getOwner(temporary).getName().equals("root"), "requires root");
@@ -99,14 +99,9 @@ final class MvTransientStoreTest extends TransientStoreContract {
       Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxrwx---"));
       Files.setAttribute(path, "unix:uid", 61_001);
     }
-    ProcessBuilder command = writer().redirectError(ProcessBuilder.Redirect.INHERIT);
-    command.command().addAll(0, unprivileged);
 
-    Process writer = command.start();
-    try (BufferedReader lines = writer.inputReader()) {
-      assertThat(lines.readLine()).isEqualTo("tx0");
-    } finally {
-      writer.destroyForcibly().waitFor();
+    try (ChildProcess writer = ChildProcess.of(unprivileged).arguments(writer().command())) {
+      writer.start().awaitOutput("tx0");
     }
 
     assertThat(permissions(file())).isEqualTo("rwxrwx---");
@@ -132,18 +127,13 @@ final class MvTransientStoreTest extends TransientStoreContract {
   }
 
   @Test
-  void whatWasKeptIsCompleteAfterTheProcessWasKilled() throws IOException, InterruptedException {
-    Process writer = writer().redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    List<String> kept = new ArrayList<>();
-    try (BufferedReader lines = writer.inputReader()) {
-      while (kept.size() < 50) {
-        kept.add(lines.readLine());
-      }
-      // unlike the process itself, its handle leaves the stream open
-      writer.toHandle().destroyForcibly();
-      lines.lines().forEach(kept::add);
+  void whatWasKeptIsCompleteAfterTheProcessWasKilled() {
+    List<String> kept;
+    try (ChildProcess writer = writer().separateErrors().start()) {
+      writer.awaitOutput("tx49");
+      writer.kill();
+      kept = writer.output().lines().toList();
     }
-    writer.waitFor();
 
     try (TransientStore store = open(1L << 30)) {
       for (int i = 0; i < kept.size(); i++) {
@@ -155,27 +145,19 @@ final class MvTransientStoreTest extends TransientStoreContract {
     }
   }
 
-  private ProcessBuilder writer() {
-    return new ProcessBuilder(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-cp",
-        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-        EndlessWriter.class.getName(),
-        file().toString());
+  private ChildProcess writer() {
+    return ChildProcess.jvm(EndlessWriter.class).arguments(file().toString());
   }
 
   @Test
-  void otherProcessesAreKeptOutAfterASecondAttemptToOpenTheFileInThisOne() throws Exception {
+  void otherProcessesAreKeptOutAfterASecondAttemptToOpenTheFileInThisOne() {
     try (TransientStore _ = open(SPACE)) {
       assertCannotOpen("another node has it open");
 
-      Process other = writer().redirectError(ProcessBuilder.Redirect.DISCARD).start();
-      try (BufferedReader lines = other.inputReader()) {
-        assertThat(lines.readLine()).isNull();
-      } finally {
-        other.destroyForcibly();
-      }
-      assertThat(other.waitFor()).isEqualTo(1);
+      CommandResult other = writer().separateErrors().timeout(Duration.ofMinutes(1)).run();
+
+      assertThat(other.out()).isEmpty();
+      assertThat(other.exitCode()).isEqualTo(1);
     }
   }
 

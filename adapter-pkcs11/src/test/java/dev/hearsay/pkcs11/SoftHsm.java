@@ -3,11 +3,11 @@ package dev.hearsay.pkcs11;
 
 import com.sun.jna.Library;
 import com.sun.jna.Native;
+import dev.hearsay.fixtures.process.ChildProcess;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -15,10 +15,10 @@ import java.security.MessageDigest;
 import java.security.PublicKey;
 import java.security.cert.CertificateFactory;
 import java.security.interfaces.ECPublicKey;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -142,22 +142,11 @@ public final class SoftHsm {
   }
 
   private static void run(Path configuration, List<String> arguments) {
-    List<String> command = new ArrayList<>(List.of("softhsm2-util"));
-    command.addAll(arguments);
-    ProcessBuilder program = new ProcessBuilder(command).redirectErrorStream(true);
-    program.environment().put(VARIABLE, configuration.toString());
-    try {
-      Process process = program.start();
-      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      if (process.waitFor() != 0) {
-        throw new IllegalStateException("softhsm2-util: " + output);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted", e);
-    }
+    ChildProcess.of("softhsm2-util")
+        .arguments(arguments)
+        .environment(Map.of(VARIABLE, configuration.toString()))
+        .run()
+        .expectSuccess();
   }
 
   private static void delete(Path folder) {

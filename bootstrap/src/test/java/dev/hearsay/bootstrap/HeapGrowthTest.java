@@ -3,6 +3,7 @@ package dev.hearsay.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.fixtures.process.ChildProcess;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;

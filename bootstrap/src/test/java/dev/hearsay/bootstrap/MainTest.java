@@ -4,7 +4,8 @@ package dev.hearsay.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.bootstrap.plugin.PluginJar;
+import dev.hearsay.fixtures.process.ChildProcess;
+import dev.hearsay.fixtures.process.CommandResult;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,7 +46,7 @@ class MainTest {
       Objects.requireNonNull(main).transferTo(entries);
     }
 
-    String classPath = jar + File.pathSeparator + PluginJar.programClassPath();
+    String classPath = jar + File.pathSeparator + ChildProcess.CLASS_PATH;
     CommandResult result =
         ChildProcess.jvm("-cp", classPath, Main.class.getName(), "--version").run();
 

@@ -5,9 +5,8 @@ package dev.hearsay.bootstrap.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import dev.hearsay.fixtures.process.ChildProcess;
+import dev.hearsay.fixtures.process.CommandResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -28,12 +27,12 @@ class AddressSectionTest {
       """;
 
   @Test
-  void firstAddressIsThatOfTheNetworkCardAndNotOfAContainerEngine() throws Exception {
+  void firstAddressIsThatOfTheNetworkCardAndNotOfAContainerEngine() {
     assumeTrue(run(INTERFACES).exitCode() == 0, "this user may not create network interfaces");
 
-    Output found = run(INTERFACES + "exec \"$@\"");
+    CommandResult found = run(INTERFACES + "exec \"$@\"");
 
-    assertThat(found.text()).isEqualTo("[192.0.2.7, 192.0.2.8, 172.17.0.1]");
+    assertThat(found.out()).isEqualTo("[192.0.2.7, 192.0.2.8, 172.17.0.1]");
   }
 
   /** The program in the namespace. */
@@ -45,25 +44,10 @@ class AddressSectionTest {
     }
   }
 
-  private record Output(int exitCode, String text) {}
-
-  private static Output run(String script) throws IOException, InterruptedException {
-    Process process =
-        new ProcessBuilder(
-                "unshare",
-                "--map-root-user",
-                "--net",
-                "sh",
-                "-ec",
-                script,
-                "sh",
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName())
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return new Output(process.waitFor(), text);
+  private static CommandResult run(String script) {
+    return ChildProcess.of("unshare", "--map-root-user", "--net", "sh", "-ec", script, "sh")
+        .arguments(ChildProcess.jvm(Main.class).command())
+        .separateErrors()
+        .run();
   }
 }

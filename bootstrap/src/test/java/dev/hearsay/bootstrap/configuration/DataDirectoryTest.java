@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.bootstrap.node.NodeFolder;
 import dev.hearsay.fixtures.LogCapture;
+import dev.hearsay.fixtures.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -169,10 +170,10 @@ class DataDirectoryTest {
   @Test
   @EnabledOnOs(OS.LINUX)
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-  void pipeInPlaceOfTheOwnerFileCountsAsNone() throws IOException, InterruptedException {
+  void pipeInPlaceOfTheOwnerFileCountsAsNone() throws IOException {
     Path owner = stored(7051, "").resolve("owner");
     Files.delete(owner);
-    assertThat(new ProcessBuilder("mkfifo", owner.toString()).start().waitFor()).isZero();
+    ChildProcess.of("mkfifo", owner.toString()).run().expectSuccess();
 
     assertThat(start(one, 7051)).isEqualTo(owner.getParent());
   }

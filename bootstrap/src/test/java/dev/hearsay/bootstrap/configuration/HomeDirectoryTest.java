@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.cli.support.HomeDirectory;
+import dev.hearsay.fixtures.process.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,8 +105,7 @@ class HomeDirectoryTest {
     String prefix = "~/" + realHome.toRealPath().relativize(base.toRealPath()) + "/";
 
     CommandResult result =
-        CommandResult.of(
-            Stream.of(command.split(" ")).map(word -> word.replace("~/", prefix)).toList());
+        Cli.run(Stream.of(command.split(" ")).map(word -> word.replace("~/", prefix)).toList());
 
     assertThat(result.exitCode()).as(result.text()).isZero();
   }

@@ -5,7 +5,7 @@ package dev.hearsay.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
 import dev.hearsay.bootstrap.wiring.ListenerModule;
@@ -17,6 +17,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.fixtures.LogCapture;
+import dev.hearsay.fixtures.process.CommandResult;
 import dev.hearsay.ledger.ChannelFile;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -122,7 +123,7 @@ abstract class NodeFixture {
   /** Runs {@code hearsay node}, which must exit with code 2 and one line, and returns that line. */
   String startupError(String... options) {
     CommandResult result =
-        CommandResult.of(
+        Cli.run(
             Stream.concat(Stream.of("node", "--config", config()), Stream.of(options)).toList());
 
     assertThat(result.exitCode()).as(result.err()).isEqualTo(2);
@@ -132,7 +133,7 @@ abstract class NodeFixture {
 
   /** Runs {@code hearsay publish} against a node. */
   CommandResult publish(Endpoint admin, int blocks) {
-    return CommandResult.of(
+    return Cli.run(
         "publish",
         "--channel=" + CHANNEL,
         "--orderer=" + folder.ordererOrganization(),

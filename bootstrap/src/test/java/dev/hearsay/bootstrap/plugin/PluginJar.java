@@ -3,6 +3,7 @@ package dev.hearsay.bootstrap.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.fixtures.process.ChildProcess;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.StringWriter;
@@ -80,7 +81,7 @@ public final class PluginJar {
     StringWriter errors = new StringWriter();
     try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
       List<String> options =
-          List.of("-proc:none", "-d", classes.toString(), "-classpath", programClassPath());
+          List.of("-proc:none", "-d", classes.toString(), "-classpath", ChildProcess.CLASS_PATH);
       boolean compiled =
           compiler
               .getTask(
@@ -88,11 +89,6 @@ public final class PluginJar {
               .call();
       assertThat(compiled).as("%s", errors).isTrue();
     }
-  }
-
-  /** The class path of this program. */
-  public static String programClassPath() {
-    return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
   }
 
   private static List<Path> filesIn(Path folder) throws IOException {

@@ -4,6 +4,7 @@ package dev.hearsay.application.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.fixtures.process.ChildProcess;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -52,17 +53,7 @@ class SharedFileTest {
       assertInUse(path());
       assertInUse(link);
 
-      Process other =
-          new ProcessBuilder(
-                  Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                  "-cp",
-                  System.getProperty(
-                      "surefire.test.class.path", System.getProperty("java.class.path")),
-                  OtherProcess.class.getName(),
-                  path().toString())
-              .inheritIO()
-              .start();
-      assertThat(other.waitFor()).isZero();
+      ChildProcess.jvm(OtherProcess.class).arguments(path().toString()).run().expectSuccess();
     }
   }
 

@@ -4,6 +4,7 @@ package dev.hearsay.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.fixtures.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ package dev.hearsay.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.node.NodeFolder;
+import dev.hearsay.fixtures.process.ChildProcess;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -31,6 +31,7 @@ import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SecurityAdvisor;
+import dev.hearsay.fixtures.process.CommandResult;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
 import dev.hearsay.testkit.crypto.KeylessCrypto;
 import dev.hearsay.testkit.memory.Delivery;
@@ -109,7 +110,7 @@ class ResultJsonTest {
   private static Map<String, Object> result(String... command) throws IOException {
     List<String> words = new ArrayList<>(List.of(command));
     words.addAll(List.of("--json", "-"));
-    CommandResult result = CommandResult.of(words);
+    CommandResult result = Cli.run(words);
     assertThat(result.exitCode()).as("%s: %s", words, result.err()).isLessThan(2);
     return JSON.std.mapFrom(result.out());
   }

@@ -6,14 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import java.io.BufferedReader;
+import dev.hearsay.fixtures.process.ChildProcess;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,7 +46,7 @@ public final class Chromium implements AutoCloseable {
   private static final Map<String, Integer> KEY_CODES =
       Map.of("Tab", 9, "Enter", 13, "Escape", 27, "ArrowLeft", 37, "ArrowRight", 39);
 
-  private final Process process;
+  private final ChildProcess process;
   private final Path profile;
   private final HttpClient client = HttpClient.newHttpClient();
   private final Connection connection = new Connection();
@@ -71,7 +70,7 @@ public final class Chromium implements AutoCloseable {
   public Chromium() throws IOException {
     profile = Files.createTempDirectory("chromium");
     process =
-        new ProcessBuilder(
+        ChildProcess.of(
                 program().orElseThrow().toString(),
                 "--headless=new",
                 "--no-sandbox",
@@ -86,7 +85,6 @@ public final class Chromium implements AutoCloseable {
                 "--remote-debugging-port=0",
                 "--user-data-dir=" + profile,
                 "about:blank")
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .start();
     socket = client.newWebSocketBuilder().buildAsync(debuggingAddress(), connection).join();
     Object target = call("Target.createTarget", Map.of("url", "about:blank")).get("targetId");
@@ -100,16 +98,12 @@ public final class Chromium implements AutoCloseable {
     resize(1280, 800);
   }
 
-  /** The browser says it on its error output, which is then read to its end. */
-  private URI debuggingAddress() throws IOException {
-    BufferedReader output = process.errorReader(StandardCharsets.UTF_8);
-    for (String line = output.readLine(); line != null; line = output.readLine()) {
-      if (line.startsWith(ADDRESS)) {
-        Thread.ofVirtual().start(() -> output.lines().forEach(ignored -> {}));
-        return URI.create(line.substring(ADDRESS.length()));
-      }
-    }
-    throw new IOException("Chromium has ended: " + process.onExit().join().exitValue());
+  /** Waits until the browser has printed its address. */
+  private URI debuggingAddress() {
+    process.awaitOutput(ADDRESS);
+    String line =
+        process.output().lines().filter(each -> each.startsWith(ADDRESS)).findFirst().orElseThrow();
+    return URI.create(line.substring(ADDRESS.length()));
   }
 
   // ---- the protocol
@@ -307,7 +301,9 @@ public final class Chromium implements AutoCloseable {
   @Override
   public void close() throws IOException {
     call("Browser.close", Map.of());
-    process.onExit().join();
+    try (process) {
+      process.awaitExit();
+    }
     // HttpClient.close() can wait forever for a WebSocket that the browser did not close.
     socket.abort();
     client.shutdownNow();

@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.containers;
 
-import dev.hearsay.bootstrap.ChildProcess;
+import dev.hearsay.fixtures.process.ChildProcess;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;

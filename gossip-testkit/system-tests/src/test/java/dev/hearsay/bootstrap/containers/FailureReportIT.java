@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.api.DockerClient;
-import dev.hearsay.bootstrap.ChildProcess;
+import dev.hearsay.fixtures.process.ChildProcess;
 import dev.hearsay.testkit.containers.HearsayImage;
 import dev.hearsay.testkit.containers.HearsayNetwork;
 import dev.hearsay.testkit.containers.HearsayNetworkPlan;

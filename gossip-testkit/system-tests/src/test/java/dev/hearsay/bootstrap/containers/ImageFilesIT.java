@@ -4,8 +4,8 @@ package dev.hearsay.bootstrap.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.Repository;
+import dev.hearsay.fixtures.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

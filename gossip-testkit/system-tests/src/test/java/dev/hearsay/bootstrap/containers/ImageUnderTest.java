@@ -2,8 +2,8 @@
 
 package dev.hearsay.bootstrap.containers;
 
-import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.Repository;
+import dev.hearsay.fixtures.process.ChildProcess;
 import java.time.Duration;
 
 /**

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.testkit.containers.HearsayContainer;
 import dev.hearsay.testkit.containers.HearsayNetwork;
@@ -68,9 +68,7 @@ final class NodeContainerIT {
         .filteredOn(line -> line.contains(" hearsay.node - channel"))
         .doesNotHaveDuplicates();
     // the ports of the restarted container are known
-    assertThat(
-            CommandResult.of("status", "--admin", node.getHost() + ":" + node.getMappedPort(9444))
-                .text())
+    assertThat(Cli.run("status", "--admin", node.getHost() + ":" + node.getMappedPort(9444)).text())
         .startsWith("peer0.org1 (");
   }
 
@@ -129,7 +127,7 @@ final class NodeContainerIT {
   void nodeJoinsASecondChannel(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("other.block");
     Path keys = network.material().folder();
-    CommandResult.of(
+    Cli.run(
         "channel",
         "create",
         "--channel=other",

@@ -7,7 +7,7 @@ import static dev.hearsay.bootstrap.fuzz.Protobufs.field;
 import static dev.hearsay.bootstrap.fuzz.Protobufs.repeat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
@@ -32,7 +32,7 @@ class ExampleCryptoAllocationTest {
   static void generateKeys(@TempDir Path folder) {
     Path keys = folder.resolve("keys");
     var _ =
-        CommandResult.of(
+        Cli.run(
             "crypto",
             "generate",
             "--out",

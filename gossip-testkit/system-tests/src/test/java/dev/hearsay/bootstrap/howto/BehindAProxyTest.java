@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.inject.Module;
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.lab.BcCryptoSource;
 import dev.hearsay.bootstrap.lab.LinkSource;
@@ -16,6 +15,7 @@ import dev.hearsay.bootstrap.plugin.PluginContext;
 import dev.hearsay.bootstrap.wiring.TransportAdapterModule;
 import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.fixtures.SampleNetwork;
+import dev.hearsay.fixtures.process.ChildProcess;
 import dev.hearsay.testkit.lab.network.LocalNetwork;
 import dev.hearsay.testkit.lab.network.NetworkPlan;
 import dev.hearsay.testkit.lab.network.NodeSlot;

@@ -5,9 +5,9 @@ package dev.hearsay.bootstrap.howto;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.THROWABLE;
 
-import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.Repository;
 import dev.hearsay.bootstrap.howto.HowToPage.Excerpt;
+import dev.hearsay.fixtures.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

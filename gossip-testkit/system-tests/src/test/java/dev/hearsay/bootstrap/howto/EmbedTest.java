@@ -10,11 +10,12 @@ import com.google.inject.Provides;
 import com.google.inject.Singleton;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
 import dev.hearsay.bootstrap.embed.LedgerBlock;
 import dev.hearsay.bootstrap.embed.NodeBuilder;
 import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.fixtures.process.CommandResult;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
 import io.grpc.Server;
 import io.grpc.TlsServerCredentials;
@@ -55,7 +56,7 @@ class EmbedTest {
               .skip(1)
               .map(word -> word.replaceFirst("^(keys|mychannel\\.block)", temporary + "/$1"))
               .toArray(String[]::new);
-      CommandResult result = CommandResult.of(arguments);
+      CommandResult result = Cli.run(arguments);
       assertThat(result.exitCode()).as("%s: %s", words, result.text()).isZero();
     }
   }

@@ -5,7 +5,7 @@ package dev.hearsay.bootstrap.howto;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.tools.attach.VirtualMachine;
-import dev.hearsay.bootstrap.ChildProcess;
+import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.Repository;
 import dev.hearsay.bootstrap.plugin.PluginJar;
 import dev.hearsay.crypto.SignatureAlgorithmProvider;
@@ -14,6 +14,7 @@ import dev.hearsay.domain.provider.MetricsProvider;
 import dev.hearsay.domain.provider.TransportProvider;
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.fixtures.SampleNetwork;
+import dev.hearsay.fixtures.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ class OwnPluginsTest {
   @TempDir private Path temporary;
 
   private static ChildProcess hearsay(Path jar, String arguments) {
-    return ChildProcess.hearsay(arguments.split(" "))
+    return Cli.process(arguments.split(" "))
         .environment(Map.of("HEARSAY_CLASSPATH", jar.toString()));
   }
 

@@ -4,7 +4,8 @@ package dev.hearsay.bootstrap.howto;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
+import dev.hearsay.fixtures.process.CommandResult;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,7 @@ class SwapAnAdapterTest {
   @ParameterizedTest
   @MethodSource("commands")
   void aCommandSucceeds(List<String> words) {
-    CommandResult result = CommandResult.of(argumentsWithTestFolder(words));
+    CommandResult result = Cli.run(argumentsWithTestFolder(words));
 
     assertThat(result.exitCode()).as("%s: %s", words, result.text()).isZero();
   }

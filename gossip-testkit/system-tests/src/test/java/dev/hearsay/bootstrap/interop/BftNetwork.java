@@ -7,11 +7,11 @@ import static java.util.Comparator.comparingInt;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.fixtures.process.ChildProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

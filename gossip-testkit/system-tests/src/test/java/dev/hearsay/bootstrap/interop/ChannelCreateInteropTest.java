@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.interop;
 
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.domain.id.ChannelId;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ class ChannelCreateInteropTest {
       "--orderer", network.orderer().endpoint().text(),
       "--out", block.toString()
     };
-    CommandResult.of(arguments).expectSuccess();
+    Cli.run(arguments).expectSuccess();
   }
 
   private static String folderOf(Organization organization) {

@@ -5,10 +5,11 @@ package dev.hearsay.bootstrap.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.cli.doctor.TlsProxy;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.fixtures.process.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ import java.util.Set;
 class DoctorInteropTest {
 
   private static CommandResult examine(FabricNetwork network, Path configuration) {
-    return CommandResult.of(
+    return Cli.run(
         "doctor",
         "--config",
         configuration.toString(),

@@ -4,13 +4,13 @@ package dev.hearsay.bootstrap.interop;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.bootstrap.ChildProcess;
-import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.fixtures.process.ChildProcess;
+import dev.hearsay.fixtures.process.CommandResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

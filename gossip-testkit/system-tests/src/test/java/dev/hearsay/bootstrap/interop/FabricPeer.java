@@ -4,8 +4,6 @@ package dev.hearsay.bootstrap.interop;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.bootstrap.ChildProcess;
-import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.interop.ServiceDiscovery.Found;
 import dev.hearsay.bootstrap.it.SigningPeer;
@@ -14,6 +12,8 @@ import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.fixtures.process.ChildProcess;
+import dev.hearsay.fixtures.process.CommandResult;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

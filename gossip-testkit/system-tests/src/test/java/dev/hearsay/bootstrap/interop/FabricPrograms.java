@@ -2,9 +2,9 @@
 
 package dev.hearsay.bootstrap.interop;
 
-import dev.hearsay.bootstrap.ChildProcess;
-import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.fixtures.process.ChildProcess;
+import dev.hearsay.fixtures.process.CommandResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,7 +5,7 @@ package dev.hearsay.bootstrap.interop;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.bootstrap.ChildProcess;
+import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.node.NodeProcess;
 import dev.hearsay.bootstrap.node.StartedNode;
@@ -21,6 +21,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.routing.PushSettings;
+import dev.hearsay.fixtures.process.ChildProcess;
 import dev.hearsay.testkit.memory.RecordingMetrics;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -179,7 +180,7 @@ final class HearsayPeer implements AutoCloseable {
 
   /** The same node as a process of its own. Do not start both at the same time. */
   ChildProcess process() {
-    return process(ChildProcess.hearsay())
+    return process(Cli.process())
         .arguments("--channel", channel, "--block-log", blockLog().toString());
   }
 

@@ -5,9 +5,10 @@ package dev.hearsay.bootstrap.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.bootstrap.ChildProcess;
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
+import dev.hearsay.fixtures.process.ChildProcess;
+import dev.hearsay.fixtures.process.CommandResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,7 +25,7 @@ class JoinAndLeaveInteropTest {
     String channel = FabricNetwork.CHANNEL.toString();
     try (HearsayPeer node =
             HearsayPeer.in(network, Role.STATIC_LEADER, List.of(network.peer(1, 0).endpoint()));
-        ChildProcess process = node.process(ChildProcess.hearsay())) {
+        ChildProcess process = node.process(Cli.process())) {
       network.addBlocks(3);
       start(process, node);
       assertThat(run(node, "channel", "join", genesis).out()).contains(channel + ": joined");
@@ -68,7 +69,7 @@ class JoinAndLeaveInteropTest {
   }
 
   private static CommandResult run(HearsayPeer node, String... command) {
-    return CommandResult.of(
+    return Cli.run(
         Stream.concat(Stream.of(command), Stream.of("--admin", node.admin().text())).toList());
   }
 }

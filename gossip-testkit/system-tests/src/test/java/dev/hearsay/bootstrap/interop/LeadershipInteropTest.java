@@ -5,10 +5,10 @@ package dev.hearsay.bootstrap.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.fixtures.process.ChildProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ package dev.hearsay.bootstrap.interop;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.bootstrap.ChildProcess;
+import dev.hearsay.fixtures.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ package dev.hearsay.bootstrap.interop;
 
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.Main;
+import dev.hearsay.fixtures.process.ChildProcess;
 import java.nio.file.Path;
 
 /**

@@ -6,9 +6,9 @@ import static dev.hearsay.bootstrap.interop.FabricNetwork.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminException;
+import dev.hearsay.fixtures.process.ChildProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -4,7 +4,7 @@ package dev.hearsay.bootstrap.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.wire.http.AdminProof;
 import java.io.IOException;
@@ -59,7 +59,7 @@ class AdminAccessTest {
   private String askAt(String host, String... args) {
     List<String> all = new ArrayList<>(List.of(args));
     all.add("--admin=" + host + ":" + port);
-    return CommandResult.of(all).text();
+    return Cli.run(all).text();
   }
 
   private String[] publish() {

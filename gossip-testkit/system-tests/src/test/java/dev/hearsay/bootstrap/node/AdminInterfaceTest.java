@@ -5,7 +5,7 @@ package dev.hearsay.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.domain.id.Endpoint;
@@ -73,7 +73,7 @@ class AdminInterfaceTest {
   private static String hearsay(String command, String... args) {
     List<String> all = new ArrayList<>(List.of(command, "--admin", admin.text()));
     all.addAll(List.of(args));
-    return CommandResult.of(all).text();
+    return Cli.run(all).text();
   }
 
   @Test

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.compatibility.Promises;
 import dev.hearsay.crypto.block.BlockMaker;
@@ -163,7 +163,7 @@ class ChannelStatusTest extends NodeFixture {
     String ask(String command, String... options) {
       List<String> words = new ArrayList<>(List.of(command, "--admin", admin));
       words.addAll(List.of(options));
-      return CommandResult.of(words).text();
+      return Cli.run(words).text();
     }
 
     String channels() {

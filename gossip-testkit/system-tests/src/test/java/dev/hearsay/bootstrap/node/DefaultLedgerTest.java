@@ -5,11 +5,11 @@ package dev.hearsay.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.bootstrap.ChildProcess;
-import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.fixtures.LogCapture;
+import dev.hearsay.fixtures.process.ChildProcess;
+import dev.hearsay.fixtures.process.CommandResult;
 import dev.hearsay.ledger.ChannelFile;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,13 +5,13 @@ package dev.hearsay.bootstrap.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.wiring.ListenerModule;
 import dev.hearsay.cli.node.NodeCommand;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.fixtures.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -6,8 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.service.Await;
-import dev.hearsay.bootstrap.ChildProcess;
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HardwareModule;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
@@ -18,6 +17,8 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.fixtures.LogCapture;
+import dev.hearsay.fixtures.process.ChildProcess;
+import dev.hearsay.fixtures.process.CommandResult;
 import dev.hearsay.pkcs11.SoftHsm;
 import dev.hearsay.pkcs11.TokenKey;
 import dev.hearsay.pkcs11.TokenSettings;
@@ -189,7 +190,7 @@ class HsmKeysTest extends NodeFixture {
     String configuration = config();
     SoftHsm.setConnected(false);
     try {
-      CommandResult result = CommandResult.of(command, "--config", configuration);
+      CommandResult result = Cli.run(command, "--config", configuration);
 
       assertThat(result.exitCode()).isEqualTo(1);
       assertThat(result.err().lines())
@@ -210,7 +211,7 @@ class HsmKeysTest extends NodeFixture {
     Path pipe = temporary.resolve("softhsm2.conf");
     ChildProcess.of("mkfifo", pipe.toString()).run().expectSuccess();
     try (ChildProcess node =
-            ChildProcess.hearsay("node", "--config", config())
+            Cli.process("node", "--config", config())
                 .environment(Map.of("SOFTHSM2_CONF", pipe.toString()))
                 .start();
         OutputStream ignored = openOnceItIsRead(pipe)) {
@@ -260,7 +261,7 @@ class HsmKeysTest extends NodeFixture {
     SoftHsm.moveKey(folder.peer(0).mspFolder());
     String channel = folder.channel("mychannel", folder.firstOrgInChannel());
 
-    CommandResult result = CommandResult.of("doctor", "--config", config(), "--channel", channel);
+    CommandResult result = Cli.run("doctor", "--config", config(), "--channel", channel);
 
     assertThat(result.text()).contains("peer0.org1 of Org1MSP").doesNotContain(SoftHsm.PIN);
   }

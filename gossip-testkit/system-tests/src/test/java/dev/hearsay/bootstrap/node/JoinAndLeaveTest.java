@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.service.Await;
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.configuration.DataDirectory;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
@@ -19,6 +19,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
+import dev.hearsay.fixtures.process.CommandResult;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.testkit.memory.RecordingMetrics;
 import dev.hearsay.wire.common.ConfigGroup;
@@ -48,8 +49,7 @@ class JoinAndLeaveTest extends NodeFixture {
   }
 
   private CommandResult run(String... command) {
-    return CommandResult.of(
-        Stream.concat(Stream.of(command), Stream.of("--admin", admin.text())).toList());
+    return Cli.run(Stream.concat(Stream.of(command), Stream.of("--admin", admin.text())).toList());
   }
 
   private CommandResult join(Path file) {
@@ -397,7 +397,7 @@ class JoinAndLeaveTest extends NodeFixture {
   void fileAsChannelDirectoryIsAConfigurationError() {
     folder.with("hearsay.channelDirectory", "mychannel.block");
 
-    assertRefused(CommandResult.of("check", "--config", config()), 2, "a file, not a directory");
+    assertRefused(Cli.run("check", "--config", config()), 2, "a file, not a directory");
   }
 
   @Test
@@ -425,12 +425,10 @@ class JoinAndLeaveTest extends NodeFixture {
       join(genesis.file());
       leave("gone");
 
-      assertThat(
-              CommandResult.of("check", "--config", config, "--channel", folder.channel("gone"))
-                  .out())
+      assertThat(Cli.run("check", "--config", config, "--channel", folder.channel("gone")).out())
           .contains("mychannel, from block 0", "listed, from block 0")
           .doesNotContain("gone, from");
-      assertThat(CommandResult.of("doctor", "--config", config).out())
+      assertThat(Cli.run("doctor", "--config", config).out())
           .contains("join-block-unusable", "README: contains text");
     }
   }

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hearsay.application.log.EventLog;
-import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.Repository;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
@@ -18,6 +17,7 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.fixtures.LogCapture;
+import dev.hearsay.fixtures.process.ChildProcess;
 import dev.hearsay.grpc.TestOrderer;
 import java.io.File;
 import java.io.IOException;

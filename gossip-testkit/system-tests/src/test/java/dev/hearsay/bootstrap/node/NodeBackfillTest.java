@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
@@ -62,7 +62,7 @@ class NodeBackfillTest extends NodeFixture {
   }
 
   private String channels() {
-    return CommandResult.of(List.of("channels", "--admin", admin.text())).out();
+    return Cli.run(List.of("channels", "--admin", admin.text())).out();
   }
 
   private void awaitChannels(String sentence) {

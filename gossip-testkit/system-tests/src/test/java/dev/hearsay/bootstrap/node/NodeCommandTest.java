@@ -6,10 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.hearsay.bootstrap.ChildProcess;
+import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.fixtures.LogCapture;
+import dev.hearsay.fixtures.process.ChildProcess;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -154,7 +155,7 @@ class NodeCommandTest extends NodeFixture {
     byte[] content = Files.readAllBytes(config);
     Files.delete(config);
     ChildProcess.of("mkfifo", config.toString()).run().expectSuccess();
-    try (ChildProcess node = ChildProcess.hearsay("node", "--config", config.toString()).start()) {
+    try (ChildProcess node = Cli.process("node", "--config", config.toString()).start()) {
       try (OutputStream pipe = Files.newOutputStream(config, StandardOpenOption.WRITE)) {
         node.terminate();
         pipe.write(content);
@@ -206,7 +207,7 @@ class NodeCommandTest extends NodeFixture {
   }
 
   private ChildProcess program() {
-    return ChildProcess.hearsay("node", "--config", config());
+    return Cli.process("node", "--config", config());
   }
 
   private static void assertExitsWithZero(ChildProcess node) {

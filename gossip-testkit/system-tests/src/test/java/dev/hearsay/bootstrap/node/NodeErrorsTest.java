@@ -4,7 +4,8 @@ package dev.hearsay.bootstrap.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
+import dev.hearsay.fixtures.process.CommandResult;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -22,7 +23,7 @@ class NodeErrorsTest extends NodeFixture {
 
   @Test
   void missingOptionIsReported() {
-    CommandResult result = CommandResult.of("node");
+    CommandResult result = Cli.run("node");
 
     assertThat(result.exitCode()).isEqualTo(2);
     assertThat(result.err().lines().toList()).singleElement().asString().contains("--config");

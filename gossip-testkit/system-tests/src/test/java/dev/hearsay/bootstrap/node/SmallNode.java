@@ -2,12 +2,12 @@
 
 package dev.hearsay.bootstrap.node;
 
-import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.Main;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.fixtures.process.ChildProcess;
 
 /** A node in a process of its own with a 64 MB heap. It exits if the heap ever runs out. */
 public final class SmallNode implements AutoCloseable {

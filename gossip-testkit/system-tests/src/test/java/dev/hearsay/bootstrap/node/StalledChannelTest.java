@@ -9,7 +9,7 @@ import com.google.inject.Module;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.LedgerStore;
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
 import dev.hearsay.cli.node.NodeOptions;
@@ -162,7 +162,7 @@ class StalledChannelTest {
     private void publish(String address, String size) {
       String orderer = folder.ordererOrganization().toString();
       var ignored =
-          CommandResult.of(
+          Cli.run(
               "publish",
               "--admin=" + address,
               "--channel=mychannel",
@@ -263,8 +263,7 @@ class StalledChannelTest {
     HttpResponse<String> readiness = network.get("/readyz");
     assertThat(readiness.statusCode()).isEqualTo(SERVICE_UNAVAILABLE);
     assertThat(readiness.body()).contains(report, explanation);
-    assertThat(CommandResult.of("channels", "--admin", network.admin).out())
-        .contains(report, explanation);
+    assertThat(Cli.run("channels", "--admin", network.admin).out()).contains(report, explanation);
     assertThat(log.lines()).anyMatch(line -> line.contains(report) && line.contains(explanation));
     assertThat(network.get("/healthz").statusCode()).as("a restart would not help").isEqualTo(200);
     if (cause != Cause.JOIN_BLOCK_UNUSABLE) {

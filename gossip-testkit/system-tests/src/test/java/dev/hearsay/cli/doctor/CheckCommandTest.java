@@ -5,14 +5,15 @@ package dev.hearsay.cli.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.hearsay.bootstrap.ChildProcess;
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.Main;
 import dev.hearsay.bootstrap.node.NodeFolder;
 import dev.hearsay.crypto.block.BlockHashes;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.fixtures.process.ChildProcess;
+import dev.hearsay.fixtures.process.CommandResult;
 import dev.hearsay.wire.common.Block;
 import dev.hearsay.wire.common.BlockData;
 import dev.hearsay.wire.common.BlockHeader;
@@ -44,7 +45,7 @@ class CheckCommandTest {
     List<String> arguments =
         new ArrayList<>(List.of(command, "--config", folder.write("core.yaml").toString()));
     arguments.addAll(List.of(options));
-    return CommandResult.of(arguments);
+    return Cli.run(arguments);
   }
 
   private void assertSameErrorAsNode(String expected, String... options) {

@@ -4,7 +4,7 @@ package dev.hearsay.cli.generate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -13,6 +13,7 @@ import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.fixtures.SampleNetwork;
+import dev.hearsay.fixtures.process.CommandResult;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.wire.config.ConfigBlocks;
 import java.io.IOException;
@@ -55,7 +56,7 @@ class ChannelCreateCommandTest {
     List<String> args = new ArrayList<>(List.of("crypto", "generate", "--out=" + out));
     args.addAll(List.of("--org=Org1MSP:1", "--org=Org2MSP:1", "--orderer-org=OrdererMSP"));
     args.addAll(List.of("--algorithm=" + algorithm, "--if-missing"));
-    succeeded(CommandResult.of(args));
+    succeeded(Cli.run(args));
     return out;
   }
 
@@ -63,7 +64,7 @@ class ChannelCreateCommandTest {
     List<String> args = new ArrayList<>(List.of("channel", "create", "--channel=mychannel"));
     args.add("--out=" + folder.resolve(file));
     args.addAll(List.of(options));
-    return CommandResult.of(args);
+    return Cli.run(args);
   }
 
   /** Creates a channel with Org1 and the orderer of a generated network. */
@@ -87,8 +88,7 @@ class ChannelCreateCommandTest {
         """
             .formatted("127.0.0.1:" + TestPorts.next(), crypto);
     Path config = Files.writeString(keys.resolve("core.yaml"), yaml);
-    return CommandResult.of(
-        "doctor", "--config=" + config, "--channel=mychannel=" + folder.resolve(file));
+    return Cli.run("doctor", "--config=" + config, "--channel=mychannel=" + folder.resolve(file));
   }
 
   private static ChannelFile read(String file) {
@@ -261,8 +261,7 @@ class ChannelCreateCommandTest {
         "--orderer-org OrdererMSP=nowhere: directory 'nowhere' does not exist");
     String longName = "--channel=" + "c".repeat(250);
     assertError(
-        CommandResult.of(
-            "channel", "create", longName, org1, orderer, "--out=" + folder.resolve("a")),
+        Cli.run("channel", "create", longName, org1, orderer, "--out=" + folder.resolve("a")),
         "the channel name is too long: it has 250 characters, and the limit is 249");
     assertError(create("a", "--org=Org1MSP=" + folder, orderer), "cacerts");
     assertThat(folder.resolve("a")).doesNotExist();

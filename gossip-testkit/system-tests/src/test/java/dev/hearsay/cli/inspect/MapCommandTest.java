@@ -4,12 +4,13 @@ package dev.hearsay.cli.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
+import dev.hearsay.fixtures.process.CommandResult;
 import org.junit.jupiter.api.Test;
 
 class MapCommandTest {
   private static void assertRejected(String message, String... args) {
-    CommandResult result = CommandResult.of(args);
+    CommandResult result = Cli.run(args);
 
     assertThat(result.err()).startsWith("hearsay: " + message).hasLineCount(1);
     assertThat(result.exitCode()).isEqualTo(2);

@@ -5,7 +5,8 @@ package dev.hearsay.testkit.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
+import dev.hearsay.fixtures.process.CommandResult;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,14 +34,14 @@ public final class LabCommand {
   }
 
   public CommandResult run(String... options) {
-    return CommandResult.of(with(options));
+    return Cli.run(with(options));
   }
 
   /** Runs the command, which must succeed, and returns its JSON result. */
   public Map<String, Object> result(String... options) throws IOException {
     List<String> all = with(options);
     all.add("--json=-");
-    return JSON.std.mapFrom(CommandResult.of(all).expectSuccess());
+    return JSON.std.mapFrom(Cli.run(all).expectSuccess());
   }
 
   /** Runs the command, which must exit with 2 before it starts, and returns its one-line error. */

@@ -5,10 +5,8 @@ package dev.hearsay.testkit.lab.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
+import dev.hearsay.fixtures.process.ChildProcess;
 import java.lang.ref.Reference;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -34,22 +32,16 @@ class HeapMonitorTest {
   }
 
   @Test
-  void measuresReachableObjects() throws IOException, InterruptedException {
+  void measuresReachableObjects() {
     // a JVM of its own: what other tests leave behind would be freed during the measurement
-    Process measurement =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-cp",
-                System.getProperty("java.class.path"),
-                GrowthOfAnArray.class.getName())
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
     String growth =
-        new String(measurement.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        ChildProcess.of(ChildProcess.JAVA, "-Xmx256m", "-cp", ChildProcess.CLASS_PATH)
+            .arguments(GrowthOfAnArray.class.getName())
+            .separateErrors()
+            .run()
+            .expectSuccess();
 
-    assertThat(measurement.waitFor()).isZero();
-    assertThat(Long.parseLong(growth)).isBetween(63L * MIB, 66L * MIB);
+    assertThat(Long.parseLong(growth.strip())).isBetween(63L * MIB, 66L * MIB);
   }
 
   /** Prints by how much the heap grows for an array of 64 MiB. */

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.fixtures.process.CommandResult;
 import dev.hearsay.testkit.lab.LabCommand;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,8 +5,8 @@ package dev.hearsay.testkit.lab.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.bootstrap.TestPorts;
+import dev.hearsay.fixtures.process.CommandResult;
 import dev.hearsay.testkit.lab.LabCommand;
 import java.io.IOException;
 import java.net.InetAddress;

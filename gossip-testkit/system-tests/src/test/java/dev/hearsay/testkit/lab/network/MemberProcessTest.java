@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.bootstrap.ChildProcess;
 import dev.hearsay.bootstrap.lab.Lab;
+import dev.hearsay.fixtures.process.ChildProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,8 +5,8 @@ package dev.hearsay.testkit.lab.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import dev.hearsay.bootstrap.ChildProcess;
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
+import dev.hearsay.fixtures.process.CommandResult;
 import dev.hearsay.testkit.lab.LabCommand;
 import dev.hearsay.testkit.scenario.InteractiveNetwork;
 import dev.hearsay.testkit.scenario.Script;
@@ -75,8 +75,7 @@ class SimulateCommandTest {
     String script = "seed=7&3s=publish:org1-peer3&3.5s=stop:org1-peer1";
 
     CommandResult run =
-        CommandResult.of(
-            "simulate", "--script", script, "--duration", "4s", "--map", "--json", "-");
+        Cli.run("simulate", "--script", script, "--duration", "4s", "--map", "--json", "-");
 
     InteractiveNetwork page = new InteractiveNetwork(Script.parse(script), new ProtobufCodec());
     page.start();
@@ -96,10 +95,9 @@ class SimulateCommandTest {
   void sameSeedGivesTheSameTraceInAnotherProcess() throws Exception {
     List<String> arguments = simulate.with("--seed", "5", "--faults", "all", "--json", "-");
 
-    CommandResult other = ChildProcess.hearsay().arguments(arguments).separateErrors().run();
+    CommandResult other = Cli.process().arguments(arguments).separateErrors().run();
 
-    assertThat(json(other))
-        .containsEntry("traceHash", json(CommandResult.of(arguments)).get("traceHash"));
+    assertThat(json(other)).containsEntry("traceHash", json(Cli.run(arguments)).get("traceHash"));
   }
 
   @Test
@@ -138,7 +136,7 @@ class SimulateCommandTest {
   @Test
   @Tag("slow")
   void seedsWithoutOptionsDetermineTheirNetworks() {
-    assertThat(CommandResult.of("simulate", "--seeds", "1..2").expectSuccess())
+    assertThat(Cli.run("simulate", "--seeds", "1..2").expectSuccess())
         .startsWith("seeds 1 to 2, each with its own small network")
         .contains("2 seeds, 0 failed")
         .contains("  faults");
