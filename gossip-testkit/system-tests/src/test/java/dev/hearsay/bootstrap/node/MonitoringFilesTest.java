@@ -19,6 +19,7 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.process.ChildProcess;
 import dev.hearsay.grpc.TestOrderer;
+import dev.hearsay.ledger.ChannelFile;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -87,11 +88,12 @@ class MonitoringFilesTest {
             .with("metrics.address", "127.0.0.1:" + port)
             .with("hearsay.channelDirectory", "blocks")
             .with("peer.gossip.orgLeader", "true");
-    try (TestOrderer _ = SampleOrderer.sending(folder);
+    List<ChannelFile> channels = folder.channels("mychannel");
+    try (TestOrderer _ = SampleOrderer.sending(folder, channels.getFirst().block());
         NodeProcess ignored =
             NodeProcess.start(
                 new PeerSettingsReader().read(folder.write("core.yaml")),
-                NodeOptions.joining(folder.channels("mychannel")))) {
+                NodeOptions.joining(channels))) {
       // exposed once the orderer was asked
       await()
           .untilAsserted(() ->
