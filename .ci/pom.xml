@@ -45,7 +45,7 @@
       <artifactId>gossip-testkit-containers-core</artifactId>
     </dependency>
     <dependency>
-      <!-- The test CA -->
+      <!-- The test CA and the child process fixture -->
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-pki</artifactId>
       <version>${project.version}</version>
@@ -136,6 +136,13 @@
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
+    </dependency>
+    <dependency>
+      <!-- The fake orderer -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-grpc</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
     </dependency>
   </dependencies>
 
