@@ -67,8 +67,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Configures and starts a node. Only the {@link #endpoint} and the TLS files are required, and
- * {@link EmbeddedNode#member} already sets the TLS files. All other settings use Fabric's defaults.
- * Not thread-safe.
+ * {@link EmbeddedNode#member} already sets the TLS files. All other settings have defaults. Unlike
+ * in Fabric, the endpoint is also the external endpoint, so other organizations and service
+ * discovery see the node. Not thread-safe.
  */
 public final class NodeBuilder {
   private static final String ALL_INTERFACES = "0.0.0.0";

@@ -24,7 +24,10 @@ public record NodeSettings(
     ChannelSettings channels,
     ServiceSettings service) {
 
-  /** Returns Fabric's defaults. */
+  /**
+   * Returns the defaults. Intervals and timeouts are Fabric's, but blocks are pushed along a prefix
+   * tree, and stored blocks are limited by age and size instead of by count.
+   */
   public static NodeSettings defaults() {
     return new NodeSettings(
         ConnectionSettings.defaults(),

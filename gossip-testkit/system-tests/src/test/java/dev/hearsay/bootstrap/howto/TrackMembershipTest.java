@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
@@ -30,8 +30,7 @@ class TrackMembershipTest {
       throws InterruptedException {
     Path keys = directory.resolve("keys");
     List<String> generate = HowToPage.of("membership.md").commands().getFirst();
-    CommandResult.of(
-            generate.stream().skip(1).map(word -> word.replace("keys", keys.toString())).toList())
+    Cli.run(generate.stream().skip(1).map(word -> word.replace("keys", keys.toString())).toList())
         .expectSuccess();
 
     BlockingQueue<Endpoint> failed = new LinkedBlockingQueue<>();
