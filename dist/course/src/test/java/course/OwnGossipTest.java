@@ -9,11 +9,15 @@ import course.Experiments.Push;
 import course.Experiments.Repair;
 import java.util.Locale;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Checks exercise 9. */
 @ExtendWith(EndlessLoops.class)
+@TestMethodOrder(OrderAnnotation.class)
 class OwnGossipTest {
   private static final double MAX_RATE = 6;
   private static final String RATE = "messages per node and second";
@@ -33,6 +37,7 @@ class OwnGossipTest {
 
   /** Part 1. */
   @Test
+  @Order(1)
   void push() {
     Push own = Experiments.push(new OwnCluster(this::start, /* hasTimers= */ false));
     Push hearsay = HEARSAY_PUSH.get();
@@ -49,6 +54,7 @@ class OwnGossipTest {
 
   /** Part 2. */
   @Test
+  @Order(2)
   void repair() {
     Repair own = Experiments.repair(new OwnCluster(this::start, /* hasTimers= */ true));
     Repair hearsay = HEARSAY_REPAIR.get();
@@ -62,6 +68,7 @@ class OwnGossipTest {
 
   /** Part 3. */
   @Test
+  @Order(3)
   void detect() {
     Detection own = Experiments.detection(new OwnCluster(this::start, /* hasTimers= */ true));
     Detection hearsay = HEARSAY_DETECTION.get();
