@@ -148,6 +148,7 @@ final class BlockFixture {
     final ValidatedIdentity identity;
     final RecordedEvents events = new RecordedEvents();
     final ChannelBlocks blocks;
+    final BlockMemory memory;
 
     /** The blocks that this node has in its ledger only. */
     final Map<Long, Bytes> ledger = new LinkedHashMap<>();
@@ -210,6 +211,7 @@ final class BlockFixture {
               () -> unsentBytes,
               (lane, job) -> time.after(readDuration, now -> responder().complete(job.get(), now)),
               MAX_MESSAGE_BYTES);
+      this.memory = new BlockMemory(settings.checks());
       this.blocks =
           new ChannelBlocks(
               CHANNEL,
@@ -219,7 +221,7 @@ final class BlockFixture {
               PartPeers.NONE,
               FakeQueues.blockVerifications(this::verify),
               responder,
-              new BlockMemory(settings.checks()),
+              memory,
               this::happened);
     }
 

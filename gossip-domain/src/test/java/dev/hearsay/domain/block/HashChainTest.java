@@ -71,6 +71,7 @@ class HashChainTest {
     receive(a(1));
 
     assertThat(node.withdrawn).containsExactly("2 to 3");
+    assertThat(node.rejections()).containsExactly(Rejection.WRONG_PREVIOUS_HASH);
     assertThat(node.height()).isEqualTo(2);
     assertThat(node.blocks.store().numbers()).containsExactly(0L, 1L, 5L);
 

@@ -7,10 +7,12 @@ import dev.hearsay.domain.block.BlockFixture.Node;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.testing.TestIdentities;
 import java.time.Duration;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** How pushed blocks are handled. */
@@ -33,6 +35,7 @@ class PushedBlocksTest {
     assertThat(node.blocks.store().numbers()).containsExactly(0L);
     assertThat(node.height()).isEqualTo(1);
     assertThat(node.rejections()).isEmpty();
+    assertThat(node.blocks.status()).isEqualTo(new ChannelBlocks.Status(1, 1, 1, false));
   }
 
   @Test
@@ -102,6 +105,7 @@ class PushedBlocksTest {
     node.push(fixture.forged(0));
     fixture.advance(CHECK);
     assertThat(node.rejections()).containsExactly(Rejection.BAD_BLOCK);
+    assertThat(node.events.of(GossipEvent.Rejected.class).getFirst().detail()).startsWith("0: ");
     assertThat(node.blocks.store().numbers()).isEmpty();
 
     node.push(0);
@@ -189,6 +193,22 @@ class PushedBlocksTest {
   }
 
   @Test
+  void stoppedChannelReturnsItsShareOfOffersOnceAndFetchesNothing() {
+    long all = node.memory.offersPerChannel();
+    node.memory.channelJoined();
+    node.memory.channelJoined();
+
+    node.blocks.stop();
+    node.blocks.stop();
+    node.blocks.fetcher().heightClaimed(5);
+    node.receive(
+        node.identity, GossipMessage.of(new Content.RemoteStateRequest(0, 0)), fixture.time.now());
+
+    assertThat(node.memory.offersPerChannel()).isEqualTo(all / 2);
+    assertThat(fixture.time.pending()).isZero();
+  }
+
+  @Test
   void copiesOfBlocksThatAreHeldOrInVerificationShowThatOthersPushAsWell() {
     for (long number = 0; number < 20; number++) {
       SignedMessage block = fixture.block(number);
@@ -206,6 +226,8 @@ class PushedBlocksTest {
     }
 
     assertThat(node.blocks.status().getsManyCopies()).isTrue();
+    node.has(LongStream.range(60, 76).toArray());
+    assertThat(node.blocks.status().getsManyCopies()).as("after blocks without copies").isFalse();
   }
 
   @Test

@@ -4,6 +4,7 @@ package dev.hearsay.domain.block;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.block.BlockFixture.Node;
+import dev.hearsay.domain.connection.Transfer;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content.DataDigest;
 import dev.hearsay.domain.message.Content.DataMessage;
@@ -12,10 +13,13 @@ import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
 import dev.hearsay.domain.message.Content.RemoteStateResponse;
 import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.testing.FakeCrypto;
+import dev.hearsay.domain.time.Progress;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -363,6 +367,49 @@ final class StateTransferTest {
   }
 
   @Test
+  void requestsResumeAsSoonAsASubscriberCatchesUp() {
+    late.blocks.setAdmission(BlockAdmission.NONE, fixture.time.now());
+    late.statedHeights.put(source, 1_000L);
+    catchUpWith(1_000, Duration.ofSeconds(1));
+    assertThat(requested()).isEmpty();
+
+    late.blocks.setAdmission(BlockAdmission.ALL, fixture.time.now());
+
+    assertThat(requested()).containsExactly("source");
+  }
+
+  @Test
+  void rangeEndsBeforeABlockInTransitAndTimesOutWhenTheTransferStalls() {
+    fixture.lost = sent -> true;
+    late.tree.add(source);
+    late.receive(source, new DataDigest(0, List.of(BlockName.of(10)), PullType.BLOCK));
+    fixture.advanceMillis(60);
+    Progress progress = new Progress();
+    progress.advance(Progress.STEP_BYTES, fixture.time.now());
+    late.transfers.add(new Transfer(source.identity.pkiId(), progress));
+    late.statedHeights.put(source, 1_000L);
+
+    catchUpWith(1_000, Duration.ofSeconds(11));
+
+    assertThat(fixture.sent(RemoteStateRequest.class))
+        .containsExactly(new RemoteStateRequest(0, 9), new RemoteStateRequest(0, 4));
+  }
+
+  @Test
+  void peerThatAnswersWithTooManyBlocksIsAskedAgainAfterAPause() {
+    fixture.lost = sent -> !(sent.content() instanceof RemoteStateRequest);
+    late.statedHeights.put(source, 1_000L);
+    catchUpWith(1_000, Duration.ofSeconds(1));
+
+    answer(new RemoteStateResponse(Collections.nCopies(12, payload(0))));
+    assertThat(requested()).hasSize(1);
+    fixture.advance(Duration.ofSeconds(1));
+
+    assertThat(late.rejections()).containsExactly(Rejection.TOO_MANY_ELEMENTS);
+    assertThat(requested()).hasSize(2);
+  }
+
+  @Test
   void responseWithoutARequestIsRejected() {
     late.started();
 
@@ -405,7 +452,7 @@ final class StateTransferTest {
   private void answer(RemoteStateResponse response) {
     late.receive(
         source.identity,
-        new GossipMessage(7, BlockFixture.CHANNEL, Tag.CHAN_OR_ORG, response),
+        new GossipMessage(source.lastNonce, BlockFixture.CHANNEL, Tag.CHAN_OR_ORG, response),
         fixture.time.now());
   }
 }

@@ -67,6 +67,7 @@ class DisconnectTest {
   void disconnectAbortsADialAndDropsQueuedMessages() {
     node.send(ANN, Lane.MEMBERSHIP, "hello");
     LinkId link = node.lastDial();
+    assertThat(node.connections.isWithinReach(ANN.pkiId())).isTrue();
 
     node.connections.disconnect(ANN.pkiId(), "expired", node.now());
     node.linkDown(link, LinkEnd.CLOSED_HERE);
@@ -74,6 +75,7 @@ class DisconnectTest {
     assertThat(node.comm.aborted).containsKey(link);
     assertThat(node.rejections()).containsExactly(Rejection.UNREACHABLE);
     assertThat(node.listener.reports).isEmpty();
+    assertThat(node.connections.isWithinReach(ANN.pkiId())).isFalse();
   }
 
   @Test
@@ -109,6 +111,7 @@ class DisconnectTest {
 
     node.connections.stop(node.now());
     node.connections.stop(node.now());
+    assertThat(node.comm.aborted).containsOnlyKeys(unknownPeer, dial);
     LinkId late = node.acceptLink(ZOE);
     node.send(ZOE, Lane.MEMBERSHIP, "too late");
     node.connections.identify(ConnectionsFixture.endpointOf(ZOE), node.now());

@@ -5,6 +5,7 @@ import static dev.hearsay.domain.connection.ConnectionsFixture.ANN;
 import static dev.hearsay.domain.connection.ConnectionsFixture.ZOE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -16,6 +17,7 @@ import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.TagRules;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -74,6 +76,19 @@ final class QueuedBlocksTest {
         .filter(number -> node.connections.isSending(ANN.pkiId(), new BlockId(number, CHANNEL)))
         .boxed()
         .toList();
+  }
+
+  @Test
+  void queuedBlocksAreReportedForTheirPeer() {
+    assertThat(node.connections.hasRoomForBlocks(ANN.pkiId())).isTrue();
+    assertThat(node.connections.queuedMessages()).isEmpty();
+
+    push(1);
+
+    assertThat(node.connections.hasRoomForBlocks(ANN.pkiId())).isFalse();
+    assertThat(node.connections.queuedMessages()).isEqualTo(Map.of(ANN.pkiId(), 1));
+    assertThat(node.connections.usages())
+        .contains(new ResourceUsage("messages in a send queue", 1, 2));
   }
 
   @Test

@@ -92,6 +92,7 @@ class BlockStreamTest {
 
     assertThat(delivery.height).isEqualTo(1);
     assertThat(delivery.requests).hasSize(2);
+    assertThat(delivery.stream.receiving(former, 100_000, delivery.time.now())).isFalse();
   }
 
   @Test
@@ -291,6 +292,7 @@ class BlockStreamTest {
 
     assertThat(delivery.requests).hasSize(2);
     assertThat(delivery.stream.view().suspicions()).isEqualTo(1);
+    assertThat(delivery.stream.view().problem()).endsWith("other orderers have block 1");
   }
 
   @ParameterizedTest
@@ -363,6 +365,17 @@ class BlockStreamTest {
     assertThat(delivery.cancelled)
         .containsExactlyElementsOf(
             delivery.headerRequests.stream().map(Request::delivery).toList());
+  }
+
+  @Test
+  void stoppedStreamCancelsAllRequestsAndSendsNoMore() {
+    DeliveryFixture delivery = byzantine();
+
+    delivery.stream.stop();
+    delivery.time.advance(Duration.ofMinutes(1));
+
+    assertThat(delivery.cancelled).containsExactlyInAnyOrder(1L, 2L, 3L);
+    assertThat(delivery.requests).hasSize(1);
   }
 
   @Test
@@ -461,6 +474,24 @@ class BlockStreamTest {
     }
 
     assertThat(names(delivery)).containsExactly("removed", "listed", "removed", "listed");
+  }
+
+  @Test
+  void formerOrdererThatSentNothingGetsTwiceTheTimeAndIsNotCutOffInABlock() {
+    DeliveryFixture delivery = fallenBackToRemoved();
+    delivery.time.advance(Duration.ofSeconds(32));
+    delivery.end(DeliveryEnd.UNREACHABLE);
+    long former = delivery.last().delivery();
+
+    delivery.time.advance(Duration.ofSeconds(58));
+    assertThat(delivery.stream.receiving(former, 100_000, delivery.time.now())).isTrue();
+    delivery.time.advance(Duration.ofSeconds(9));
+    delivery.time.pause(Duration.ofSeconds(2));
+    assertThat(delivery.last().delivery()).isEqualTo(former);
+    assertThat(delivery.stream.receiving(former, 1, delivery.time.now())).isFalse();
+    delivery.time.advance(Duration.ZERO);
+
+    assertThat(delivery.last().orderer()).isEqualTo("listed");
   }
 
   @Test
@@ -617,6 +648,7 @@ class BlockStreamTest {
     delivery.time.advance(Duration.ofSeconds(31));
 
     assertThat(delivery.gaveUp).isTrue();
+    assertThat(delivery.stream.view().orderer()).isEqualTo(Endpoint.NONE);
   }
 
   @Test

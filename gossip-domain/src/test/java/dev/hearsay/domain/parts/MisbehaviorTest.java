@@ -20,6 +20,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** A member that breaks the rules is named, and gains little. */
@@ -52,6 +53,13 @@ final class MisbehaviorTest {
           from, new Part(part.announcement(), part.index(), part.bytes(), part.proof(), false));
       fixture.advanceMillis(2);
     }
+  }
+
+  private void announce(Node from, long number) {
+    Manifest manifest =
+        new Manifest(number, from.self(), Bytes.EMPTY, Layout.of(PartsFixture.BLOCK_BYTES, 4));
+    b.receive(from, from.signed(fixture.codec.draft(manifest)));
+    fixture.advanceMillis(2);
   }
 
   // ---- relays
@@ -107,6 +115,7 @@ final class MisbehaviorTest {
     b.receive(source, part);
 
     assertThat(forwardedBy(b)).isEqualTo(3);
+    assertThat(b.blamed(Rejection.KNOWN_BLOCK)).containsExactly(source.id(), source.id());
   }
 
   @Test
@@ -222,6 +231,10 @@ final class MisbehaviorTest {
 
     assertThat(b.blamed(Rejection.BAD_BLOCK)).containsExactly(liar.id());
     assertThat(b.delivered).isEmpty();
+    assertThat(b.abandoned).isOne();
+    assertThat(buffered(b)).isZero();
+    announce(liar, 3);
+    assertThat(b.parts.isInTransit(3)).as("no longer relied on").isFalse();
   }
 
   @Test
@@ -247,6 +260,8 @@ final class MisbehaviorTest {
 
     assertThat(b.delivered).containsExactly(1L);
     assertThat(b.blamed(Rejection.OVERLOADED)).isNotEmpty().containsOnly(liar.id());
+    assertThat(b.abandoned).isPositive();
+    assertThat(b.parts.isInTransit(10)).as("no longer relied on").isFalse();
   }
 
   @Test
@@ -260,6 +275,38 @@ final class MisbehaviorTest {
     fixture.advanceMillis(5);
 
     assertThat(b.blamed(Rejection.OVERLOADED)).hasSize(8).containsOnly(liar.id());
+  }
+
+  @Test
+  void repeatedAnnouncementsOfTheLast256FinishedBlocksAreNotAcknowledgedAgain() {
+    LongStream.rangeClosed(0, 256).forEach(b::has);
+    LongStream.rangeClosed(0, 256).forEach(number -> announce(liar, number));
+    fixture.sent.clear();
+
+    announce(liar, 1);
+    assertThat(fixture.sent).isEmpty();
+    announce(liar, 0);
+    assertThat(fixture.sent).hasSize(1);
+  }
+
+  @Test
+  void sourceThatYieldsToAnotherSourceIsNotBlamed() {
+    announce(source, 1);
+    fixture.advanceMillis(2_000);
+    announce(liar, 1);
+    fixture.advanceMillis(5_000);
+
+    assertThat(b.blamed(Rejection.INCOMPLETE_BLOCK)).containsExactly(liar.id());
+  }
+
+  @Test
+  void partThatIsDealtAfterItsBlockIsCompleteIsStillForwarded() {
+    List<Part> parts = fixture.split(source, 1, fixture.block(1));
+    sendAll(source, b, parts);
+
+    b.receive(source, parts.getFirst());
+
+    assertThat(forwardedBy(b)).isEqualTo(3);
   }
 
   @Test

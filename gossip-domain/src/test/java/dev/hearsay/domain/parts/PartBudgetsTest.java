@@ -86,6 +86,7 @@ final class PartBudgetsTest {
     assertWithinBudgets();
     assertThat(quiet.node.parts.isInTransit(1)).isTrue();
     assertThat(blamed()).isNotEmpty().containsOnly(quiet.liar.id());
+    assertThat(channels).anyMatch(channel -> channel.node.abandoned > 0);
   }
 
   @Test
@@ -149,5 +150,6 @@ final class PartBudgetsTest {
 
     assertThat(List.of(budgets.parts(), budgets.announcements(), budgets.deals()))
         .allMatch(budget -> budget.bytes() == 0);
+    assertThat(quiet.node.parts.isInTransit(1)).isFalse();
   }
 }

@@ -12,6 +12,7 @@ import dev.hearsay.domain.port.TransientStore.Lifetime;
 import dev.hearsay.domain.port.TransientStore.Outcome;
 import dev.hearsay.domain.port.TransientStore.Purge;
 import dev.hearsay.domain.port.TransientStore.WriteSets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -31,6 +32,7 @@ class TransientDataTest {
   private static final long LAST_BLOCK = 1_000;
 
   private int writesLeft = Integer.MAX_VALUE;
+  private int saves;
 
   private static final class KilledException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -126,6 +128,52 @@ class TransientDataTest {
       again.repair();
       assertComplete(again);
     }
+  }
+
+  @Test
+  void repairRestoresMissingIndexRecordsAndRemovesStaleOnes() {
+    TransientData store = new TransientData(data, index, MAX_BYTES, () -> saves++);
+    store.put(CHANNEL, payload("tx1", "a"), new Lifetime(20, 0), new OneKey());
+    store.put(CHANNEL, payload("tx2", "a"), new Lifetime(20, 0));
+    store.committed(CHANNEL, 10, List.of("tx1"));
+    store.purge(CHANNEL, 11, List.of(purgeOf("key")), new OneKey());
+    assertThat(saves).as("two purged names and two changed entries").isEqualTo(4);
+    SavedTable<String> intact = index.copy();
+    index.values.keySet().removeIf(key -> key.matches("(order|position|end|written)\0.*"));
+    for (String prefix : List.of("order", "position", "written", "names")) {
+      index.put(prefix + "\0stale", TransientTables.transactionKey(CHANNEL, "tx1"));
+    }
+
+    store.repair();
+
+    assertThat(index.values).isEqualTo(intact.values);
+    assertThat(saves).as("one more for each entry").isEqualTo(6);
+    assertThat(store.txIdAt(CHANNEL, 10, 1)).isEmpty();
+  }
+
+  @Test
+  void dataThatAreEndorsedAgainExpireAtTheLaterHeight() {
+    TransientData store = new TransientData(data, index, MAX_BYTES);
+    store.put(CHANNEL, payload("tx1", "a"), new Lifetime(20, 0), new OneKey());
+    store.put(CHANNEL, payload("tx1", "a"), new Lifetime(LAST_BLOCK, 0), new OneKey());
+
+    store.committed(CHANNEL, LAST_BLOCK - 1, List.of());
+    assertThat(data.values).hasSize(1);
+    store.committed(CHANNEL, LAST_BLOCK, List.of());
+
+    assertThat(index.values.keySet()).allMatch(key -> key.startsWith("total"));
+  }
+
+  @Test
+  void oldestPurgeIsForgottenWhenTheSavedCountIsAtItsLimit() {
+    TransientData store = new TransientData(data, index, MAX_BYTES);
+    store.purge(CHANNEL, 11, List.of(purgeOf("key")), new OneKey());
+    index.put("total\0purges", HexFormat.of().toHexDigits(100_000L));
+
+    store.purge(CHANNEL, 12, List.of(purgeOf("one more")), new OneKey());
+
+    assertThat(store.put(CHANNEL, payload("tx1", "a"), new Lifetime(20, 0), new OneKey()))
+        .isEqualTo(new Outcome.Kept());
   }
 
   @Test
