@@ -4,6 +4,7 @@ package dev.hearsay.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.lang.ArchRule;
@@ -11,35 +12,75 @@ import fixture.hearsay.domain.id.Nondeterministic;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each rule is broken by a class of the fixtures, and reports it. */
 @Tag("slow")
 class RulesCanFailTest {
   private static final JavaClasses CLASSES = ImportedClasses.FIXTURES;
 
-  @Test
-  void reportsDomainThatDependsOnLibrary() {
-    assertFound(
-        HexagonTest.DOMAIN_IS_PURE,
-        "org.slf4j.Logger",
-        "java.io.File",
-        "fixture.hearsay.bootstrap.Program",
-        "java.util.concurrent.CompletableFuture");
+  /** A rule, and the names that it must report. */
+  private static Arguments row(ArchRule rule, String... names) {
+    return argumentSet(rule.getDescription(), rule, names);
   }
 
-  @Test
-  void reportsApplicationThatDependsOnWireOrAdapter() {
-    assertFound(
-        HexagonTest.APPLICATION_USES_NO_LIBRARY_BUT_SLF4J,
-        "com.google.protobuf.ByteString",
-        "fixture.hearsay.grpc.GrpcAdapter");
+  static Stream<Arguments> brokenRules() {
+    return Stream.of(
+        row(
+            HexagonTest.DOMAIN_IS_PURE,
+            "org.slf4j.Logger",
+            "java.io.File",
+            "fixture.hearsay.bootstrap.Program",
+            "java.util.concurrent.CompletableFuture",
+            "io.grpc.Status"),
+        row(
+            HexagonTest.APPLICATION_USES_NO_LIBRARY_BUT_SLF4J,
+            "com.google.protobuf.ByteString",
+            "fixture.hearsay.grpc.GrpcAdapter"),
+        row(HexagonTest.ADAPTERS_DO_NOT_KNOW_EACH_OTHER, "fixture.hearsay.grpc.GrpcAdapter"),
+        row(
+            HexagonTest.APPLICATION_DOES_NO_IO,
+            "java.nio.file.Files",
+            "java.io.FileInputStream",
+            "java.net.Socket"),
+        row(HexagonTest.DOMAIN_KNOWS_NO_STORAGE_LAYOUT, "DependsOnTransportAndStorage"),
+        row(HexagonTest.GOSSIP_DOES_NOT_KNOW_THE_PEER_FEATURES, "domain.privatedata.Table"),
+        row(HexagonTest.ONLY_BOOTSTRAP_USES_GUICE, "com.google.inject.Guice"),
+        row(
+            HexagonTest.DEPENDENCIES_POINT_INWARD,
+            "fixture.hearsay.domain.id.DependsOnLibraryAndFiles",
+            "DependsOnTheProgram",
+            "SomeContract"),
+        row(
+            HexagonTest.SOCKET_AND_EXAMPLE_ADAPTERS_NEED_ONLY_THE_DOMAIN_AND_THE_JDK,
+            "org.slf4j.Logger",
+            "fixture.hearsay.grpc.GrpcAdapter"),
+        row(
+            HexagonTest.PACKAGES_HAVE_NO_CYCLES,
+            "Slice domain.message",
+            "Slice domain.port",
+            "Slice metrics",
+            "Slice websocket"),
+        row(HexagonTest.NODE_LOOP_IS_DETERMINISTIC, "application.node.ReadsTheClock"),
+        row(
+            CodingRulesTest.ONLY_THE_BOUNDED_PARSER_PARSES_PROTOBUF,
+            "Block.parseFrom",
+            "Block.parser",
+            "ZeroCopy.parse"),
+        row(CodingRulesTest.STATIC_FIELDS_ARE_FINAL, "MetricsAdapter.nodes", "Handwritten.count"),
+        row(CodingRulesTest.NO_FIELD_IS_OPTIONAL, "MetricsAdapter.leaky"),
+        row(CodingRulesTest.NOTHING_SLEEPS, "MetricsAdapter.waitAWhile", "TimeUnit.sleep"));
   }
 
-  @Test
-  void reportsWireThatDependsOnTransport() {
-    assertFound(HexagonTest.ADAPTERS_DO_NOT_KNOW_EACH_OTHER, "fixture.hearsay.grpc.GrpcAdapter");
+  @ParameterizedTest
+  @MethodSource("brokenRules")
+  void reportsTheFixturesThatBreakTheRule(ArchRule rule, String[] names) {
+    assertFound(rule, names);
   }
 
   @Test
@@ -50,69 +91,6 @@ class RulesCanFailTest {
         .anyMatch(line -> line.contains("Pkcs11Adapter") && line.contains("MetricsAdapter"))
         .anyMatch(line -> line.contains("NewAdapter") && line.contains("MetricsAdapter"));
     assertFound(HexagonTest.DRIVEN_ADAPTERS_NEED_ONLY_THE_DOMAIN, "MetricsAdapter.leaky");
-  }
-
-  @Test
-  void reportsDomainThatDependsOnGrpc() {
-    assertFound(HexagonTest.DOMAIN_IS_PURE, "io.grpc.Status");
-  }
-
-  @Test
-  void reportsApplicationThatOpensFilesOrSockets() {
-    assertFound(
-        HexagonTest.APPLICATION_DOES_NO_IO,
-        "java.nio.file.Files",
-        "java.io.FileInputStream",
-        "java.net.Socket");
-  }
-
-  @Test
-  void reportsDomainThatKnowsTheStorageLayout() {
-    assertFound(HexagonTest.DOMAIN_KNOWS_NO_STORAGE_LAYOUT, "DependsOnTransportAndStorage");
-  }
-
-  @Test
-  void reportsGossipThatDependsOnAPeerFeature() {
-    assertFound(HexagonTest.GOSSIP_DOES_NOT_KNOW_THE_PEER_FEATURES, "domain.privatedata.Table");
-  }
-
-  @Test
-  void reportsGuiceOutsideBootstrap() {
-    assertFound(HexagonTest.ONLY_BOOTSTRAP_USES_GUICE, "com.google.inject.Guice");
-  }
-
-  @Test
-  void reportsProtobufParsedWithoutABudget() {
-    assertFound(
-        CodingRulesTest.ONLY_THE_BOUNDED_PARSER_PARSES_PROTOBUF,
-        "Block.parseFrom",
-        "Block.parser",
-        "ZeroCopy.parse");
-  }
-
-  @Test
-  void reportsDependencyOnBootstrap() {
-    assertFound(
-        HexagonTest.DEPENDENCIES_POINT_INWARD,
-        "fixture.hearsay.domain.id.DependsOnLibraryAndFiles");
-  }
-
-  @Test
-  void reportsContainersThatDependOnTheProgram() {
-    assertFound(HexagonTest.DEPENDENCIES_POINT_INWARD, "DependsOnTheProgram");
-  }
-
-  @Test
-  void reportsExampleThatDependsOnLibraryOrAdapter() {
-    assertFound(
-        HexagonTest.SOCKET_AND_EXAMPLE_ADAPTERS_NEED_ONLY_THE_DOMAIN_AND_THE_JDK,
-        "org.slf4j.Logger",
-        "fixture.hearsay.grpc.GrpcAdapter");
-  }
-
-  @Test
-  void reportsAdapterThatDependsOnTheTestKit() {
-    assertFound(HexagonTest.DEPENDENCIES_POINT_INWARD, "SomeContract");
   }
 
   @Test
@@ -136,16 +114,6 @@ class RulesCanFailTest {
   }
 
   @Test
-  void reportsCyclesWithinAndBetweenModules() {
-    assertFound(
-        HexagonTest.PACKAGES_HAVE_NO_CYCLES,
-        "Slice domain.message",
-        "Slice domain.port",
-        "Slice metrics",
-        "Slice websocket");
-  }
-
-  @Test
   void reportsEveryNondeterministicMethod() {
     List<String> found = violations(HexagonTest.NODE_LOOP_IS_DETERMINISTIC);
 
@@ -163,11 +131,6 @@ class RulesCanFailTest {
   }
 
   @Test
-  void reportsNodeThatReadsTheClock() {
-    assertFound(HexagonTest.NODE_LOOP_IS_DETERMINISTIC, "application.node.ReadsTheClock");
-  }
-
-  @Test
   void reportsSynchronizedMethodAndBlock() {
     assertFound(
         CodingRulesTest.NODE_LOOP_HAS_NO_SYNCHRONIZED_METHOD,
@@ -175,22 +138,6 @@ class RulesCanFailTest {
         "ReadsTheClock.byModifier");
     assertThat(SynchronizedBlocks.in(CLASSES, "fixture.hearsay.domain").findings())
         .containsExactly("fixture.hearsay.domain.id.UsesMonitors.byBlock");
-  }
-
-  @Test
-  void reportsStaticFieldThatIsNotFinal() {
-    assertFound(
-        CodingRulesTest.STATIC_FIELDS_ARE_FINAL, "MetricsAdapter.nodes", "Handwritten.count");
-  }
-
-  @Test
-  void reportsOptionalField() {
-    assertFound(CodingRulesTest.NO_FIELD_IS_OPTIONAL, "MetricsAdapter.leaky");
-  }
-
-  @Test
-  void reportsSleeping() {
-    assertFound(CodingRulesTest.NOTHING_SLEEPS, "MetricsAdapter.waitAWhile", "TimeUnit.sleep");
   }
 
   private static List<String> violations(ArchRule rule) {
