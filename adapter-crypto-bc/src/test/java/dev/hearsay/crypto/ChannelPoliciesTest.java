@@ -51,6 +51,10 @@ final class ChannelPoliciesTest {
   private final TestOrg foreign = new TestOrg("Org2MSP");
   private final TestOrg ordering = new TestOrg("OrdererMSP");
   private final SigningIdentity self = own.signer("peer0", Role.PEER);
+  private final SigningIdentity peer = foreign.signer("peer0", Role.PEER);
+  private final SigningIdentity orderer = ordering.signer("orderer0", Role.ORDERER);
+  private final Block.Builder block =
+      TestBlocks.unsigned(1, List.of(TestBlocks.transaction(CHANNEL, TestBlocks.TRANSACTION)));
   private final TrustRegistry trust = new TrustRegistry(own.msp(), List.of(), Providers.AUTO, 100);
   private final MessageCryptoService service = new BcMessageCryptoService(self, trust);
 
@@ -60,7 +64,7 @@ final class ChannelPoliciesTest {
   void readersPolicyAdmitsItsRoleOnly() {
     accept(readers(new InRole(foreign.org(), Principal.Role.PEER)));
 
-    assertThat(mayRead(foreign.signer("peer0", Role.PEER))).isTrue();
+    assertThat(mayRead(peer)).isTrue();
     assertThat(mayRead(foreign.signer("user", Role.CLIENT))).isFalse();
     assertThat(mayRead(own.signer("peer1", Role.PEER))).isFalse();
   }
@@ -89,7 +93,6 @@ final class ChannelPoliciesTest {
 
   @Test
   void principalCanNameASingleMember() {
-    SigningIdentity peer = foreign.signer("peer0", Role.PEER);
     accept(readers(new Exactly(peer.identity().identity())));
 
     assertThat(mayRead(peer)).isTrue();
@@ -98,8 +101,6 @@ final class ChannelPoliciesTest {
 
   @Test
   void nominalMatchesEveryMemberAndNobodyMatchesNone() {
-    SigningIdentity peer = foreign.signer("peer0", Role.PEER);
-
     accept(readers(new Principal.Nominal()));
     assertThat(mayRead(peer)).isTrue();
     accept(readers(new Principal.Nobody()));
@@ -108,7 +109,6 @@ final class ChannelPoliciesTest {
 
   @Test
   void combinedPrincipalNeedsAllItsParts() {
-    SigningIdentity peer = foreign.signer("peer0", Role.PEER);
     Principal isPeer = new InRole(foreign.org(), Principal.Role.PEER);
 
     accept(readers(new Principal.Combined(List.of(isPeer, new Principal.Nominal()))));
@@ -121,7 +121,6 @@ final class ChannelPoliciesTest {
 
   @Test
   void organizationalUnitMustBeIssuedByTheNamedAuthority() {
-    SigningIdentity peer = foreign.signer("peer0", Role.PEER);
     ParsedIdentity identity = ParsedIdentity.parse(peer.identity().identity()).orElseThrow();
     Bytes certifiers =
         ((MspValidation.Valid) foreign.msp().validate(identity)).member().certifiersIdentifier();
@@ -138,9 +137,9 @@ final class ChannelPoliciesTest {
 
   @Test
   void nobodyMayReadWithoutAPolicy() {
-    accept(rules(PolicyGroup.EMPTY, ChannelLevel.V3_0, List.of()));
+    accept(new ChannelRules(PolicyGroup.EMPTY, ChannelLevel.V3_0, List.of()));
 
-    assertThat(mayRead(foreign.signer("peer0", Role.PEER))).isFalse();
+    assertThat(mayRead(peer)).isFalse();
   }
 
   // ---- other policies
@@ -148,12 +147,12 @@ final class ChannelPoliciesTest {
   @Test
   void policiesSeeTheRoleOfAMember() {
     accept(readers(new InRole(foreign.org(), Principal.Role.MEMBER)));
-    Signers peer = service.signer(CHANNEL, foreign.signer("peer0", Role.PEER).identity());
+    Signers signers = service.signer(CHANNEL, peer.identity());
 
-    assertThat(peer.count()).isEqualTo(1);
-    assertThat(peer.fits(0, new InRole(foreign.org(), Principal.Role.PEER))).isTrue();
-    assertThat(peer.fits(0, new InRole(foreign.org(), Principal.Role.ADMIN))).isFalse();
-    assertThat(peer.fits(0, new InRole(own.org(), Principal.Role.PEER))).isFalse();
+    assertThat(signers.count()).isEqualTo(1);
+    assertThat(signers.fits(0, new InRole(foreign.org(), Principal.Role.PEER))).isTrue();
+    assertThat(signers.fits(0, new InRole(foreign.org(), Principal.Role.ADMIN))).isFalse();
+    assertThat(signers.fits(0, new InRole(own.org(), Principal.Role.PEER))).isFalse();
   }
 
   @Test
@@ -170,23 +169,22 @@ final class ChannelPoliciesTest {
   @Test
   void ed25519KeysNeedTheNewestChannelLevel() {
     TestOrg edwards = new TestOrg("Org3MSP", KeyAlgorithm.ED25519);
-    SigningIdentity peer = edwards.signer("peer0", Role.PEER);
+    SigningIdentity member = edwards.signer("peer0", Role.PEER);
     PolicyGroup policies = readers(new InRole(edwards.org(), Principal.Role.MEMBER));
 
-    trust.accept(config(edwards, rules(policies, ChannelLevel.V3_0, List.of())));
-    assertThat(mayRead(peer)).isTrue();
-    trust.accept(config(edwards, rules(policies, ChannelLevel.V1_4_3, List.of())));
-    assertThat(mayRead(peer)).isFalse();
+    trust.accept(config(edwards, new ChannelRules(policies, ChannelLevel.V3_0, List.of())));
+    assertThat(mayRead(member)).isTrue();
+    trust.accept(config(edwards, new ChannelRules(policies, ChannelLevel.V1_4_3, List.of())));
+    assertThat(mayRead(member)).isFalse();
   }
 
   @Test
   void blockWithAnEd25519SignatureIsRefusedWithTheCapabilityThatIsMissing() {
     TestOrg edwards = new TestOrg("Org3MSP", KeyAlgorithm.ED25519);
-    SigningIdentity orderer = edwards.signer("orderer0", Role.ORDERER);
-    trust.accept(config(edwards, quorum(1, consenters(List.of(orderer)), ChannelLevel.V1_4_3)));
-    Block.Builder block = block();
+    SigningIdentity signer = edwards.signer("orderer0", Role.ORDERER);
+    trust.accept(config(edwards, quorum(1, consenters(List.of(signer)), ChannelLevel.V1_4_3)));
 
-    assertThat(verify(block, List.of(TestBlocks.signature(block, orderer))))
+    assertThat(verify(List.of(TestBlocks.signature(block, signer))))
         .isInstanceOfSatisfying(
             BlockVerdict.Refused.class,
             refused ->
@@ -201,81 +199,62 @@ final class ChannelPoliciesTest {
     List<SigningIdentity> orderers =
         IntStream.range(0, 4).mapToObj(i -> ordering.signer("orderer" + i, Role.ORDERER)).toList();
     accept(quorum(3, consenters(orderers), ChannelLevel.V3_0));
-    Block.Builder block = block();
     List<MetadataSignature> signatures =
         IntStream.range(0, 4)
             .mapToObj(i -> TestBlocks.signature(block, orderers.get(i), i + 1))
             .toList();
 
-    assertThat(verify(block, signatures)).isInstanceOf(BlockVerdict.Valid.class);
-    assertThat(verify(block, signatures.subList(1, 4))).isInstanceOf(BlockVerdict.Valid.class);
-    assertThat(verify(block, signatures.subList(0, 2))).isInstanceOf(BlockVerdict.Refused.class);
+    assertValid(signatures);
+    assertValid(signatures.subList(1, 4));
+    assertRefused(signatures.subList(0, 2));
     List<MetadataSignature> twice = new ArrayList<>(signatures.subList(0, 2));
     twice.add(signatures.get(1));
-    assertThat(verify(block, twice)).isInstanceOf(BlockVerdict.Refused.class);
+    assertRefused(twice);
   }
 
   /** Fabric keeps the files of consenters as they were, and reads the first certificate. */
   @ParameterizedTest
   @ValueSource(strings = {"%s\n", "%s%s", "Certificate:\n%s"})
   void certificateFileOfAConsenterMayContainMore(String file) {
-    SigningIdentity orderer = ordering.signer("orderer0", Role.ORDERER);
     Bytes pem = ParsedIdentity.parse(orderer.identity().identity()).orElseThrow().idBytes();
     String issuer = ordering.root().certificate().pem().toUtf8();
     Bytes content = Bytes.utf8(file.formatted(pem.toUtf8(), issuer));
     Consenter consenter = new Consenter(1, ParsedIdentity.of(ordering.org(), content).identity());
     accept(quorum(1, List.of(consenter), ChannelLevel.V3_0));
-    Block.Builder block = block();
 
-    assertThat(verify(block, List.of(TestBlocks.signature(block, orderer, 1))))
-        .isInstanceOf(BlockVerdict.Valid.class);
-    assertThat(verify(block, List.of(TestBlocks.signature(block, orderer))))
-        .isInstanceOf(BlockVerdict.Valid.class);
+    assertValid(List.of(TestBlocks.signature(block, orderer, 1)));
+    assertValid(List.of(TestBlocks.signature(block, orderer)));
   }
 
   @Test
   void signatureWithUnknownConsenterNumberIsIgnored() {
-    SigningIdentity orderer = ordering.signer("orderer0", Role.ORDERER);
     accept(quorum(1, consenters(List.of(orderer)), ChannelLevel.V3_0));
-    Block.Builder block = block();
 
-    assertThat(verify(block, List.of(TestBlocks.signature(block, orderer, 9))))
-        .isInstanceOf(BlockVerdict.Refused.class);
-    assertThat(
-            verify(
-                block,
-                List.of(
-                    TestBlocks.signature(block, orderer, 9),
-                    TestBlocks.signature(block, orderer, 1))))
-        .isInstanceOf(BlockVerdict.Valid.class);
+    assertRefused(List.of(TestBlocks.signature(block, orderer, 9)));
+    assertValid(
+        List.of(TestBlocks.signature(block, orderer, 9), TestBlocks.signature(block, orderer, 1)));
   }
 
   @Test
   void consenterNumbersNeedTheNewestChannelLevel() {
-    SigningIdentity orderer = ordering.signer("orderer0", Role.ORDERER);
     accept(quorum(1, consenters(List.of(orderer)), ChannelLevel.V1_4_3));
-    Block.Builder block = block();
 
-    assertThat(verify(block, List.of(TestBlocks.signature(block, orderer, 1))))
-        .isInstanceOf(BlockVerdict.Refused.class);
-    assertThat(verify(block, List.of(TestBlocks.signature(block, orderer))))
-        .isInstanceOf(BlockVerdict.Valid.class);
+    assertRefused(List.of(TestBlocks.signature(block, orderer, 1)));
+    assertValid(List.of(TestBlocks.signature(block, orderer)));
   }
 
   @Test
   void policyCanLetAPeerSignBlocks() {
-    SigningIdentity peer = own.signer("peer1", Role.PEER);
-    accept(quorum(1, consenters(List.of(peer)), ChannelLevel.V3_0));
-    Block.Builder block = block();
+    SigningIdentity colleague = own.signer("peer1", Role.PEER);
+    accept(quorum(1, consenters(List.of(colleague)), ChannelLevel.V3_0));
 
-    assertThat(verify(block, List.of(TestBlocks.signature(block, peer))))
-        .isInstanceOf(BlockVerdict.Valid.class);
+    assertValid(List.of(TestBlocks.signature(block, colleague)));
   }
 
   // ---- configurations
 
   private void accept(PolicyGroup policies) {
-    accept(rules(policies, ChannelLevel.V3_0, List.of()));
+    accept(new ChannelRules(policies, ChannelLevel.V3_0, List.of()));
   }
 
   private void accept(ChannelRules rules) {
@@ -285,11 +264,6 @@ final class ChannelPoliciesTest {
   private ChannelConfig config(TestOrg other, ChannelRules rules) {
     List<Organization> members = List.of(own.inChannel(), other.inChannel());
     return new ChannelConfig(CHANNEL, 1, members, List.of(ordering.inChannel()), rules);
-  }
-
-  private static ChannelRules rules(
-      PolicyGroup policies, ChannelLevel level, List<Consenter> consenters) {
-    return new ChannelRules(policies, level, consenters);
   }
 
   private static PolicyGroup readers(Principal principal) {
@@ -320,15 +294,19 @@ final class ChannelPoliciesTest {
                 IntStream.range(0, consenters.size()).<Rule>mapToObj(Rule.SignedBy::new).toList()),
             consenters.stream().<Principal>map(c -> new Exactly(c.identity())).toList());
     PolicyGroup orderer = new PolicyGroup(Map.of("BlockValidation", policy), Map.of());
-    return rules(channel("Orderer", orderer), level, consenters);
+    return new ChannelRules(channel("Orderer", orderer), level, consenters);
   }
 
-  private static Block.Builder block() {
-    return TestBlocks.unsigned(1, List.of(TestBlocks.transaction(CHANNEL, TestBlocks.TRANSACTION)));
-  }
-
-  private BlockVerdict verify(Block.Builder block, List<MetadataSignature> signatures) {
+  private BlockVerdict verify(List<MetadataSignature> signatures) {
     return service.verifyBlock(CHANNEL, 1, TestBlocks.with(block, signatures));
+  }
+
+  private void assertValid(List<MetadataSignature> signatures) {
+    assertThat(verify(signatures)).isInstanceOf(BlockVerdict.Valid.class);
+  }
+
+  private void assertRefused(List<MetadataSignature> signatures) {
+    assertThat(verify(signatures)).isInstanceOf(BlockVerdict.Refused.class);
   }
 
   private boolean mayRead(SigningIdentity signer) {

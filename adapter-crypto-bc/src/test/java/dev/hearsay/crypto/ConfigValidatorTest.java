@@ -65,6 +65,9 @@ class ConfigValidatorTest {
   private static final SigningIdentity ORDERER = ORDERERS.signer("orderer", Role.ORDERER);
   private static final Bytes GENESIS = genesis(ORG1, ORG2);
 
+  /** A valid configuration, in which the first organization has added an anchor peer. */
+  private static final ConfigEnvelope ANCHORED = after(GENESIS, anchor(7051), ADMIN1);
+
   private final TrustRegistry trust = new TrustRegistry(ORG1.msp(), List.of(), Providers.AUTO, 100);
   private final BcMessageCryptoService crypto =
       new BcMessageCryptoService(ORG1.signer("peer0", Role.PEER), trust);
@@ -148,9 +151,7 @@ class ConfigValidatorTest {
 
   /** A valid configuration whose update has been replaced. */
   private static ConfigEnvelope withUpdate(ConfigUpdate update) {
-    return after(GENESIS, anchor(7051), ADMIN1).toBuilder()
-        .setLastUpdate(maker(ADMIN1).sign(update))
-        .build();
+    return ANCHORED.toBuilder().setLastUpdate(maker(ADMIN1).sign(update)).build();
   }
 
   // ---- verdicts
@@ -179,12 +180,11 @@ class ConfigValidatorTest {
 
   @Test
   void organizationSetsItsAnchorPeersAlone() {
-    ConfigEnvelope added = after(GENESIS, anchor(7051), ADMIN1);
-    assertThat(accepted(GENESIS, added).applicationOrgs().getFirst().anchors())
+    assertThat(accepted(GENESIS, ANCHORED).applicationOrgs().getFirst().anchors())
         .containsExactly(Endpoint.of("peer0", 7051));
-    assertThat(org1(added).getVersion()).isEqualTo(1);
+    assertThat(org1(ANCHORED).getVersion()).isEqualTo(1);
 
-    Bytes current = block(added);
+    Bytes current = block(ANCHORED);
     ConfigEnvelope changed = after(current, anchor(7052), ADMIN1);
     assertThat(accepted(current, changed).sequence()).isEqualTo(2);
     assertThat(org1(changed).getVersion()).isEqualTo(1);
@@ -253,7 +253,7 @@ class ConfigValidatorTest {
 
   @Test
   void updateOfAnOlderConfigurationIsRefused() {
-    Bytes current = block(after(GENESIS, anchor(7051), ADMIN1));
+    Bytes current = block(ANCHORED);
     Envelope stale = maker(ADMIN1).update(GENESIS, anchor(7052));
 
     assertThat(refused(validate(current, block(ConfigUpdates.apply(current, stale)))))
@@ -273,12 +273,11 @@ class ConfigValidatorTest {
   // ---- the result
 
   private static ConfigEnvelope withResult(UnaryOperator<ConfigGroup.Builder> change) {
-    ConfigEnvelope good = after(GENESIS, anchor(7051), ADMIN1);
     Config changed =
-        good.getConfig().toBuilder()
-            .setChannelGroup(change.apply(good.getConfig().getChannelGroup().toBuilder()))
+        ANCHORED.getConfig().toBuilder()
+            .setChannelGroup(change.apply(ANCHORED.getConfig().getChannelGroup().toBuilder()))
             .build();
-    return good.toBuilder().setConfig(changed).build();
+    return ANCHORED.toBuilder().setConfig(changed).build();
   }
 
   @Test
@@ -356,14 +355,13 @@ class ConfigValidatorTest {
 
   @Test
   void updateMustBelongToTheConfiguration() throws InvalidProtocolBufferException {
-    ConfigEnvelope good = after(GENESIS, anchor(7051), ADMIN1);
     ConfigUpdate foreign =
         ConfigUpdates.compute(GENESIS, anchor(7051)).toBuilder().setChannelId("other").build();
 
-    assertThat(refused(good.toBuilder().clearLastUpdate().build()))
+    assertThat(refused(ANCHORED.toBuilder().clearLastUpdate().build()))
         .startsWith("last_update is missing");
     assertThat(refused(withUpdate(foreign))).isEqualTo("last_update belongs to another channel");
-    assertThat(refused(good.toBuilder().setLastUpdate(transaction(block(good))).build()))
+    assertThat(refused(ANCHORED.toBuilder().setLastUpdate(transaction(block(ANCHORED))).build()))
         .startsWith("last_update has type 1");
   }
 
@@ -385,9 +383,7 @@ class ConfigValidatorTest {
 
   @Test
   void transactionOfAStrangerIsIgnored() {
-    ConfigEnvelope good = after(GENESIS, anchor(7051), ADMIN1);
-
-    assertThat(validate(GENESIS, block(ORG3.signer("orderer", Role.ORDERER), good)))
+    assertThat(validate(GENESIS, block(ORG3.signer("orderer", Role.ORDERER), ANCHORED)))
         .isInstanceOf(Ignored.class);
     assertThat(validate(GENESIS, GENESIS)).isInstanceOf(Ignored.class);
   }
@@ -437,12 +433,12 @@ class ConfigValidatorTest {
 
   @Test
   void onlyTheNextConfigurationIsAcceptedEvenAfterAGap() {
-    ConfigEnvelope next = after(GENESIS, anchor(7051), ADMIN1);
     ConfigEnvelope later =
-        next.toBuilder().setConfig(next.getConfig().toBuilder().setSequence(3)).build();
+        ANCHORED.toBuilder().setConfig(ANCHORED.getConfig().toBuilder().setSequence(3)).build();
     trust.accept(ConfigBlocks.read(GENESIS).orElseThrow());
 
-    assertThat(validator.validateAfterGap(GENESIS, block(next))).containsInstanceOf(Accepted.class);
+    assertThat(validator.validateAfterGap(GENESIS, block(ANCHORED)))
+        .containsInstanceOf(Accepted.class);
     assertThat(refused(validator.validateAfterGap(GENESIS, block(later)).orElseThrow()))
         .startsWith("its sequence number is 3");
   }

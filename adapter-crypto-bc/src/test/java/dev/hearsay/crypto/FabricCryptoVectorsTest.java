@@ -23,10 +23,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /**
  * Compares the results of this module with those of Fabric's own code, for a peer of Org1 in a
@@ -55,7 +55,7 @@ final class FabricCryptoVectorsTest {
   @TestFactory
   Stream<DynamicTest> pkiIdsAreThoseOfFabric() {
     return tests(
-        "identities",
+        FabricCryptoVectors.list("identities"),
         entry ->
             assertThat(service.pkiIdOf(FabricCryptoVectors.identity(entry)))
                 .contains(new PkiId(entry.hex("pki_id_hex"))));
@@ -64,7 +64,7 @@ final class FabricCryptoVectorsTest {
   @TestFactory
   Stream<DynamicTest> identitiesAreValidatedAsInFabric() {
     return tests(
-        "identities",
+        FabricCryptoVectors.list("identities"),
         entry -> {
           IdentityVerdict verdict = service.validate(FabricCryptoVectors.identity(entry));
           assertThat(verdict instanceof IdentityVerdict.Valid)
@@ -75,25 +75,23 @@ final class FabricCryptoVectorsTest {
 
   @TestFactory
   Stream<DynamicTest> expirationIsReadAsInFabricButNotValidated() {
-    return FabricCryptoVectors.list("identities").stream()
-        .filter(entry -> entry.has("expires_at"))
-        .map(entry ->
-            test(
-                entry,
-                () -> {
-                  ValidatedIdentity identity = valid(FabricCryptoVectors.identity(entry));
-                  assertThat(identity.expiresAt())
-                      .isEqualTo(Instant.parse(entry.text("expires_at")));
-                  assertThat(identity.isExpiredAt(FabricCryptoVectors.madeAt()))
-                      .isEqualTo(entry.text("name").equals("expired"));
-                }));
+    return tests(
+        FabricCryptoVectors.list("identities").stream()
+            .filter(entry -> entry.has("expires_at"))
+            .toList(),
+        entry -> {
+          ValidatedIdentity identity = valid(FabricCryptoVectors.identity(entry));
+          assertThat(identity.expiresAt()).isEqualTo(Instant.parse(entry.text("expires_at")));
+          assertThat(identity.isExpiredAt(FabricCryptoVectors.madeAt()))
+              .isEqualTo(entry.text("name").equals("expired"));
+        });
   }
 
   @TestFactory
   Stream<DynamicTest> organizationsAreDeterminedAsInFabric() {
     BcSecurityAdvisor advisor = new BcSecurityAdvisor(trust);
     return tests(
-        "identities",
+        FabricCryptoVectors.list("identities"),
         entry ->
             assertThat(advisor.orgOf(FabricCryptoVectors.identity(entry)))
                 .isEqualTo(
@@ -104,21 +102,17 @@ final class FabricCryptoVectorsTest {
   Stream<DynamicTest> onlySignaturesWithCanonicalEncodingAreAccepted() {
     Entry vectors = FabricCryptoVectors.entry("signatures");
     ValidatedIdentity signer = valid(FabricCryptoVectors.identity(vectors.text("signer")));
-    return vectors.list("cases").stream()
-        .map(entry ->
-            test(
-                entry,
-                () ->
-                    assertThat(
-                            service.verify(
-                                signer, entry.base64("signature"), vectors.base64("message")))
-                        .isEqualTo(entry.flag("ok") && !STRICTER.contains(entry.text("name")))));
+    return tests(
+        vectors.list("cases"),
+        entry ->
+            assertThat(service.verify(signer, entry.base64("signature"), vectors.base64("message")))
+                .isEqualTo(entry.flag("ok") && !STRICTER.contains(entry.text("name"))));
   }
 
   @TestFactory
   Stream<DynamicTest> signaturesOfFabricPeersAreValid() {
     return tests(
-        "messages",
+        FabricCryptoVectors.list("messages"),
         entry -> {
           PeerIdentity signer = FabricCryptoVectors.identity(entry.text("signer"));
           Bytes signature = entry.base64("signature");
@@ -138,20 +132,18 @@ final class FabricCryptoVectorsTest {
 
   @TestFactory
   Stream<DynamicTest> blocksAreVerifiedAsInFabric() {
-    return FabricCryptoVectors.entry("blocks").list("verify_block").stream()
-        .map(entry ->
-            test(
-                entry,
-                () -> {
-                  BlockVerdict verdict =
-                      service.verifyBlock(
-                          ChannelId.of(entry.text("channel")),
-                          entry.number("claimed_seq"),
-                          entry.base64("block"));
-                  assertThat(verdict instanceof BlockVerdict.Valid)
-                      .as(verdict.toString())
-                      .isEqualTo(entry.flag("ok"));
-                }));
+    return tests(
+        FabricCryptoVectors.entry("blocks").list("verify_block"),
+        entry -> {
+          BlockVerdict verdict =
+              service.verifyBlock(
+                  ChannelId.of(entry.text("channel")),
+                  entry.number("claimed_seq"),
+                  entry.base64("block"));
+          assertThat(verdict instanceof BlockVerdict.Valid)
+              .as(verdict.toString())
+              .isEqualTo(entry.flag("ok"));
+        });
   }
 
   private ValidatedIdentity valid(PeerIdentity identity) {
@@ -161,12 +153,7 @@ final class FabricCryptoVectorsTest {
     };
   }
 
-  private static Stream<DynamicTest> tests(String part, Consumer<Entry> check) {
-    return FabricCryptoVectors.list(part).stream()
-        .map(entry -> test(entry, () -> check.accept(entry)));
-  }
-
-  private static DynamicTest test(Entry entry, Runnable check) {
-    return DynamicTest.dynamicTest(entry.text("name"), check::run);
+  private static Stream<DynamicTest> tests(List<Entry> entries, ThrowingConsumer<Entry> check) {
+    return DynamicTest.stream(entries.stream(), entry -> entry.text("name"), check);
   }
 }

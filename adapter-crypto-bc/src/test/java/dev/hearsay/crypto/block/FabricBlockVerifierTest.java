@@ -35,6 +35,9 @@ final class FabricBlockVerifierTest {
   private final SigningIdentity orderer = orderers.signer("orderer0", Role.ORDERER);
   private final SigningIdentity peer = new TestOrg("Org1MSP").signer("peer0", Role.PEER);
   private final FabricBlockVerifier verifier = new SingleOrganizationPolicy(msp).verifier(CHANNEL);
+  private final Block good = signedBlock(transaction());
+  private final Block.Builder unsigned = block(transaction());
+  private final MetadataSignature signature = TestBlocks.signature(unsigned, orderer);
 
   private static Block.Builder block(ByteString... transactions) {
     return TestBlocks.unsigned(NUMBER, List.of(transactions));
@@ -56,7 +59,6 @@ final class FabricBlockVerifierTest {
 
   @Test
   void paddedBlockIsRejected() {
-    Block good = signedBlock(transaction());
     ByteString padding = ByteString.copyFrom(new byte[100_000]);
     UnknownFieldSet unknown =
         UnknownFieldSet.newBuilder()
@@ -89,27 +91,25 @@ final class FabricBlockVerifierTest {
             .setSignature(ByteString.copyFrom(new byte[1_000]))
             .build()
             .toByteString();
-    Block good =
+    Block full =
         TestBlocks.signed(
             TestBlocks.unsigned(NUMBER, Collections.nCopies(count, large)), List.of(orderer));
     ByteString flags = ByteString.copyFrom(new byte[count]);
 
     assertValid(
-        good.toBuilder().setMetadata(good.getMetadata().toBuilder().addMetadata(flags)).build());
+        full.toBuilder().setMetadata(full.getMetadata().toBuilder().addMetadata(flags)).build());
   }
 
   @Test
   void headerIsVerifiedWithoutTheTransactions() {
-    Block signed = signedBlock(transaction());
-    Block header = signed.toBuilder().clearData().build();
-    Block unsigned = header.toBuilder().clearMetadata().build();
+    Block header = good.toBuilder().clearData().build();
+    Block bare = header.toBuilder().clearMetadata().build();
 
     assertThat(verifier.verifyHeader(NUMBER, bytes(header))).isEqualTo(new BlockVerdict.Valid());
     assertRejected(header, "no transaction");
     assertThat(verifier.verifyHeader(NUMBER + 1, bytes(header)))
         .isInstanceOf(BlockVerdict.Refused.class);
-    assertThat(verifier.verifyHeader(NUMBER, bytes(unsigned)))
-        .isInstanceOf(BlockVerdict.Refused.class);
+    assertThat(verifier.verifyHeader(NUMBER, bytes(bare))).isInstanceOf(BlockVerdict.Refused.class);
   }
 
   @Test
@@ -125,7 +125,6 @@ final class FabricBlockVerifierTest {
 
   @Test
   void noConfigurationMakesADamagedBlockValid() {
-    Block good = signedBlock(transaction());
     Block.Builder damaged = good.toBuilder();
     damaged.getDataBuilder().addData(transaction());
 
@@ -138,7 +137,6 @@ final class FabricBlockVerifierTest {
 
   @Test
   void numberMustBeTheClaimedOne() {
-    Block good = signedBlock(transaction());
     assertThat(verifier.verify(NUMBER + 1, bytes(good)))
         .isEqualTo(new BlockVerdict.Refused("it was sent as block 8 but has the number 7"));
   }
@@ -202,14 +200,13 @@ final class FabricBlockVerifierTest {
   @Test
   void configurationNeedsNoClientSignature() {
     ByteString config = TestBlocks.transaction(CHANNEL, TestBlocks.CONFIG);
-    ByteString unsigned = envelope(config).toBuilder().clearSignature().build().toByteString();
-    assertValid(signedBlock(unsigned));
-    assertRejected(signedBlock(unsigned, transaction()), "malformed");
+    ByteString bare = envelope(config).toBuilder().clearSignature().build().toByteString();
+    assertValid(signedBlock(bare));
+    assertRejected(signedBlock(bare, transaction()), "malformed");
   }
 
   @Test
   void dataHashMustMatchTheTransactions() {
-    Block good = signedBlock(transaction());
     Block more =
         good.toBuilder().setData(good.getData().toBuilder().addData(transaction())).build();
     assertRejected(more, "data hash");
@@ -228,46 +225,42 @@ final class FabricBlockVerifierTest {
     Block.Builder other = TestBlocks.unsigned(NUMBER + 1, List.of(transaction()));
     MetadataSignature foreign = TestBlocks.signature(other, orderer);
     Metadata metadata = Metadata.newBuilder().addSignatures(foreign).build();
-    assertRejected(TestBlocks.with(block(transaction()), metadata).build(), UNSATISFIED);
-    Block.Builder block = block(transaction());
+    assertRejected(with(metadata), UNSATISFIED);
     Metadata otherValue =
         Metadata.newBuilder()
             .setValue(ByteString.copyFromUtf8("another value"))
-            .addSignatures(TestBlocks.signature(block, orderer))
+            .addSignatures(signature)
             .build();
-    assertRejected(TestBlocks.with(block, otherValue).build(), UNSATISFIED);
+    assertRejected(with(otherValue), UNSATISFIED);
   }
 
   @Test
   void validSignatureIsFoundAfterAnInvalidOneOfTheSameOrderer() {
-    Block.Builder block = block(transaction());
-    MetadataSignature good = TestBlocks.signature(block, orderer);
-    MetadataSignature bad = good.toBuilder().setSignature(ByteString.EMPTY).build();
-    Metadata metadata = signed(bad, good);
-    assertValid(TestBlocks.with(block, metadata).build());
+    MetadataSignature bad = signature.toBuilder().setSignature(ByteString.EMPTY).build();
+    assertValid(with(signed(bad, signature)));
   }
 
   @Test
   void malformedSignatureHeaderInvalidatesTheBlockButAnEmptyOneDoesNot() {
-    Block.Builder block = block(transaction());
-    MetadataSignature good = TestBlocks.signature(block, orderer);
     MetadataSignature unreadable =
-        good.toBuilder().setSignatureHeader(ByteString.fromHex("ffff")).build();
-    assertRejected(
-        TestBlocks.with(block, signed(good, unreadable)).build(), "signatures is malformed");
-    MetadataSignature numbered = good.toBuilder().clearSignatureHeader().build();
-    assertValid(TestBlocks.with(block, signed(numbered, good)).build());
+        signature.toBuilder().setSignatureHeader(ByteString.fromHex("ffff")).build();
+    assertRejected(with(signed(signature, unreadable)), "signatures is malformed");
+    MetadataSignature numbered = signature.toBuilder().clearSignatureHeader().build();
+    assertValid(with(signed(numbered, signature)));
   }
 
   @Test
   void tooManySignaturesAreRejected() {
-    Block.Builder block = block(transaction());
-    MetadataSignature good = TestBlocks.signature(block, orderer);
     Metadata many =
         Metadata.newBuilder()
-            .addAllSignatures(Collections.nCopies(FabricBlockVerifier.MAX_SIGNATURES + 1, good))
+            .addAllSignatures(
+                Collections.nCopies(FabricBlockVerifier.MAX_SIGNATURES + 1, signature))
             .build();
-    assertRejected(TestBlocks.with(block, many).build(), "more than 256 signatures");
+    assertRejected(with(many), "more than 256 signatures");
+  }
+
+  private Block with(Metadata metadata) {
+    return TestBlocks.with(unsigned.clone(), metadata).build();
   }
 
   private static Metadata signed(MetadataSignature first, MetadataSignature second) {

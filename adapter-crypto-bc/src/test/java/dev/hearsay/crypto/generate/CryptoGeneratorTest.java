@@ -74,9 +74,7 @@ final class CryptoGeneratorTest {
   @MethodSource("algorithms")
   void openedNetworkHasTheSameMembersAndIssuesCertificates(SignatureAlgorithm algorithm) {
     CryptoGenerator generator = new CryptoGenerator(Clock.fixed(TestNetworks.NOW, ZoneOffset.UTC));
-    List<OrganizationPlan> plans = List.of(OrganizationPlan.of("Org1MSP", 2));
-    GeneratorSettings settings =
-        new GeneratorSettings(folder, plans, List.of(), KeyAlgorithm.P256, List.of());
+    GeneratorSettings settings = settings(List.of(OrganizationPlan.of("Org1MSP", 2)));
     Organization generated = generator.generate(settings, algorithm).peerOrganizations().getFirst();
 
     Organization opened = generator.open(settings, algorithm).peerOrganizations().getFirst();
@@ -84,7 +82,7 @@ final class CryptoGeneratorTest {
     assertThat(members(opened)).isEqualTo(members(generated));
     Member node = opened.nodes().getFirst();
     Path file = node.mspFolder().resolve("signcerts/peer0.org1-cert.pem");
-    Certificate old = Certificate.parsePem(Bytes.utf8(TestNetworks.read(file))).orElseThrow();
+    Certificate old = certificate(file);
     CertificateRequest renewal =
         CertificateRequest.member(
             node.name(), Role.PEER, old.publicKey(), old.notBefore(), old.notAfter());
@@ -149,12 +147,7 @@ final class CryptoGeneratorTest {
           return TestNetworks.NOW;
         };
     GeneratorSettings settings =
-        new GeneratorSettings(
-            folder,
-            List.of(OrganizationPlan.of("Org1MSP", 1), OrganizationPlan.of("Org2MSP", 1)),
-            List.of(),
-            KeyAlgorithm.P256,
-            List.of());
+        settings(List.of(OrganizationPlan.of("Org1MSP", 1), OrganizationPlan.of("Org2MSP", 1)));
 
     assertThatThrownBy(
             () -> new CryptoGenerator(source.withZone(ZoneOffset.UTC)).generate(settings))
@@ -232,21 +225,18 @@ final class CryptoGeneratorTest {
     }
   }
 
+  private Organization onlyOrganization() {
+    return TestNetworks.organization(folder).peerOrganizations().getFirst();
+  }
+
   private static Certificate certificate(Path file) {
     return Certificate.parsePem(Bytes.utf8(TestNetworks.read(file))).orElseThrow();
   }
 
   @Test
   void certificatesAreValidForTenYears() {
-    Certificate peer =
-        certificate(
-            TestNetworks.organization(folder)
-                .peerOrganizations()
-                .getFirst()
-                .nodes()
-                .getFirst()
-                .mspFolder()
-                .resolve("signcerts/peer0.org1-cert.pem"));
+    Member node = onlyOrganization().nodes().getFirst();
+    Certificate peer = certificate(node.mspFolder().resolve("signcerts/peer0.org1-cert.pem"));
     assertThat(peer.notBefore()).isEqualTo(TestNetworks.NOW.minus(Duration.ofMinutes(5)));
     assertThat(peer.notAfter()).isEqualTo(peer.notBefore().plus(Duration.ofDays(3650)));
     assertThat(peer.organizationalUnits()).containsExactly("peer");
@@ -254,7 +244,7 @@ final class CryptoGeneratorTest {
 
   @Test
   void folderOfAnOrganizationIsAValidMspFolder() {
-    Organization organization = TestNetworks.organization(folder).peerOrganizations().getFirst();
+    Organization organization = onlyOrganization();
     Msp msp = Msp.of(MspFolder.organization(organization.mspFolder(), "Org1MSP"), Providers.AUTO);
     assertThat(msp.org().mspId()).isEqualTo("Org1MSP");
   }

@@ -31,6 +31,8 @@ final class MspTest {
 
   private final TestOrg org = new TestOrg("Org1MSP");
   private final Msp msp = org.msp();
+  private final CertificateRequest request = org.member("peer0", Role.PEER);
+  private final Certificate peer = org.root().issue(request);
 
   @ParameterizedTest
   @EnumSource(Role.class)
@@ -52,9 +54,8 @@ final class MspTest {
 
   @Test
   void oneCertificateInTwoFormatsHasTwoPkiIdsButOneIdentifier() {
-    Certificate certificate = org.root().issue(org.member("peer0", Role.PEER));
-    Bytes crlf = Bytes.utf8(certificate.pem().toUtf8().replace("\n", "\r\n"));
-    Member unix = valid(msp, certificate);
+    Bytes crlf = Bytes.utf8(peer.pem().toUtf8().replace("\n", "\r\n"));
+    Member unix = valid(msp, peer);
     Member dos = valid(msp, ParsedIdentity.of(org.org(), crlf));
     assertThat(dos.identity().pkiId()).isNotEqualTo(unix.identity().pkiId());
     assertThat(dos.identifier()).isEqualTo(unix.identifier());
@@ -63,23 +64,23 @@ final class MspTest {
   @Test
   void expiredIdentityIsStillValid() {
     Instant end = TestOrg.BEGIN.plusSeconds(60);
-    Certificate ended = org.root().issue(org.member("peer0", Role.PEER).during(TestOrg.BEGIN, end));
+    Certificate ended = org.root().issue(request.during(TestOrg.BEGIN, end));
     assertThat(valid(msp, ended).identity().expiresAt()).isEqualTo(end);
   }
 
   @Test
   void identityOlderThanItsAuthorityIsInvalid() {
-    CertificateRequest old =
-        org.member("peer0", Role.PEER).during(TestOrg.BEGIN.minusSeconds(9), TestOrg.END);
-    assertRejected(org.root().issue(old), Rejection.INVALID_IDENTITY, "is not valid until");
+    CertificateRequest old = request.during(TestOrg.BEGIN.minusSeconds(9), TestOrg.END);
+    assertInvalid(msp, org.root().issue(old), "is not valid until");
   }
 
   @Test
   void identityOfAnotherAuthorityIsForeign() {
-    Certificate foreign = new TestOrg("Org2MSP").root().issue(org.member("peer0", Role.PEER));
-    assertRejected(foreign, Rejection.FOREIGN_IDENTITY, "has no valid chain");
+    Certificate foreign = new TestOrg("Org2MSP").root().issue(request);
+    assertRejected(msp, foreign, Rejection.FOREIGN_IDENTITY, "has no valid chain");
     TestOrg edwards = new TestOrg("Org1MSP", KeyAlgorithm.ED25519);
     assertRejected(
+        msp,
         edwards.root().issue(edwards.member("peer0", Role.PEER)),
         Rejection.FOREIGN_IDENTITY,
         "has no valid chain");
@@ -87,21 +88,20 @@ final class MspTest {
 
   @Test
   void authorityIsNotAMember() {
-    assertRejected(
-        org.root().certificate(), Rejection.INVALID_IDENTITY, "is a certificate authority");
+    assertInvalid(msp, org.root().certificate(), "is a certificate authority");
   }
 
   @Test
   void exactlyOneRoleIsRequired() {
-    assertRejected(with(List.of()), Rejection.INVALID_IDENTITY, "has no role");
-    assertRejected(with(List.of("accounting")), Rejection.INVALID_IDENTITY, "has no role");
-    assertRejected(with(List.of("peer", "client")), Rejection.INVALID_IDENTITY, "more than one");
-    assertRejected(with(List.of("peer", "peer")), Rejection.INVALID_IDENTITY, "more than one");
+    assertInvalid(msp, with(List.of()), "has no role");
+    assertInvalid(msp, with(List.of("accounting")), "has no role");
+    assertInvalid(msp, with(List.of("peer", "client")), "more than one");
+    assertInvalid(msp, with(List.of("peer", "peer")), "more than one");
     assertThat(valid(msp, with(List.of("accounting", "peer"))).roles()).containsExactly(Role.PEER);
   }
 
   private Certificate with(List<String> units) {
-    return org.root().issue(org.member("peer0", Role.PEER).withUnits(units));
+    return org.root().issue(request.withUnits(units));
   }
 
   @Test
@@ -109,20 +109,13 @@ final class MspTest {
     CertificateAuthority middle = org.intermediate(org.root(), "middle");
     CertificateAuthority other = org.intermediate(org.root(), "other");
     MspConfiguration plain =
-        org.configuration(
-            List.of(org.root().certificate()),
-            List.of(middle.certificate(), other.certificate()),
-            List.of());
+        configuration(List.of(middle.certificate(), other.certificate()), List.of());
     Msp picky =
         Msp.of(
             withUnits(plain, TestOrg.roles(new MspPart("unit", middle.certificate().pem()))),
             Providers.AUTO);
-    valid(picky, middle.issue(org.member("peer0", Role.PEER)));
-    assertRejected(
-        picky,
-        other.issue(org.member("peer0", Role.PEER)),
-        Rejection.INVALID_IDENTITY,
-        "has a role that its issuer must not assign");
+    valid(picky, middle.issue(request));
+    assertInvalid(picky, other.issue(request), "has a role that its issuer must not assign");
   }
 
   @Test
@@ -131,11 +124,7 @@ final class MspTest {
     Units units =
         new Units(List.of(new Unit("lab", root)), true, TestOrg.roles(MspPart.NONE).roles());
     Msp strict = Msp.of(withUnits(org.configuration(), units), Providers.AUTO);
-    assertRejected(
-        strict,
-        with(List.of("peer")),
-        Rejection.INVALID_IDENTITY,
-        "none of the required organizational");
+    assertInvalid(strict, with(List.of("peer")), "none of the required organizational");
     valid(strict, with(List.of("peer", "lab")));
   }
 
@@ -169,6 +158,10 @@ final class MspTest {
         Providers.AUTO);
   }
 
+  private MspConfiguration configuration(List<Certificate> intermediates, List<Bytes> revocations) {
+    return org.configuration(List.of(org.root().certificate()), intermediates, revocations);
+  }
+
   private static MspConfiguration withUnits(MspConfiguration plain, Units units) {
     return new MspConfiguration(
         plain.mspId(),
@@ -183,17 +176,9 @@ final class MspTest {
   @Test
   void authorityWithIntermediatesMustNotIssueIdentities() {
     CertificateAuthority middle = org.intermediate(org.root(), "middle");
-    Msp tree =
-        Msp.of(
-            org.configuration(
-                List.of(org.root().certificate()), List.of(middle.certificate()), List.of()),
-            Providers.AUTO);
-    valid(tree, middle.issue(org.member("peer0", Role.PEER)));
-    assertRejected(
-        tree,
-        org.root().issue(org.member("peer0", Role.PEER)),
-        Rejection.INVALID_IDENTITY,
-        "has intermediate CAs below it");
+    Msp tree = Msp.of(configuration(List.of(middle.certificate()), List.of()), Providers.AUTO);
+    valid(tree, middle.issue(request));
+    assertInvalid(tree, peer, "has intermediate CAs below it");
   }
 
   @Test
@@ -207,7 +192,6 @@ final class MspTest {
 
   @Test
   void revocationListMustBeSignedByTheIssuer() {
-    Certificate peer = org.root().issue(org.member("peer0", Role.PEER));
     TestOrg otherOrg = new TestOrg("Org2MSP");
     valid(revoking(otherOrg.root().revocationList(List.of(peer.serial()), TestOrg.END)), peer);
     KeyPair keys = otherOrg.keys();
@@ -229,33 +213,25 @@ final class MspTest {
   void revocationListWithoutAuthorityKeyIdentifierInvalidatesAllIdentities() {
     Msp spoilt =
         revoking(InvalidRevocationLists.listWithoutKeyIdentifier(org.root(), TestOrg.BEGIN));
-    assertRejected(
-        spoilt,
-        org.root().issue(org.member("peer0", Role.PEER)),
-        Rejection.INVALID_IDENTITY,
-        "no authority key identifier");
+    assertInvalid(spoilt, peer, "no authority key identifier");
   }
 
   private Msp revoking(Bytes list) {
-    return Msp.of(
-        org.configuration(List.of(org.root().certificate()), List.of(), List.of(list)),
-        Providers.AUTO);
+    return Msp.of(configuration(List.of(), List.of(list)), Providers.AUTO);
   }
 
   @Test
   void rsaKeysAreInvalid() throws GeneralSecurityException {
     KeyPair keys =
         KeyPairGenerator.getInstance("RSA", Providers.AUTO.bouncyCastle()).generateKeyPair();
-    assertRejected(
-        org.root().issue(TestOrg.member("peer0", Role.PEER, keys)),
-        Rejection.INVALID_IDENTITY,
-        "is not supported");
+    assertInvalid(
+        msp, org.root().issue(TestOrg.member("peer0", Role.PEER, keys)), "is not supported");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"%s\n", "%sand more", "%s%1$s"})
   void bytesAfterTheCertificateAreNotCanonical(String format) {
-    String pem = org.root().issue(org.member("peer0", Role.PEER)).pem().toUtf8();
+    String pem = peer.pem().toUtf8();
     ParsedIdentity identity = ParsedIdentity.of(org.org(), Bytes.utf8(format.formatted(pem)));
     assertThat(rejectionStep(identity)).isEqualTo(MspValidation.Step.FORMAT);
     assertThat(msp.canDeserialize(identity)).isTrue();
@@ -279,7 +255,7 @@ final class MspTest {
 
   @Test
   void pemBlockNeedsTheTypeCertificateOrNone() {
-    String pem = org.root().issue(org.member("peer0", Role.PEER)).pem().toUtf8();
+    String pem = peer.pem().toUtf8();
     Bytes key = Bytes.utf8(pem.replace("CERTIFICATE", "PUBLIC KEY"));
     assertThat(rejectionStep(ParsedIdentity.of(org.org(), key)))
         .isEqualTo(MspValidation.Step.FORMAT);
@@ -312,8 +288,7 @@ final class MspTest {
     Bytes list = middle.revocationList(List.of(), TestOrg.BEGIN);
     MspConfiguration written =
         withUnits(
-            org.configuration(
-                List.of(org.root().certificate()), List.of(middle.certificate()), List.of(list)),
+            configuration(List.of(middle.certificate()), List.of(list)),
             new Units(
                 List.of(new Unit("lab", new MspPart("", middle.certificate().pem()))),
                 true,
@@ -345,8 +320,8 @@ final class MspTest {
     return ((MspValidation.Valid) validation).member();
   }
 
-  private void assertRejected(Certificate certificate, Rejection reason, String detail) {
-    assertRejected(msp, certificate, reason, detail);
+  private void assertInvalid(Msp validator, Certificate certificate, String detail) {
+    assertRejected(validator, certificate, Rejection.INVALID_IDENTITY, detail);
   }
 
   private void assertRejected(

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
+import java.util.stream.Stream;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.DERNull;
@@ -48,6 +49,9 @@ final class ChainVerifierTest {
   private final CertificateAuthority root = org.root();
   private final CertificateRequest request = org.member("peer0", Role.PEER);
 
+  /** The keys of the intermediate CA that a test creates. */
+  private final KeyPair keys = org.keys();
+
   @Test
   void chainEndsAtTheRoot() {
     Certificate peer = root.issue(request);
@@ -59,8 +63,7 @@ final class ChainVerifierTest {
     CertificateAuthority middle = org.intermediate(root, "middle");
     CertificateAuthority low = org.intermediate(middle, "low");
     Certificate peer = low.issue(request);
-    ChainVerifier.Result found =
-        chains(List.of(root), List.of(low.certificate(), middle.certificate())).verify(peer);
+    ChainVerifier.Result found = verify(peer, low, middle);
     assertThat(found)
         .isEqualTo(
             new ChainVerifier.Valid(
@@ -83,31 +86,28 @@ final class ChainVerifierTest {
   @Test
   void certificateOfAnotherAuthorityHasNoKnownIssuer() {
     Certificate unrelated = new TestOrg("Org1MSP").root().issue(request);
-    assertThat(rejection(chains(List.of(root), List.of()).verify(unrelated)).issuerKnown())
-        .isFalse();
+    assertThat(rejection(verify(unrelated)).issuerKnown()).isFalse();
   }
 
   @Test
   void certificateWithTwoChainsIsInvalid() {
-    KeyPair keys = org.keys();
     CertificateAuthority first = root.intermediate(TestOrg.authority("middle", keys), keys);
     CertificateAuthority second = root.intermediate(TestOrg.authority("middle", keys), keys);
     Certificate peer = first.issue(request);
-    ChainVerifier.Result found =
-        chains(List.of(root), List.of(first.certificate(), second.certificate())).verify(peer);
+    ChainVerifier.Result found = verify(peer, first, second);
     assertThat(rejection(found).reason()).contains("2 chains");
   }
 
   @Test
   void authoritiesThatCertifyEachOtherInCyclesAreSearchedBriefly() {
     List<Certificate> circle = new ArrayList<>();
-    List<KeyPair> keys = List.of(org.keys(), org.keys(), org.keys(), org.keys(), org.keys());
+    List<KeyPair> pairs = List.of(org.keys(), org.keys(), org.keys(), org.keys(), org.keys());
     List<CertificateAuthority> authorities = new ArrayList<>();
-    for (KeyPair pair : keys) {
+    for (KeyPair pair : pairs) {
       authorities.add(root.intermediate(TestOrg.authority("same name", pair), pair));
     }
     for (CertificateAuthority issuer : authorities) {
-      for (KeyPair pair : keys) {
+      for (KeyPair pair : pairs) {
         circle.add(issuer.issue(TestOrg.authority("same name", pair)));
       }
     }
@@ -136,7 +136,6 @@ final class ChainVerifierTest {
 
   @Test
   void issuerMustBeAnAuthority() {
-    KeyPair keys = org.keys();
     CertificateRequest plain = TestOrg.member("not an authority", Role.PEER, keys);
     CertificateAuthority notAnAuthority = root.intermediate(plain, keys);
     assertThat(reasonThrough(notAnAuthority)).contains("must not issue certificates");
@@ -144,7 +143,6 @@ final class ChainVerifierTest {
 
   @Test
   void issuerNeedsTheKeyUsageForCertificates() {
-    KeyPair keys = org.keys();
     CertificateRequest limited =
         TestOrg.authority("limited", keys)
             .with(extension(Extension.keyUsage, true, new KeyUsage(KeyUsage.cRLSign)));
@@ -154,18 +152,15 @@ final class ChainVerifierTest {
 
   @Test
   void pathLengthConstraintIsEnforced() {
-    KeyPair keys = org.keys();
     CertificateRequest last =
         TestOrg.authority("last", keys)
             .with(extension(Extension.basicConstraints, true, new BasicConstraints(0)));
     CertificateAuthority above = root.intermediate(last, keys);
     CertificateAuthority below = org.intermediate(above, "below");
     Certificate peer = below.issue(request);
-    ChainVerifier.Result found =
-        chains(List.of(root), List.of(above.certificate(), below.certificate())).verify(peer);
+    ChainVerifier.Result found = verify(peer, above, below);
     assertThat(rejection(found).reason()).contains("too many CAs");
-    assertThat(chains(List.of(root), List.of(above.certificate())).verify(above.issue(request)))
-        .isInstanceOf(ChainVerifier.Valid.class);
+    assertThat(verify(above.issue(request), above)).isInstanceOf(ChainVerifier.Valid.class);
   }
 
   @Test
@@ -174,7 +169,6 @@ final class ChainVerifierTest {
         .contains("extended key usage");
     assertThat(chain(root.issue(request.with(usage(KeyPurposeId.id_kp_serverAuth))))).hasSize(2);
     assertThat(chain(root.issue(request.with(usage(KeyPurposeId.anyExtendedKeyUsage))))).hasSize(2);
-    KeyPair keys = org.keys();
     CertificateRequest clientsOnly =
         TestOrg.authority("clients only", keys).with(usage(KeyPurposeId.id_kp_clientAuth));
     assertThat(reasonThrough(root.intermediate(clientsOnly, keys))).contains("extended key usage");
@@ -253,7 +247,6 @@ final class ChainVerifierTest {
   }
 
   private CertificateAuthority constrainedTo(String domain) {
-    KeyPair keys = org.keys();
     GeneralSubtree permitted = new GeneralSubtree(new GeneralName(GeneralName.dNSName, domain));
     CertificateRequest self =
         TestOrg.authority("constrained", keys)
@@ -285,9 +278,14 @@ final class ChainVerifierTest {
     }
   }
 
+  private ChainVerifier.Result verify(Certificate leaf, CertificateAuthority... intermediates) {
+    List<Certificate> certificates =
+        Stream.of(intermediates).map(CertificateAuthority::certificate).toList();
+    return chains(List.of(root), certificates).verify(leaf);
+  }
+
   private ChainVerifier.Result through(CertificateAuthority intermediate, CertificateRequest leaf) {
-    return chains(List.of(root), List.of(intermediate.certificate()))
-        .verify(intermediate.issue(leaf));
+    return verify(intermediate.issue(leaf), intermediate);
   }
 
   private String reasonThrough(CertificateAuthority intermediate) {
@@ -295,11 +293,11 @@ final class ChainVerifierTest {
   }
 
   private List<Certificate> chain(Certificate leaf) {
-    return ((ChainVerifier.Valid) chains(List.of(root), List.of()).verify(leaf)).chain();
+    return ((ChainVerifier.Valid) verify(leaf)).chain();
   }
 
   private String reason(Certificate leaf) {
-    return rejection(chains(List.of(root), List.of()).verify(leaf)).reason();
+    return rejection(verify(leaf)).reason();
   }
 
   private static ChainVerifier.Invalid rejection(ChainVerifier.Result result) {
