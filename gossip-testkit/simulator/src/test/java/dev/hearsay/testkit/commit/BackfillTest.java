@@ -11,6 +11,7 @@ import dev.hearsay.testkit.commit.OrderedChain.Kind;
 import dev.hearsay.testkit.commit.SimulatedDisk.Failure;
 import dev.hearsay.testkit.crypto.KeylessBlock;
 import java.time.Duration;
+import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -108,16 +109,22 @@ final class BackfillTest {
             .newBlock(network.chain.channel(), 100, Bytes.utf8("x"), Bytes.utf8("fork")));
   }
 
-  private void assertNotStored(UnaryOperator<Bytes> forgery) {
+  /** Starts a late node, and lets it backfill from a peer that forges some of the blocks. */
+  private SimulatedCommitter backfillFromALiar(
+      LongPredicate isForged, UnaryOperator<Bytes> forgery) {
     SimulatedCommitter liar = leaderWithHistory(OLD_BLOCKS, 10);
     restart(liar);
     network.serve(
         liar,
         number ->
-            network.chain.block(number).map(block -> number == 100 ? forgery.apply(block) : block));
+            network.chain.block(number).map(isForged.test(number) ? forgery : block -> block));
     SimulatedCommitter late = network.startAtLatest("late", ORG1);
-
     network.simulation.run(Duration.ofMinutes(2));
+    return late;
+  }
+
+  private void assertNotStored(UnaryOperator<Bytes> forgery) {
+    SimulatedCommitter late = backfillFromALiar(number -> number == 100, forgery);
     assertThat(late.disk().first()).isEqualTo(101);
 
     network.startAtLatest("leader2", ORG2);
@@ -174,19 +181,10 @@ final class BackfillTest {
 
   @Test
   void blockWithADamagedSignatureIsNeverServedAndIsFetchedAgain() {
-    SimulatedCommitter liar = leaderWithHistory(OLD_BLOCKS, 10);
-    restart(liar);
-    network.serve(
-        liar,
-        number ->
-            network
-                .chain
-                .block(number)
-                .map(block ->
-                    number % 100 == 50 ? KeylessBlock.withMetadata(block, "damaged") : block));
-    SimulatedCommitter late = network.startAtLatest("late", ORG1);
+    SimulatedCommitter late =
+        backfillFromALiar(
+            number -> number % 100 == 50, block -> KeylessBlock.withMetadata(block, "damaged"));
 
-    network.simulation.run(Duration.ofMinutes(2));
     BlockReader served = late.node().ledgerOf(network.chain.channel());
     assertThat(late.disk().first()).isZero();
     assertThat(served.read(251)).isEqualTo(network.chain.block(251));

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.condition;
 
+import static dev.hearsay.testkit.memory.Stations.startedInVirtualTime;
+
 import dev.hearsay.application.loop.SeededRandomness;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.port.LinkEnd;
-import dev.hearsay.testkit.contracts.CommRecorder;
 import dev.hearsay.testkit.contracts.CommReport;
 import dev.hearsay.testkit.contracts.CommStation;
 import dev.hearsay.testkit.memory.Imposed;
@@ -37,17 +37,11 @@ class LinkFixture {
   final MemoryNetwork network =
       new MemoryNetwork((transit, action) ->
           time.plan(transit.isLocal() ? transit.delay() : LATENCY.plus(transit.delay()), action));
-  final CommStation alice = station("alice");
-  final CommStation bob = station("bob");
+  final CommStation alice = startedInVirtualTime(network, "alice");
+  final CommStation bob = startedInVirtualTime(network, "bob");
 
   /** How often a condition reported an effect. */
   int acted;
-
-  private CommStation station(String name) {
-    Endpoint endpoint = Endpoint.of(name, 7051);
-    CommRecorder impatient = new CommRecorder(Duration.ofMillis(1));
-    return new CommStation(network.join(name, endpoint), impatient, () -> endpoint).start();
-  }
 
   @AfterEach
   void reportsAreInOrder() {

@@ -8,12 +8,10 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.port.LinkInfo;
 import java.util.List;
@@ -44,20 +42,16 @@ class DropsAreCountedTest {
 
   @Test
   void blockThatIsNeitherDeliveredNorRejectedIsAViolation() {
-
     reject(Rejection.KNOWN_BLOCK);
-    invariant.stepped(fixture.node, arrival());
-    invariant.checkAtRest();
+    receiveBlockAndRest();
     fixture.assertNoViolation();
 
     reject(Rejection.LINK_ENDED);
-    invariant.stepped(fixture.node, arrival());
-    invariant.checkAtRest();
+    receiveBlockAndRest();
     fixture.assertNoViolation();
 
     reject(Rejection.TLS_HANDSHAKE_FAILED);
-    invariant.stepped(fixture.node, arrival());
-    invariant.checkAtRest();
+    receiveBlockAndRest();
     fixture.assertOneViolation(invariant);
   }
 
@@ -68,7 +62,7 @@ class DropsAreCountedTest {
     Envelope block = fixture.envelope(InvariantFixture.ofChannel(InvariantFixture.block(1, BLOCK)));
 
     reject(reason);
-    invariant.stepped(fixture.node, arrival(update(block, block)));
+    invariant.stepped(fixture.node, fixture.arrival(update(block, block)));
     fixture.assertNoViolation();
 
     invariant.checkAtRest();
@@ -82,7 +76,7 @@ class DropsAreCountedTest {
         new GossipMessage(0, InvariantFixture.CHANNEL, Tag.EMPTY, update(block, block).content());
 
     reject(Rejection.ILLEGAL_TAG);
-    invariant.stepped(fixture.node, arrival(update));
+    invariant.stepped(fixture.node, fixture.arrival(update));
     invariant.checkAtRest();
 
     fixture.assertNoViolation();
@@ -94,16 +88,13 @@ class DropsAreCountedTest {
 
   @Test
   void blockThatIsTheFirstMessageOnALinkIsNotExpected() {
-
     invariant.stepped(
         fixture.node,
         new Input.LinkUp(LinkId.inbound(1), new LinkInfo(true, Bytes.EMPTY, Bytes.EMPTY, "two:1")));
-    invariant.stepped(fixture.node, arrival());
-    invariant.checkAtRest();
+    receiveBlockAndRest();
     fixture.assertNoViolation();
 
-    invariant.stepped(fixture.node, arrival());
-    invariant.checkAtRest();
+    receiveBlockAndRest();
     fixture.assertOneViolation(invariant);
   }
 
@@ -111,14 +102,9 @@ class DropsAreCountedTest {
     invariant.emitted(fixture.node, new GossipEvent.Rejected(reason, "neighbor", ""));
   }
 
-  private Input arrival() {
-    return arrival(InvariantFixture.ofChannel(InvariantFixture.block(1, BLOCK)));
-  }
-
-  private Input arrival(GossipMessage message) {
-    return new Input.Received(
-        LinkId.inbound(1),
-        new Decoded.Value<>(new SignedMessage(fixture.envelope(message), message)),
-        100);
+  private void receiveBlockAndRest() {
+    GossipMessage block = InvariantFixture.ofChannel(InvariantFixture.block(1, BLOCK));
+    invariant.stepped(fixture.node, fixture.arrival(block));
+    invariant.checkAtRest();
   }
 }

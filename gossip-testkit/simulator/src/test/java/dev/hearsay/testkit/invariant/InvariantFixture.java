@@ -4,10 +4,13 @@ package dev.hearsay.testkit.invariant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.ChannelMessage;
+import dev.hearsay.application.node.Input;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SignedMessage;
@@ -57,6 +60,12 @@ final class InvariantFixture implements ExpectedState {
   /** The names of the violated invariants. */
   List<String> violations() {
     return violations;
+  }
+
+  /** The input for a message that arrives on the first inbound link. */
+  Input arrival(GossipMessage message) {
+    return new Input.Received(
+        LinkId.inbound(1), new Decoded.Value<>(new SignedMessage(envelope(message), message)), 100);
   }
 
   void assertNoViolation() {

@@ -19,7 +19,6 @@ import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.message.Rejection;
@@ -254,12 +253,8 @@ class InvariantsTest {
   }
 
   private Input response(long nonce) {
-    GossipMessage response =
-        GossipMessage.of(nonce, new Content.MembershipResponse(List.of(), List.of()));
-    return new Input.Received(
-        LinkId.inbound(1),
-        new Decoded.Value<>(new SignedMessage(fixture.envelope(response), response)),
-        100);
+    return fixture.arrival(
+        GossipMessage.of(nonce, new Content.MembershipResponse(List.of(), List.of())));
   }
 
   @Test

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.memory;
 
+import static dev.hearsay.testkit.memory.Stations.started;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.testkit.contracts.CommStation;
@@ -24,8 +24,8 @@ class DeliveryMomentTest {
 
   private final HeldDelivery delivery = new HeldDelivery();
   private final MemoryNetwork network = new MemoryNetwork(delivery);
-  private final CommStation alice = started("alice");
-  private final CommStation bob = started("bob");
+  private final CommStation alice = started(network, "alice");
+  private final CommStation bob = started(network, "bob");
 
   /** Holds all deliveries until the test runs them, with a moment that the test sets. */
   private static final class HeldDelivery implements Delivery {
@@ -47,11 +47,6 @@ class DeliveryMomentTest {
         pending.remove().run();
       }
     }
-  }
-
-  private CommStation started(String name) {
-    Endpoint endpoint = Endpoint.of(name, 7051);
-    return CommStation.of(network.join(name, endpoint), () -> endpoint).start();
   }
 
   @BeforeEach

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.memory;
 
+import static dev.hearsay.testkit.memory.Stations.started;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,12 +28,12 @@ class MemoryNetworkTest {
   private static final LinkId SECOND = LinkId.outbound(2);
 
   private final MemoryNetwork network = new MemoryNetwork(Delivery.immediate());
+  private final CommStation alice = started(network, "alice");
+  private final CommStation bob = started(network, "bob");
   private int lapses;
 
   @Test
   void cutLinkFailsOnBothSidesAndNodesCanDialAgain() {
-    CommStation alice = started(network, "alice");
-    CommStation bob = started(network, "bob");
     alice.connect(1, bob);
 
     network.cut("bob", "alice");
@@ -44,8 +45,6 @@ class MemoryNetworkTest {
 
   @Test
   void separatedNodesCannotReachEachOtherUntilTheyRejoin() {
-    CommStation alice = started(network, "alice");
-    CommStation bob = started(network, "bob");
     CommStation carol = started(network, "carol");
     alice.connect(1, bob);
 
@@ -64,8 +63,6 @@ class MemoryNetworkTest {
 
   @Test
   void unreachableEndpointFailsDialsAndKeepsOpenLinks() {
-    CommStation alice = started(network, "alice");
-    CommStation bob = started(network, "bob");
     alice.connect(1, bob);
 
     network.setReachable(bob.endpoint(), false);
@@ -80,23 +77,20 @@ class MemoryNetworkTest {
   @Test
   void nodeServesAtAllItsEndpoints() {
     Endpoint inner = Endpoint.of("10.0.0.1", 7051);
-    Endpoint outer = Endpoint.of("bob.example", 7051);
-    CommStation bob = CommStation.of(network.join("bob", inner, outer), () -> outer).start();
-    CommStation alice = started(network, "alice");
+    Endpoint outer = Endpoint.of("carol.example", 7051);
+    CommStation carol = CommStation.of(network.join("carol", inner, outer), () -> outer).start();
 
     alice.comm().dial(FIRST, inner);
     alice.comm().dial(SECOND, outer);
 
     assertThat(alice.recorder().awaitUp(FIRST).info().remoteTlsHash())
         .isEqualTo(alice.recorder().awaitUp(SECOND).info().remoteTlsHash())
-        .isEqualTo(MemoryNetwork.tlsHash("bob"));
-    assertThat(bob.recorder().reports(CommReport.Up.class)).hasSize(2);
+        .isEqualTo(MemoryNetwork.tlsHash("carol"));
+    assertThat(carol.recorder().reports(CommReport.Up.class)).hasSize(2);
   }
 
   @Test
   void newCertificateIsUsedOnNewLinksOnly() {
-    CommStation bob = started(network, "bob");
-    CommStation alice = started(network, "alice");
     alice.comm().dial(FIRST, bob.endpoint());
     Bytes before = alice.recorder().awaitUp(FIRST).info().remoteTlsHash();
 
@@ -113,8 +107,6 @@ class MemoryNetworkTest {
 
   @Test
   void linkWithoutAClientCertificateHasAnEmptyHash() {
-    CommStation bob = started(network, "bob");
-    CommStation alice = started(network, "alice");
     Runnable end = network.lapse("alice", TlsLapse.NO_CERTIFICATE, this::lapsed);
 
     alice.connect(1, bob);
@@ -129,8 +121,6 @@ class MemoryNetworkTest {
 
   @Test
   void nodeWithTlsAndNodeWithoutItCannotConnect() {
-    CommStation bob = started(network, "bob");
-    CommStation alice = started(network, "alice");
     network.lapse("alice", TlsLapse.NO_TLS, this::lapsed);
 
     alice.comm().dial(FIRST, bob.endpoint());
@@ -149,8 +139,6 @@ class MemoryNetworkTest {
 
   @Test
   void nodesWithoutTlsConnectWithoutIt() {
-    CommStation bob = started(network, "bob");
-    CommStation alice = started(network, "alice");
     network.lapse("alice", TlsLapse.NO_TLS, this::lapsed);
     network.lapse("bob", TlsLapse.NO_TLS, this::lapsed);
 
@@ -162,8 +150,6 @@ class MemoryNetworkTest {
 
   @Test
   void tlsFaultsOfOneNodeEndSeparately() {
-    CommStation bob = started(network, "bob");
-    CommStation alice = started(network, "alice");
     Runnable first = network.lapse("alice", TlsLapse.NO_TLS, this::lapsed);
     Runnable last = network.lapse("alice", TlsLapse.NO_TLS, this::lapsed);
 
@@ -181,15 +167,13 @@ class MemoryNetworkTest {
 
   @Test
   void closedNodeCanJoinAgainWithItsNameAndAddress() {
-    CommStation alice = started(network, "alice");
-    started(network, "bob").comm().close();
+    bob.comm().close();
 
     alice.connect(1, started(network, "bob"));
   }
 
   @Test
   void nameOfARunningNodeIsRejected() {
-    started(network, "bob");
     CommStation twin = CommStation.of(network.join("bob"), () -> Endpoint.NONE);
 
     assertThatThrownBy(twin::start).isInstanceOf(CommException.class).hasMessageContaining("'bob'");
@@ -199,21 +183,21 @@ class MemoryNetworkTest {
   void linkKeepsItsOrderWhateverTheOrderOfDeliveries() {
     Shuffling delivery = new Shuffling(7);
     MemoryNetwork shuffled = new MemoryNetwork(delivery);
-    CommStation alice = started(shuffled, "alice");
-    CommStation bob = started(shuffled, "bob");
-    alice.comm().dial(FIRST, bob.endpoint());
+    CommStation carol = started(shuffled, "carol");
+    CommStation dave = started(shuffled, "dave");
+    carol.comm().dial(FIRST, dave.endpoint());
     delivery.runAll();
-    bob.comm().request(LinkId.inbound(1), 100);
+    dave.comm().request(LinkId.inbound(1), 100);
 
     List<Envelope> sent = envelopes(50);
-    alice.writeAll(FIRST, sent);
-    alice.comm().finish(FIRST);
+    carol.writeAll(FIRST, sent);
+    carol.comm().finish(FIRST);
     delivery.runAll();
 
-    assertThat(bob.recorder().envelopes(LinkId.inbound(1))).isEqualTo(sent);
-    assertThat(bob.recorder().awaitDown(LinkId.inbound(1)).cause()).isEqualTo(LinkEnd.COMPLETED);
-    alice.recorder().assertOrderly();
-    bob.recorder().assertOrderly();
+    assertThat(dave.recorder().envelopes(LinkId.inbound(1))).isEqualTo(sent);
+    assertThat(dave.recorder().awaitDown(LinkId.inbound(1)).cause()).isEqualTo(LinkEnd.COMPLETED);
+    carol.recorder().assertOrderly();
+    dave.recorder().assertOrderly();
   }
 
   @Test
@@ -230,20 +214,18 @@ class MemoryNetworkTest {
           seen.add(transit);
           immediate.deliver(transit, action);
         });
-    CommStation alice = started(watched, "alice");
-    CommStation bob = started(watched, "bob");
-    alice.connect(1, bob);
+    CommStation carol = started(watched, "carol");
+    CommStation dave = started(watched, "dave");
+    carol.connect(1, dave);
     seen.clear();
 
-    alice.comm().write(FIRST, Envelope.signed(Bytes.utf8("12345"), Bytes.utf8("678")));
+    carol.comm().write(FIRST, Envelope.signed(Bytes.utf8("12345"), Bytes.utf8("678")));
 
-    assertThat(seen).containsExactly(new Transit("alice", "bob", 8));
+    assertThat(seen).containsExactly(new Transit("carol", "dave", 8));
   }
 
   @Test
   void nodesWithThreadsCanShareANetwork() throws InterruptedException {
-    CommStation alice = started(network, "alice");
-    CommStation bob = started(network, "bob");
     alice.connect(1, bob);
     alice.comm().request(FIRST, 1000);
     bob.comm().request(LinkId.inbound(1), 1000);
@@ -265,8 +247,7 @@ class MemoryNetworkTest {
     MemoryNetwork shuffled = new MemoryNetwork(delivery);
     List<CommStation> nodes = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
-      Endpoint endpoint = Endpoint.of("node" + i, 7051);
-      nodes.add(CommStation.of(shuffled.join("node" + i, endpoint), () -> endpoint).start());
+      nodes.add(started(shuffled, "node" + i));
     }
     for (int i = 0; i < 20; i++) {
       nodes.get(i % 5).comm().dial(LinkId.outbound(i), nodes.get((i + 1 + i / 5) % 5).endpoint());
@@ -277,11 +258,6 @@ class MemoryNetworkTest {
     List<CommReport> reports = new ArrayList<>();
     nodes.forEach(node -> reports.addAll(node.recorder().reports()));
     return reports;
-  }
-
-  private static CommStation started(MemoryNetwork network, String name) {
-    Endpoint endpoint = Endpoint.of(name, 7051);
-    return CommStation.of(network.join(name, endpoint), () -> endpoint).start();
   }
 
   private static List<Envelope> envelopes(int count) {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.memory;
 
+import static dev.hearsay.testkit.memory.Stations.started;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.SecretEnvelope;
@@ -51,10 +51,5 @@ class TrafficTest {
 
     assertThat(network.traffic())
         .containsExactly(new Traffic("alice", "bob", 2, 24), new Traffic("bob", "alice", 1, 12));
-  }
-
-  private static CommStation started(MemoryNetwork network, String name) {
-    Endpoint endpoint = Endpoint.of(name, 7051);
-    return CommStation.of(network.join(name, endpoint), () -> endpoint).start();
   }
 }

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.memory;
 
+import static dev.hearsay.testkit.memory.Stations.startedInVirtualTime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
-import dev.hearsay.testkit.contracts.CommRecorder;
 import dev.hearsay.testkit.contracts.CommReport;
 import dev.hearsay.testkit.contracts.CommStation;
 import dev.hearsay.testkit.simulation.EventQueue;
@@ -41,16 +40,10 @@ class UplinkTest {
               return time.elapsed().toNanos();
             }
           });
-  private final CommStation bob = station("bob");
-  private final CommStation carol = station("carol");
-  private CommStation alice = station("alice");
+  private final CommStation bob = startedInVirtualTime(network, "bob");
+  private final CommStation carol = startedInVirtualTime(network, "carol");
+  private CommStation alice = startedInVirtualTime(network, "alice");
   private Duration begin = Duration.ZERO;
-
-  private CommStation station(String name) {
-    Endpoint endpoint = Endpoint.of(name, 7051);
-    CommRecorder recorder = new CommRecorder(Duration.ofMillis(1));
-    return new CommStation(network.join(name, endpoint), recorder, () -> endpoint).start();
-  }
 
   @BeforeEach
   void limitAndConnect() {
@@ -182,7 +175,7 @@ class UplinkTest {
   void limitSurvivesARestartButQueuedMessagesDoNot() {
     alice.comm().write(TO_CAROL, kilobytes(5_000));
     alice.comm().close();
-    alice = station("alice");
+    alice = startedInVirtualTime(network, "alice");
     connect(TO_BOB, bob, LinkId.inbound(2));
     alice.comm().write(TO_BOB, kilobytes(500));
 

@@ -3,8 +3,9 @@ package dev.hearsay.testkit.running;
 
 import static dev.hearsay.testkit.running.RunningNodes.CHANNEL;
 import static dev.hearsay.testkit.running.RunningNodes.awaitUntil;
-import static dev.hearsay.testkit.running.RunningNodes.config;
 import static dev.hearsay.testkit.running.RunningNodes.done;
+import static dev.hearsay.testkit.running.RunningNodes.follow;
+import static dev.hearsay.testkit.running.RunningNodes.heightOfItsOnlyPeer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,7 +25,6 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Rejection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -240,7 +240,7 @@ class LedgerFollowerTest {
     int blocks = 200;
     BlockLog full = BlockLog.open(log(), 1);
     for (long number = 1; number <= blocks; number++) {
-      full.append(number, blockOf(nodes.block(number)));
+      full.append(number, nodes.serializedBlock(number));
     }
     RunningNode bob = joinWithBob();
     follow(alice, full);
@@ -249,10 +249,6 @@ class LedgerFollowerTest {
 
     awaitUntil(() -> late.height() == blocks + 1);
     assertThat(nodes.eventsOf(bob).count(GossipEvent.BlocksSkipped.class)).isZero();
-  }
-
-  private static Bytes blockOf(GossipMessage message) {
-    return ((Content.DataMessage) message.content()).payload().block();
   }
 
   @Test
@@ -356,18 +352,10 @@ class LedgerFollowerTest {
     return bob;
   }
 
-  private LedgerFollower follow(GossipService service, BlockSink sink) {
-    return done(LedgerFollower.join(service, config(1), sink));
-  }
-
   private void publish(GossipService service, long... numbers) {
     for (long number : numbers) {
       done(service.gossip(nodes.block(number)));
     }
-  }
-
-  private static long heightOfItsOnlyPeer(GossipService service) {
-    return service.peersOfChannel(CHANNEL).getFirst().properties().ledgerHeight();
   }
 
   private static long heightInChannel(GossipService service) {

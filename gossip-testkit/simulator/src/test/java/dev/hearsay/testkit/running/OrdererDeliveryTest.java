@@ -4,8 +4,9 @@ package dev.hearsay.testkit.running;
 import static dev.hearsay.testkit.running.RunningNodes.CHANNEL;
 import static dev.hearsay.testkit.running.RunningNodes.TIMEOUT;
 import static dev.hearsay.testkit.running.RunningNodes.awaitUntil;
-import static dev.hearsay.testkit.running.RunningNodes.config;
 import static dev.hearsay.testkit.running.RunningNodes.done;
+import static dev.hearsay.testkit.running.RunningNodes.follow;
+import static dev.hearsay.testkit.running.RunningNodes.heightOfItsOnlyPeer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -72,10 +73,6 @@ class OrdererDeliveryTest {
         node, nodes.cryptoOf(node), orderers.newClient(), IMPATIENT, gossipsBlocks);
   }
 
-  private static LedgerFollower follow(RunningNode node, BlockSink sink) {
-    return done(LedgerFollower.join(node, config(1), sink));
-  }
-
   @Test
   void ledgerGetsOldAndNewBlocksInOrder() {
     LedgerFollower ledger = follow(alice, BlockLog.open(folder.resolve("blocks"), 1));
@@ -136,10 +133,6 @@ class OrdererDeliveryTest {
 
     assertThat(strict.refused()).isZero();
     assertThat(strict.height()).isGreaterThan(280);
-  }
-
-  private static long heightOfItsOnlyPeer(RunningNode node) {
-    return node.peersOfChannel(CHANNEL).getFirst().properties().ledgerHeight();
   }
 
   @Test

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.node.AckReport;
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.ServiceSettings;
@@ -83,7 +84,8 @@ class PrivateDataHandlerTest {
           Rejection.STORE_FAILED,
           Rejection.UNKNOWN_CHANNEL);
 
-  @AutoClose private final RunningNodes nodes = new RunningNodes();
+  @AutoClose private final Closer closer = new Closer();
+  private final RunningNodes nodes = closer.register(new RunningNodes());
   private final RunningNode endorser = nodes.start("endorser");
   private final RunningNode outsider = nodes.start("outsider");
   private final RunningNode keeper = nodes.start("keeper");
@@ -153,16 +155,17 @@ class PrivateDataHandlerTest {
   }
 
   private PrivateDataHandler handle(TransientStore where) {
-    return PrivateDataHandler.start(
-        keeper, nodes.cryptoOf(keeper), where, new TextFormat(), RETENTION);
+    return closer.register(
+        PrivateDataHandler.start(
+            keeper, nodes.cryptoOf(keeper), where, new TextFormat(), RETENTION));
+  }
+
+  private Bytes identityOf(RunningNode node) {
+    return nodes.cryptoOf(node).self().identity().serialized();
   }
 
   private PrivatePayload data(String txId, String content) {
-    return data(
-        SECRETS,
-        txId,
-        Bytes.utf8(content),
-        nodes.cryptoOf(endorser).self().identity().serialized());
+    return data(SECRETS, txId, Bytes.utf8(content), identityOf(endorser));
   }
 
   private static PrivatePayload data(String collection, String txId, Bytes rwset, Bytes configs) {
@@ -208,18 +211,17 @@ class PrivateDataHandlerTest {
 
   @Test
   void keptDataAreAcknowledgedAndReturned() throws InterruptedException {
-    try (PrivateDataHandler _ = handle(store)) {
-      assertThat(done(push(CHANNEL, data("tx1", "one"))).successes()).isEqualTo(1);
-      assertThat(done(push(CHANNEL, data("tx1", "two"))).successes()).isEqualTo(1);
+    handle(store);
+    assertThat(done(push(CHANNEL, data("tx1", "one"))).successes()).isEqualTo(1);
+    assertThat(done(push(CHANNEL, data("tx1", "two"))).successes()).isEqualTo(1);
 
-      PrivateDataDigest digest = digest("tx1", 9, 3);
-      List<PrivateDataElement> elements =
-          request(endorser, digest, digest, digest("unknown", 9, 4), digest("", 9, 4));
+    PrivateDataDigest digest = digest("tx1", 9, 3);
+    List<PrivateDataElement> elements =
+        request(endorser, digest, digest, digest("unknown", 9, 4), digest("", 9, 4));
 
-      assertThat(elements).extracting(PrivateDataElement::digest).containsExactly(digest);
-      assertThat(elements.getFirst().payload())
-          .containsExactlyInAnyOrder(Bytes.utf8("one"), Bytes.utf8("two"));
-    }
+    assertThat(elements).extracting(PrivateDataElement::digest).containsExactly(digest);
+    assertThat(elements.getFirst().payload())
+        .containsExactlyInAnyOrder(Bytes.utf8("one"), Bytes.utf8("two"));
   }
 
   @Test
@@ -281,11 +283,10 @@ class PrivateDataHandlerTest {
 
   @Test
   void aFailureOfTheStoreIsAnsweredAtOnceWithoutItsDetails() throws InterruptedException {
-    try (PrivateDataHandler _ = handle(new StoreWithoutUse())) {
-      assertRefused("{\"failures\":{\"store failed\":1}}", push(CHANNEL, data("tx1", "content")));
-      assertThat(request(endorser, digest("tx1", 9, 3))).isEmpty();
-      assertThat(rejections()).containsExactly(Rejection.STORE_FAILED, Rejection.STORE_FAILED);
-    }
+    handle(new StoreWithoutUse());
+    assertRefused("{\"failures\":{\"store failed\":1}}", push(CHANNEL, data("tx1", "content")));
+    assertThat(request(endorser, digest("tx1", 9, 3))).isEmpty();
+    assertThat(rejections()).containsExactly(Rejection.STORE_FAILED, Rejection.STORE_FAILED);
   }
 
   @Test
@@ -300,16 +301,15 @@ class PrivateDataHandlerTest {
             }
           }
         };
-    try (PrivateDataHandler handler = handle(sometimes)) {
-      handler.committed(CHANNEL, 9, Bytes.utf8("tx1"));
-      assertThat(rejections()).isEmpty();
-      works.set(true);
-      handler.committed(CHANNEL, 10, Bytes.utf8("tx2"));
-      works.set(false);
-      handler.committed(CHANNEL, 11, Bytes.utf8("tx3"));
-      handler.committed(CHANNEL, 12, Bytes.utf8("tx4"));
-      assertThat(rejections()).containsExactly(Rejection.STORE_FAILED);
-    }
+    PrivateDataHandler handler = handle(sometimes);
+    handler.committed(CHANNEL, 9, Bytes.utf8("tx1"));
+    assertThat(rejections()).isEmpty();
+    works.set(true);
+    handler.committed(CHANNEL, 10, Bytes.utf8("tx2"));
+    works.set(false);
+    handler.committed(CHANNEL, 11, Bytes.utf8("tx3"));
+    handler.committed(CHANNEL, 12, Bytes.utf8("tx4"));
+    assertThat(rejections()).containsExactly(Rejection.STORE_FAILED);
   }
 
   @Test
@@ -326,18 +326,17 @@ class PrivateDataHandlerTest {
             return new Outcome.Kept();
           }
         };
-    try (PrivateDataHandler _ = handle(slow)) {
-      Bytes large = Bytes.wrap(new byte[10 << 20]);
-      List<CompletionStage<AckReport>> waiting = new ArrayList<>();
-      for (int i = 0; i < most; i++) {
-        waiting.add(push(CHANNEL, data(SECRETS, "tx" + i, large, Bytes.utf8("somebody"))));
-      }
-      // a later message may overtake them
-      awaitUninterrupted(arrived);
-      assertRefused("waiting to be written", push(CHANNEL, data(SECRETS, "tx4", large, large)));
-      disk.countDown();
-      waiting.forEach(push -> assertThat(done(push).successes()).isEqualTo(1));
+    handle(slow);
+    Bytes large = Bytes.wrap(new byte[10 << 20]);
+    List<CompletionStage<AckReport>> waiting = new ArrayList<>();
+    for (int i = 0; i < most; i++) {
+      waiting.add(push(CHANNEL, data(SECRETS, "tx" + i, large, Bytes.utf8("somebody"))));
     }
+    // a later message may overtake them
+    awaitUninterrupted(arrived);
+    assertRefused("waiting to be written", push(CHANNEL, data(SECRETS, "tx4", large, large)));
+    disk.countDown();
+    waiting.forEach(push -> assertThat(done(push).successes()).isEqualTo(1));
   }
 
   @Test
@@ -354,18 +353,17 @@ class PrivateDataHandlerTest {
             }
           }
         };
-    try (PrivateDataHandler handler = handle(hanging)) {
-      for (long block = 9; block < 20; block++) {
-        handler.committed(CHANNEL, block, Bytes.utf8("tx"));
-      }
-      assertThat(blocks).containsExactly(9L, 10L);
-      assertThat(rejections()).containsExactly(Rejection.STORE_FAILED);
-      disk.countDown();
-      awaitUntil(() -> {
-        handler.committed(CHANNEL, 20, Bytes.utf8("tx"));
-        return blocks.contains(20L);
-      });
+    PrivateDataHandler handler = handle(hanging);
+    for (long block = 9; block < 20; block++) {
+      handler.committed(CHANNEL, block, Bytes.utf8("tx"));
     }
+    assertThat(blocks).containsExactly(9L, 10L);
+    assertThat(rejections()).containsExactly(Rejection.STORE_FAILED);
+    disk.countDown();
+    awaitUntil(() -> {
+      handler.committed(CHANNEL, 20, Bytes.utf8("tx"));
+      return blocks.contains(20L);
+    });
   }
 
   private static void awaitUninterrupted(CountDownLatch latch) {
@@ -380,13 +378,12 @@ class PrivateDataHandlerTest {
 
   @Test
   void peersThatTheCollectionDoesNotAdmitGetAnEmptyList() throws InterruptedException {
-    try (PrivateDataHandler _ = handle(store)) {
-      done(push(CHANNEL, data("tx1", "one")));
+    handle(store);
+    done(push(CHANNEL, data("tx1", "one")));
 
-      assertThat(request(outsider, digest("tx1", 9, 3))).isEmpty();
-      assertThat(rejections()).containsExactly(Rejection.COLLECTION_RULE_NOT_MET);
-      assertThat(request(endorser, digest("tx1", 9, 3))).hasSize(1);
-    }
+    assertThat(request(outsider, digest("tx1", 9, 3))).isEmpty();
+    assertThat(rejections()).containsExactly(Rejection.COLLECTION_RULE_NOT_MET);
+    assertThat(request(endorser, digest("tx1", 9, 3))).hasSize(1);
   }
 
   @Test
@@ -397,64 +394,60 @@ class PrivateDataHandlerTest {
       done(node.joinChan(RunningNodes.config(CHANNEL, 2, org)));
       done(node.joinChan(RunningNodes.config(ChannelId.of("other"), 1, org)));
     }
-    Bytes admitted = nodes.cryptoOf(guest).self().identity().serialized();
-    try (PrivateDataHandler _ = handle(store)) {
-      done(push(CHANNEL, data(SECRETS, "tx1", Bytes.utf8("one"), admitted)));
-      assertThat(request(guest, digest("tx1", 9, 3))).hasSize(1);
+    Bytes admitted = identityOf(guest);
+    handle(store);
+    done(push(CHANNEL, data(SECRETS, "tx1", Bytes.utf8("one"), admitted)));
+    assertThat(request(guest, digest("tx1", 9, 3))).hasSize(1);
 
-      done(keeper.joinChan(RunningNodes.config(3)));
+    done(keeper.joinChan(RunningNodes.config(3)));
 
-      assertThat(request(guest, digest("tx1", 9, 3))).isEmpty();
-    }
+    assertThat(request(guest, digest("tx1", 9, 3))).isEmpty();
   }
 
   @Test
   void sendingDataOfATransactionOpensNoAccessToThoseOfOthers() throws InterruptedException {
     Bytes forged = Bytes.utf8("forged");
-    Bytes outsiders = nodes.cryptoOf(outsider).self().identity().serialized();
+    Bytes outsiders = identityOf(outsider);
     PrivatePayload bait =
         new PrivatePayload(SECRETS, "chaincode", "tx1", forged, 1_000_000, outsiders);
-    try (PrivateDataHandler _ = handle(store)) {
-      done(push(CHANNEL, data("tx1", "one")));
-      done(push(CHANNEL, bait));
+    handle(store);
+    done(push(CHANNEL, data("tx1", "one")));
+    done(push(CHANNEL, bait));
 
-      PrivateDataDigest digest = digest("tx1", 9, 3);
-      assertThat(request(outsider, digest))
-          .containsExactly(new PrivateDataElement(digest, List.of(forged)));
-    }
+    PrivateDataDigest digest = digest("tx1", 9, 3);
+    assertThat(request(outsider, digest))
+        .containsExactly(new PrivateDataElement(digest, List.of(forged)));
   }
 
   @Test
   void dataOfACommittedBlockAreFoundByTheirPosition() throws InterruptedException {
-    try (PrivateDataHandler handler = handle(store)) {
-      done(push(CHANNEL, data("tx1", "one")));
-      handler.committed(CHANNEL, 9, Bytes.utf8("tx0,tx1"));
+    PrivateDataHandler handler = handle(store);
+    done(push(CHANNEL, data("tx1", "one")));
+    handler.committed(CHANNEL, 9, Bytes.utf8("tx0,tx1"));
 
-      PrivateDataDigest digest = digest("", 9, 1);
-      assertThat(request(endorser, digest, digest("", 9, 0)))
-          .containsExactly(new PrivateDataElement(digest, List.of(Bytes.utf8("one"))));
-      handler.committed(CHANNEL, 5 + RETENTION, Bytes.utf8("tx2"));
-      assertThat(request(endorser, digest)).isEmpty();
-    }
+    PrivateDataDigest digest = digest("", 9, 1);
+    assertThat(request(endorser, digest, digest("", 9, 0)))
+        .containsExactly(new PrivateDataElement(digest, List.of(Bytes.utf8("one"))));
+    handler.committed(CHANNEL, 5 + RETENTION, Bytes.utf8("tx2"));
+    assertThat(request(endorser, digest)).isEmpty();
   }
 
   @Test
   void purgedKeysAreNotReturnedAndLeaveTheRest() throws InterruptedException {
-    try (PrivateDataHandler handler = handle(store)) {
-      done(push(CHANNEL, data("tx1", "alice bob")));
-      done(push(CHANNEL, data("tx2", "alice")));
-      handler.committed(CHANNEL, 9, Bytes.utf8("tx1,tx2"));
-      handler.committed(CHANNEL, 10, Bytes.utf8("tx3 alice"));
+    PrivateDataHandler handler = handle(store);
+    done(push(CHANNEL, data("tx1", "alice bob")));
+    done(push(CHANNEL, data("tx2", "alice")));
+    handler.committed(CHANNEL, 9, Bytes.utf8("tx1,tx2"));
+    handler.committed(CHANNEL, 10, Bytes.utf8("tx3 alice"));
 
-      PrivateDataDigest mixed = digest("tx1", 9, 0);
-      // without a payload a Fabric peer would ask again and again
-      PrivateDataDigest all = digest("tx2", 9, 1);
-      assertThat(request(endorser, mixed, all))
-          .containsExactly(
-              new PrivateDataElement(mixed, List.of(Bytes.utf8("bob"))),
-              new PrivateDataElement(all, List.of(Bytes.EMPTY)));
-      assertRefused("block 10 purged a key", push(CHANNEL, data("tx4", "alice carol")));
-    }
+    PrivateDataDigest mixed = digest("tx1", 9, 0);
+    // without a payload a Fabric peer would ask again and again
+    PrivateDataDigest all = digest("tx2", 9, 1);
+    assertThat(request(endorser, mixed, all))
+        .containsExactly(
+            new PrivateDataElement(mixed, List.of(Bytes.utf8("bob"))),
+            new PrivateDataElement(all, List.of(Bytes.EMPTY)));
+    assertRefused("block 10 purged a key", push(CHANNEL, data("tx4", "alice carol")));
   }
 
   /** Keeps data, but takes no notice of blocks until it works. */
@@ -488,17 +481,16 @@ class PrivateDataHandlerTest {
   @Test
   void purgesAreMadeUpForWhenTheStoreWorksAgain() {
     FailingStore failing = new FailingStore(store);
-    try (PrivateDataHandler handler = handle(failing)) {
-      done(push(CHANNEL, data("tx1", "alice bob")));
-      handler.committed(CHANNEL, 9, Bytes.utf8("tx1"));
-      handler.committed(CHANNEL, 10, Bytes.utf8("tx2 alice"));
-      failing.works = true;
-      handler.committed(CHANNEL, 11, Bytes.utf8("tx3"));
+    PrivateDataHandler handler = handle(failing);
+    done(push(CHANNEL, data("tx1", "alice bob")));
+    handler.committed(CHANNEL, 9, Bytes.utf8("tx1"));
+    handler.committed(CHANNEL, 10, Bytes.utf8("tx2 alice"));
+    failing.works = true;
+    handler.committed(CHANNEL, 11, Bytes.utf8("tx3"));
 
-      assertThat(store.find(CHANNEL, "tx1", "chaincode", SECRETS))
-          .extracting(PrivatePayload::rwset)
-          .containsExactly(Bytes.utf8("bob"));
-    }
+    assertThat(store.find(CHANNEL, "tx1", "chaincode", SECRETS))
+        .extracting(PrivatePayload::rwset)
+        .containsExactly(Bytes.utf8("bob"));
   }
 
   @Test
@@ -511,43 +503,40 @@ class PrivateDataHandlerTest {
           }
         };
     store.put(CHANNEL, data("tx1", "alice"), new Lifetime(1_000, 0));
-    try (PrivateDataHandler handler = handle(simple)) {
-      handler.committed(CHANNEL, 9, Bytes.utf8("tx0"));
-      handler.committed(CHANNEL, 10, Bytes.utf8("tx2 alice"));
-      assertThat(rejections()).containsExactly(Rejection.STORE_FAILED);
-      handler.committed(CHANNEL, 11, Bytes.utf8("tx1"));
+    PrivateDataHandler handler = handle(simple);
+    handler.committed(CHANNEL, 9, Bytes.utf8("tx0"));
+    handler.committed(CHANNEL, 10, Bytes.utf8("tx2 alice"));
+    assertThat(rejections()).containsExactly(Rejection.STORE_FAILED);
+    handler.committed(CHANNEL, 11, Bytes.utf8("tx1"));
 
-      assertThat(store.txIdAt(CHANNEL, 11, 0)).contains("tx1");
-    }
+    assertThat(store.txIdAt(CHANNEL, 11, 0)).contains("tx1");
   }
 
   @Test
   void aResponseContainsOnlyWhatFits() throws InterruptedException {
-    Bytes configs = nodes.cryptoOf(endorser).self().identity().serialized();
-    try (PrivateDataHandler _ = handle(store)) {
-      for (String txId : List.of("tx1", "tx2")) {
-        done(push(CHANNEL, data(SECRETS, txId, Bytes.wrap(new byte[3 << 20]), configs)));
-      }
-      done(push(CHANNEL, data("tx3", "small")));
-
-      assertThat(request(endorser, digest("tx1", 9, 0), digest("tx2", 9, 1), digest("tx3", 9, 2)))
-          .extracting(element -> element.digest().txId())
-          .containsExactly("tx1", "tx3");
+    Bytes configs = identityOf(endorser);
+    handle(store);
+    for (String txId : List.of("tx1", "tx2")) {
+      done(push(CHANNEL, data(SECRETS, txId, Bytes.wrap(new byte[3 << 20]), configs)));
     }
+    done(push(CHANNEL, data("tx3", "small")));
+
+    assertThat(request(endorser, digest("tx1", 9, 0), digest("tx2", 9, 1), digest("tx3", 9, 2)))
+        .extracting(element -> element.digest().txId())
+        .containsExactly("tx1", "tx3");
   }
 
   @Test
   void timesAreReported() throws InterruptedException {
-    try (PrivateDataHandler handler = handle(store)) {
-      request(endorser, digest("tx1", 9, 3));
-      handler.committed(CHANNEL, 9, Bytes.utf8("tx1"));
+    PrivateDataHandler handler = handle(store);
+    request(endorser, digest("tx1", 9, 3));
+    handler.committed(CHANNEL, 9, Bytes.utf8("tx1"));
 
-      await()
-          .atMost(TIMEOUT)
-          .untilAsserted(() ->
-              assertThat(nodes.eventsOf(keeper).events(GossipEvent.PrivateDataHandled.class))
-                  .extracting(GossipEvent.PrivateDataHandled::step)
-                  .contains(PrivateDataStep.RETRIEVE, PrivateDataStep.PURGE));
-    }
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() ->
+            assertThat(nodes.eventsOf(keeper).events(GossipEvent.PrivateDataHandled.class))
+                .extracting(GossipEvent.PrivateDataHandled::step)
+                .contains(PrivateDataStep.RETRIEVE, PrivateDataStep.PURGE));
   }
 }

@@ -45,6 +45,9 @@ class RecordedNodeTest {
 
   @TempDir private Path folder;
 
+  /** What has reached a faulty disk. */
+  private final ByteArrayOutputStream written = new ByteArrayOutputStream();
+
   @Test
   void recordedNodeDoesTheSameWhenReplayed() {
     Path publisher = folder.resolve("publisher.rec");
@@ -77,10 +80,9 @@ class RecordedNodeTest {
       RunningNode owner = nodes.start("owner", ServiceSettings.defaults(), recorder);
       RunningNode late = nodes.start("late");
       nodes.joinChannel();
-      owner.serveBlocks(RunningNodes.CHANNEL, number -> Optional.of(blockOf(nodes, number)));
+      owner.serveBlocks(RunningNodes.CHANNEL, number -> Optional.of(nodes.serializedBlock(number)));
       done(owner.updateLedgerHeight(30, RunningNodes.CHANNEL));
-      LedgerFollower ledger =
-          done(LedgerFollower.join(late, RunningNodes.config(1), BlockSink.counting(1)));
+      LedgerFollower ledger = RunningNodes.follow(late, BlockSink.counting(1));
       awaitUntil(() -> ledger.height() == 30);
     }
 
@@ -88,10 +90,6 @@ class RecordedNodeTest {
     assertThat(report.ending()).isEqualTo(new Ending.Complete(EndReason.STOPPED, ""));
     assertThat(report.isSame()).isTrue();
     assertThat(report.kinds()).containsKey("BlocksRead");
-  }
-
-  private static Bytes blockOf(RunningNodes nodes, long number) {
-    return ((Content.DataMessage) nodes.block(number).content()).payload().block();
   }
 
   @Test
@@ -128,16 +126,11 @@ class RecordedNodeTest {
 
   @Test
   void fullDiskEndsTheRecordingAndNotTheNode() throws IOException {
-    FullDisk disk = new FullDisk(20_000);
-    try (Recorder recorder = Recorder.to("full", disk, BUFFER_BYTES)) {
+    try (Recorder recorder = Recorder.to("full", new FullDisk(20_000), BUFFER_BYTES)) {
       RecordedNodes.run(recorder);
     }
 
-    ReplayReport report =
-        RecordedNodes.replay(Files.write(folder.resolve("full.rec"), disk.bytes()));
-    assertThat(report.ending()).isInstanceOf(Ending.Torn.class);
-    assertThat(report.isSame()).isTrue();
-    assertThat(report.inputs()).isPositive();
+    assertThat(replayWritten()).isInstanceOf(Ending.Torn.class);
   }
 
   @Test
@@ -148,12 +141,17 @@ class RecordedNodeTest {
       disk.go();
     }
 
-    ReplayReport report =
-        RecordedNodes.replay(Files.write(folder.resolve("slow.rec"), disk.bytes()));
-    assertThat(report.ending())
+    assertThat(replayWritten())
         .isEqualTo(new Ending.Complete(EndReason.TOO_SLOW, "the disk is slower than the node"));
+  }
+
+  /** Replays what has reached a faulty disk, which must be a faithful part of the run. */
+  private Ending replayWritten() throws IOException {
+    Path file = Files.write(folder.resolve("partial.rec"), written.toByteArray());
+    ReplayReport report = RecordedNodes.replay(file);
     assertThat(report.isSame()).isTrue();
     assertThat(report.inputs()).isPositive();
+    return report.ending();
   }
 
   @Test
@@ -230,8 +228,7 @@ class RecordedNodeTest {
   }
 
   /** Fails after a number of bytes. */
-  private static final class FullDisk extends OutputStream {
-    private final ByteArrayOutputStream written = new ByteArrayOutputStream();
+  private final class FullDisk extends OutputStream {
     private final int capacity;
 
     FullDisk(int capacity) {
@@ -245,15 +242,10 @@ class RecordedNodeTest {
       }
       written.write(octet);
     }
-
-    byte[] bytes() {
-      return written.toByteArray();
-    }
   }
 
   /** Blocks writes until {@link #go()}. */
-  private static final class BlockedDisk extends OutputStream {
-    private final ByteArrayOutputStream written = new ByteArrayOutputStream();
+  private final class BlockedDisk extends OutputStream {
     private final CountDownLatch released = new CountDownLatch(1);
 
     void go() {
@@ -273,10 +265,6 @@ class RecordedNodeTest {
         throw new IOException(e);
       }
       written.write(bytes, offset, length);
-    }
-
-    byte[] bytes() {
-      return written.toByteArray();
     }
   }
 }

@@ -3,6 +3,8 @@ package dev.hearsay.testkit.running;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.application.ledger.BlockSink;
+import dev.hearsay.application.ledger.LedgerFollower;
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
@@ -185,6 +187,20 @@ final class RunningNodes implements AutoCloseable {
 
   static GossipMessage ofChannel(Content content) {
     return new GossipMessage(0, CHANNEL, TagRules.tagFor(content), content);
+  }
+
+  /** The serialized form of {@link #block(long)}. */
+  Bytes serializedBlock(long number) {
+    return ((Content.DataMessage) block(number).content()).payload().block();
+  }
+
+  /** Joins the channel, and commits its blocks to {@code sink}. */
+  static LedgerFollower follow(GossipService node, BlockSink sink) {
+    return done(LedgerFollower.join(node, config(1), sink));
+  }
+
+  static long heightOfItsOnlyPeer(GossipService node) {
+    return node.peersOfChannel(CHANNEL).getFirst().properties().ledgerHeight();
   }
 
   static void awaitUntil(Callable<Boolean> condition) {

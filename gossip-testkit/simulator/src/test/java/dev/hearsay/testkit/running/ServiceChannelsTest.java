@@ -7,7 +7,6 @@ import static dev.hearsay.testkit.running.RunningNodes.UNKNOWN;
 import static dev.hearsay.testkit.running.RunningNodes.awaitUntil;
 import static dev.hearsay.testkit.running.RunningNodes.config;
 import static dev.hearsay.testkit.running.RunningNodes.done;
-import static dev.hearsay.testkit.running.RunningNodes.ofChannel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -150,20 +149,16 @@ class ServiceChannelsTest {
     void on(GossipService service);
   }
 
+  private static GossipMessage inUnknownChannel(Content content) {
+    return new GossipMessage(0, UNKNOWN, Tag.CHAN_AND_ORG, content);
+  }
+
   static Stream<Call> callsThatNameAChannel() {
     GossipMessage leadership =
-        new GossipMessage(
-            0,
-            UNKNOWN,
-            Tag.CHAN_AND_ORG,
+        inUnknownChannel(
             new Content.LeadershipMessage(
                 new PkiId(Bytes.utf8("someone")), new PeerTime(1, 1), true));
-    GossipMessage block =
-        new GossipMessage(
-            0,
-            UNKNOWN,
-            Tag.CHAN_AND_ORG,
-            new Content.DataMessage(new Content.Payload(1, Bytes.utf8("block"), List.of())));
+    GossipMessage block = inUnknownChannel(someBlock().content());
     SendCriteria criteria = SendCriteria.of(Duration.ofSeconds(1), 0, 1).in(UNKNOWN);
     return Stream.of(
         service -> service.peersOfChannel(UNKNOWN),
@@ -211,8 +206,7 @@ class ServiceChannelsTest {
   }
 
   private static GossipMessage someBlock() {
-    return ofChannel(
-        new Content.DataMessage(new Content.Payload(1, Bytes.utf8("block"), List.of())));
+    return RunningNodes.block(1, Bytes.utf8("block"));
   }
 
   @ParameterizedTest
