@@ -49,35 +49,34 @@ class GrpcOrdererClientTest {
     return recorder.awaitEnd(1);
   }
 
+  private void assertUnreachable(Orderer orderer, String reason) {
+    Ended end = endOf(orderers.client(), orderer);
+    assertThat(end.cause()).isEqualTo(DeliveryEnd.UNREACHABLE);
+    assertThat(end.detail()).contains(reason);
+  }
+
   @Test
   void ordererWithACertificateOfAnotherAuthorityIsNotAsked() {
     Orderer orderer = orderers.start().orderer();
     Bytes other = Bytes.utf8(new TestAuthority(folder, "other").rootPem());
 
-    Ended end = endOf(orderers.client(), new Orderer(orderer.endpoint(), List.of(other)));
-
-    assertThat(end.cause()).isEqualTo(DeliveryEnd.UNREACHABLE);
-    assertThat(end.detail()).contains("certificate was not issued by a CA that this node trusts");
+    assertUnreachable(
+        new Orderer(orderer.endpoint(), List.of(other)),
+        "certificate was not issued by a CA that this node trusts");
   }
 
   @Test
   void ordererWithACertificateForAnotherHostIsNotAsked() {
     Orderer orderer = orderers.start(authority.issue("orderer", "orderer.example.com")).orderer();
 
-    Ended end = endOf(orderers.client(), orderer);
-
-    assertThat(end.cause()).isEqualTo(DeliveryEnd.UNREACHABLE);
-    assertThat(end.detail()).contains("No subject alternative names matching IP address 127.0.0.1");
+    assertUnreachable(orderer, "No subject alternative names matching IP address 127.0.0.1");
   }
 
   @Test
   void ordererForWhichNoAuthorityIsKnownIsNotAsked() {
     Orderer orderer = orderers.start().orderer();
 
-    Ended end = endOf(orderers.client(), new Orderer(orderer.endpoint(), List.of()));
-
-    assertThat(end.cause()).isEqualTo(DeliveryEnd.UNREACHABLE);
-    assertThat(end.detail()).contains("tls_root_certs");
+    assertUnreachable(new Orderer(orderer.endpoint(), List.of()), "tls_root_certs");
   }
 
   @ParameterizedTest
@@ -92,11 +91,9 @@ class GrpcOrdererClientTest {
 
   @Test
   void malformedAddressIsNotAsked() {
-    Ended end =
-        endOf(orderers.client(), new Orderer(new Endpoint("no address"), orderers.tlsRoots()));
-
-    assertThat(end.cause()).isEqualTo(DeliveryEnd.UNREACHABLE);
-    assertThat(end.detail()).contains("'no address' is not host:port");
+    assertUnreachable(
+        new Orderer(new Endpoint("no address"), orderers.tlsRoots()),
+        "'no address' is not host:port");
   }
 
   @Test

@@ -84,6 +84,18 @@ class GaplessLedgerTest {
         .allSatisfy(number -> assertThat(ledger.read(number)).contains(blocks.get(number)));
   }
 
+  private void write(int from, int to, int configuration) {
+    try (GaplessLedger ledger = open()) {
+      append(ledger, from, to, configuration);
+    }
+  }
+
+  private void assertOpensWith(int first, int height, int configuration) {
+    try (GaplessLedger ledger = open()) {
+      assertHas(ledger, first, height, configuration);
+    }
+  }
+
   private List<String> logs() throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files
@@ -100,9 +112,7 @@ class GaplessLedgerTest {
       assertHas(ledger, 0, 1, 0);
       append(ledger, 1, 5, -1);
     }
-    try (GaplessLedger ledger = open()) {
-      assertHas(ledger, 0, 5, 0);
-    }
+    assertOpensWith(0, 5, 0);
   }
 
   @Test
@@ -126,9 +136,7 @@ class GaplessLedgerTest {
       assertThat(ledger.read(4)).isEmpty();
       assertThat(log.contains("restarts at block 10 because no peer has", 1)).isTrue();
     }
-    try (GaplessLedger ledger = open()) {
-      assertHas(ledger, 10, 15, 3);
-    }
+    assertOpensWith(10, 15, 3);
     assertThat(logs()).containsExactly("mychannel.blocks", "mychannel.blocks.old-1");
     try (BlockLog old = BlockLog.open(folder.resolve("mychannel.blocks.old-1"), 0)) {
       assertThat(old.height()).isEqualTo(5);
@@ -144,9 +152,7 @@ class GaplessLedgerTest {
       append(ledger, 15, 17, -1);
     }
 
-    try (GaplessLedger ledger = open()) {
-      assertHas(ledger, 12, 17, 6);
-    }
+    assertOpensWith(12, 17, 6);
     assertThat(logs()).containsExactly("mychannel.blocks", "mychannel.blocks.old-1");
   }
 
@@ -183,9 +189,7 @@ class GaplessLedgerTest {
 
   @Test
   void damagedLedgerResumesAfterTheLastBlockBeforeTheDamage() throws IOException {
-    try (GaplessLedger ledger = open()) {
-      append(ledger, 1, 9, 3);
-    }
+    write(1, 9, 3);
     damage(blocks.get(6));
     byte[] damaged = Files.readAllBytes(file());
     BiPredicate<Ledger, Bytes> configures = (before, block) -> block.equals(blocks.get(3));
@@ -225,31 +229,23 @@ class GaplessLedgerTest {
 
   @Test
   void newLogIsUsedAfterACrashBeforeItGotItsName() throws IOException {
-    try (GaplessLedger ledger = open()) {
-      append(ledger, 1, 5, 3);
-    }
+    write(1, 5, 3);
     BlockLog.move(file(), folder.resolve("mychannel.blocks.new"));
 
-    try (GaplessLedger ledger = open()) {
-      assertHas(ledger, 0, 5, 3);
-    }
+    assertOpensWith(0, 5, 3);
     assertThat(logs()).containsExactly("mychannel.blocks");
   }
 
   @Test
   void unfinishedAndUnneededCopiesAreRemoved() throws IOException {
     for (String suffix : List.of(".part", ".new")) {
-      try (GaplessLedger ledger = open()) {
-        append(ledger, 1, 5, 3);
-      }
+      write(1, 5, 3);
       BlockLog.move(file(), folder.resolve("mychannel.blocks" + suffix));
       if (suffix.equals(".new")) {
         BlockLog.open(file(), 0).close();
       }
 
-      try (GaplessLedger ledger = open()) {
-        assertHas(ledger, 0, 1, 0);
-      }
+      assertOpensWith(0, 1, 0);
       assertThat(logs()).containsExactly("mychannel.blocks");
       BlockLog.delete(file());
     }

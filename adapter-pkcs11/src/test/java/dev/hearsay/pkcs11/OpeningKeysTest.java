@@ -13,16 +13,20 @@ import dev.hearsay.pkcs11.Cryptoki.PinState;
 import dev.hearsay.pkcs11.FakeLibrary.Call;
 import dev.hearsay.pkcs11.FakeLibrary.FakeToken;
 import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** How a key is opened: kinds of sessions, retries, and the choice among tokens. */
 @Timeout(300)
 final class OpeningKeysTest {
   private static final Bytes OTHER = Bytes.utf8("other");
+  static final Set<Call> OPENING_CALLS =
+      EnumSet.complementOf(EnumSet.of(Call.FINALIZE, Call.CLOSE_SESSION));
 
   private final FakeLibrary library = new FakeLibrary();
 
@@ -72,9 +76,7 @@ final class OpeningKeysTest {
   // ---- retries
 
   @ParameterizedTest
-  @EnumSource(
-      names = {"FINALIZE", "CLOSE_SESSION"},
-      mode = EnumSource.Mode.EXCLUDE)
+  @FieldSource("OPENING_CALLS")
   void briefFailureIsRetried(Call call) {
     library.addToken(KEY);
     library.fail(call, DEVICE_ERROR, TokenKey.OPEN_ATTEMPTS - 1);
@@ -83,9 +85,7 @@ final class OpeningKeysTest {
   }
 
   @ParameterizedTest
-  @EnumSource(
-      names = {"FINALIZE", "CLOSE_SESSION"},
-      mode = EnumSource.Mode.EXCLUDE)
+  @FieldSource("OPENING_CALLS")
   void lastingFailureIsTemporary(Call call) {
     library.addToken(KEY);
     library.fail(call, DEVICE_ERROR);
@@ -95,9 +95,7 @@ final class OpeningKeysTest {
   }
 
   @ParameterizedTest
-  @EnumSource(
-      names = {"FINALIZE", "CLOSE_SESSION"},
-      mode = EnumSource.Mode.EXCLUDE)
+  @FieldSource("OPENING_CALLS")
   void blockedCallTimesOut(Call call) {
     library.addToken(KEY);
     library.block(call);

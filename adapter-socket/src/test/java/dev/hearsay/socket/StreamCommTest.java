@@ -34,6 +34,7 @@ class StreamCommTest {
   private static final LinkId FIRST_INBOUND = LinkId.inbound(1);
 
   @AutoClose private final TestNodes nodes = new TestNodes();
+  private final CommStation server = nodes.start(values -> {});
 
   // ---- frames
 
@@ -51,7 +52,6 @@ class StreamCommTest {
         "5000000000" // a ping
       })
   void invalidFrameEndsTheLink(String frame) throws IOException {
-    CommStation server = nodes.start(values -> {});
     Socket client = nodes.openLink(server);
     server.comm().request(FIRST_INBOUND, 1);
 
@@ -62,7 +62,6 @@ class StreamCommTest {
 
   @Test
   void floodOfUnrequestedMessagesEndsTheLinkAndTheSenderIsToldWhy() throws IOException {
-    CommStation server = nodes.start(values -> {});
     FrameStream client = new FrameStream(nodes.openLink(server));
 
     for (long sent = 0; sent <= Inbox.READ_AHEAD_BYTES; sent += Inbox.cost(0)) {
@@ -78,7 +77,6 @@ class StreamCommTest {
 
   @Test
   void smallMessagesAreSentBeforeTheyAreRequested() throws IOException {
-    CommStation server = nodes.start(values -> {});
     FrameStream client = new FrameStream(nodes.openLink(server));
 
     server.writeAll(FIRST_INBOUND, List.of(envelope(10)));
@@ -88,17 +86,16 @@ class StreamCommTest {
 
   @Test
   void firstMessageHasALowerSizeLimitAndIsRejectedByItsAnnouncedLength() throws IOException {
-    CommStation server = nodes.start(values -> values.firstMessageBytes = 255);
-    Socket client = nodes.openLink(server);
+    CommStation limited = nodes.start(values -> values.firstMessageBytes = 255);
+    Socket client = nodes.openLink(limited);
 
     client.getOutputStream().write(Bytes.hex("4d00000100").toArray());
 
-    assertThat(endOf(server).cause()).isEqualTo(LinkEnd.OVERSIZED);
+    assertThat(endOf(limited).cause()).isEqualTo(LinkEnd.OVERSIZED);
   }
 
   @Test
   void connectionThatEndsWithinAMessageFailsTheLink() throws IOException {
-    CommStation server = nodes.start(values -> {});
     Socket client = nodes.openLink(server);
 
     client.getOutputStream().write(Bytes.hex("4d0000001000").toArray());
@@ -109,8 +106,6 @@ class StreamCommTest {
 
   @Test
   void abortReasonFromTheRemoteSideIsReducedToOneLine() throws IOException {
-    CommStation server = nodes.start(values -> {});
-
     nodes.openLink(server).getOutputStream().write(Bytes.hex("4100000003610a62").toArray());
 
     assertThat(endOf(server).detail()).isEqualTo("a b");
@@ -120,10 +115,10 @@ class StreamCommTest {
 
   @Test
   void clientThatSendsNothingIsDisconnected() throws IOException {
-    CommStation server = nodes.start(values -> values.openTimeout = SHORT);
+    CommStation limited = nodes.start(values -> values.openTimeout = SHORT);
 
-    assertThat(nodes.connect(server).getInputStream().read()).isNegative();
-    assertThat(TestNodes.awaitRefused(server))
+    assertThat(nodes.connect(limited).getInputStream().read()).isNegative();
+    assertThat(TestNodes.awaitRefused(limited))
         .isEqualTo(
             new CommReport.Refused(
                 Rejection.HANDSHAKE_EXPECTED, TestNodes.HOST, "timeout after 200 ms"));
@@ -131,7 +126,6 @@ class StreamCommTest {
 
   @Test
   void clientOfAnotherProtocolIsRefusedButAHealthCheckIsNotReported() throws IOException {
-    CommStation server = nodes.start(values -> {});
     Socket check = nodes.connect(server);
     check.shutdownOutput();
     assertThat(check.getInputStream().read()).isNegative();
@@ -163,19 +157,19 @@ class StreamCommTest {
 
   @Test
   void idleLinkSendsKeepalivesAndFailsIfTheRemoteSideIsSilent() throws IOException {
-    CommStation server = nodes.start(values -> values.silenceTimeout = Duration.ofSeconds(2));
-    FrameStream client = new FrameStream(nodes.openLink(server));
+    CommStation limited = nodes.start(values -> values.silenceTimeout = Duration.ofSeconds(2));
+    FrameStream client = new FrameStream(nodes.openLink(limited));
 
     assertThat(client.read(_ -> {}, _ -> {})).isEqualTo(Signal.KEEPALIVE);
-    assertThat(endOf(server))
+    assertThat(endOf(limited))
         .isEqualTo(new CommReport.Down(FIRST_INBOUND, LinkEnd.FAILED, "timeout after 2000 ms"));
   }
 
   /** Each keepalive from the server marks a quarter of the timeout. */
   @Test
   void messageMayTakeLongerThanTheSilenceTimeoutWhileBytesKeepArriving() throws IOException {
-    CommStation server = nodes.start(values -> values.silenceTimeout = Duration.ofSeconds(2));
-    Socket socket = nodes.openLink(server);
+    CommStation limited = nodes.start(values -> values.silenceTimeout = Duration.ofSeconds(2));
+    Socket socket = nodes.openLink(limited);
     FrameStream client = new FrameStream(socket);
 
     socket.getOutputStream().write(Bytes.hex("4d00000008000000").toArray());
@@ -183,33 +177,32 @@ class StreamCommTest {
       assertThat(client.read(_ -> {}, _ -> {})).isEqualTo(Signal.KEEPALIVE);
       socket.getOutputStream().write(0);
     }
-    server.comm().request(FIRST_INBOUND, 1);
+    limited.comm().request(FIRST_INBOUND, 1);
 
-    assertThat(server.recorder().awaitEnvelopes(FIRST_INBOUND, 1)).containsExactly(envelope(0));
+    assertThat(limited.recorder().awaitEnvelopes(FIRST_INBOUND, 1)).containsExactly(envelope(0));
   }
 
   @Test
   void abortedLinkFreesItsSlotEvenIfTheRemoteSideDoesNotRead() throws IOException {
-    CommStation server =
+    CommStation limited =
         nodes.start(values -> {
           values.connections = 1;
           values.closeTimeout = SHORT;
         });
-    FrameStream client = new FrameStream(nodes.openLink(server));
+    FrameStream client = new FrameStream(nodes.openLink(limited));
     client.write(new Frame.Request(100));
     client.flush();
-    server.writeAll(FIRST_INBOUND, Collections.nCopies(20, envelope(1 << 20)));
+    limited.writeAll(FIRST_INBOUND, Collections.nCopies(20, envelope(1 << 20)));
 
-    server.comm().abort(FIRST_INBOUND, "not needed");
+    limited.comm().abort(FIRST_INBOUND, "not needed");
 
-    assertThat(endOf(server).cause()).isEqualTo(LinkEnd.CLOSED_HERE);
-    dialUntilAccepted(server);
+    assertThat(endOf(limited).cause()).isEqualTo(LinkEnd.CLOSED_HERE);
+    dialUntilAccepted(limited);
   }
 
   @Test
   void finishedLinkIsClosedEvenIfTheRemoteSideRequestsNothing() {
     CommStation client = nodes.start(values -> values.closeTimeout = SHORT);
-    CommStation server = nodes.start(values -> {});
     LinkId link = client.connect(1, server);
     client.writeAll(link, List.of(envelope(1), envelope(1 << 20)));
 
@@ -224,7 +217,6 @@ class StreamCommTest {
   @Test
   void abortIsSeenWithoutCreditBehindMoreDataThanAnyBufferHolds() {
     CommStation client = nodes.start(values -> {});
-    CommStation server = nodes.start(values -> {});
     LinkId link = client.connect(1, server);
     client.writeAll(link, Collections.nCopies(1_000, envelope(32 * 1024)));
 
@@ -237,7 +229,6 @@ class StreamCommTest {
   @Test
   void linkThatBothSidesFinishDeliversEverythingInBothDirections() {
     CommStation client = nodes.start(values -> {});
-    CommStation server = nodes.start(values -> {});
     LinkId link = client.connect(1, server);
     server.recorder().awaitInbound();
     List<Envelope> envelopes = List.of(envelope(1), envelope(1 << 20), envelope(1 << 20));
@@ -259,28 +250,28 @@ class StreamCommTest {
 
   @Test
   void connectionsFromOneAddressAreLimitedUntilOneEnds() throws IOException {
-    CommStation server = nodes.start(values -> values.connectionsPerAddress = 1);
-    Socket first = nodes.openLink(server);
+    CommStation limited = nodes.start(values -> values.connectionsPerAddress = 1);
+    Socket first = nodes.openLink(limited);
 
-    assertThat(nodes.connect(server).getInputStream().read()).isNegative();
-    assertThat(TestNodes.awaitRefused(server))
+    assertThat(nodes.connect(limited).getInputStream().read()).isNegative();
+    assertThat(TestNodes.awaitRefused(limited))
         .isEqualTo(
             new CommReport.Refused(
                 Rejection.TOO_MANY_LINKS,
                 TestNodes.HOST,
                 "more than 1 connections from one address"));
     first.close();
-    dialUntilAccepted(server);
+    dialUntilAccepted(limited);
   }
 
   @Test
   void connectionsThatStallInTheHandshakeCountTowardTheTotal() throws IOException {
-    CommStation server = nodes.start(values -> values.connections = 2);
-    nodes.connect(server);
-    nodes.connect(server);
+    CommStation limited = nodes.start(values -> values.connections = 2);
+    nodes.connect(limited);
+    nodes.connect(limited);
 
-    assertThat(nodes.connect(server).getInputStream().read()).isNegative();
-    assertThat(TestNodes.awaitRefused(server).detail()).isEqualTo("more than 2 connections");
+    assertThat(nodes.connect(limited).getInputStream().read()).isNegative();
+    assertThat(TestNodes.awaitRefused(limited).detail()).isEqualTo("more than 2 connections");
   }
 
   @Test

@@ -54,25 +54,19 @@ class TransportSectionTest extends ConfigFixture {
 
   @Test
   void tlsFilesReachTheTransport() {
-    List.of("a.crt", "a.key", "ca.crt", "b.crt", "b.key").forEach(config::file);
+    List.of("ca.crt", "b.crt", "b.key").forEach(config::file);
 
-    GrpcSettings settings =
-        read(
+    MutualTls tls =
+        readTls(
             """
-            peer:
-              tls:
-                enabled: true
-                cert: {file: a.crt}
-                key: {file: a.key}
-                rootcert: {file: ca.crt}
-                clientAuthRequired: true
-                clientRootCAs: {files: [ca.crt]}
-                clientCert: {file: b.crt}
-                clientKey: {file: b.key}
+            rootcert: {file: ca.crt}
+            clientAuthRequired: true
+            clientRootCAs: {files: [ca.crt]}
+            clientCert: {file: b.crt}
+            clientKey: {file: b.key}
             """);
 
     Path root = folder.resolve("ca.crt");
-    MutualTls tls = (MutualTls) settings.security();
     assertThat(tls.server())
         .isEqualTo(new KeyFiles(folder.resolve("a.crt"), folder.resolve("a.key")));
     assertThat(tls.client())
@@ -83,39 +77,36 @@ class TransportSectionTest extends ConfigFixture {
 
   @Test
   void tlsNeedsNoRootCertificate() {
-    List.of("a.crt", "a.key").forEach(config::file);
-
-    GrpcSettings settings =
-        read(
-            """
-            peer:
-              tls:
-                enabled: true
-                cert: {file: a.crt}
-                key: {file: a.key}
-            """);
-
-    assertThat(((MutualTls) settings.security()).roots()).isEmpty();
+    assertThat(readTls("").roots()).isEmpty();
   }
 
   @Test
   void clientRootsNeedNotExistIfClientsNeedNotAuthenticate() {
-    List.of("a.crt", "a.key", "ca.crt").forEach(config::file);
+    config.file("ca.crt");
 
-    GrpcSettings settings =
-        read(
+    MutualTls tls =
+        readTls(
             """
-            peer:
-              tls:
-                enabled: true
-                cert: {file: a.crt}
-                key: {file: a.key}
-                rootcert: {file: ca.crt}
-                clientAuthRequired: false
-                clientRootCAs: {files: [missing.crt]}
+            rootcert: {file: ca.crt}
+            clientAuthRequired: false
+            clientRootCAs: {files: [missing.crt]}
             """);
 
-    assertThat(((MutualTls) settings.security()).clientAuth()).isEqualTo(new ClientAuth.HashOnly());
+    assertThat(tls.clientAuth()).isEqualTo(new ClientAuth.HashOnly());
+  }
+
+  /** Reads a TLS section with a server certificate, its key, and {@code more}. */
+  private MutualTls readTls(String more) {
+    List.of("a.crt", "a.key").forEach(config::file);
+    String yaml =
+        """
+        peer:
+          tls:
+            enabled: true
+            cert: {file: a.crt}
+            key: {file: a.key}
+        """;
+    return (MutualTls) read(yaml + more.indent(4)).security();
   }
 
   private GrpcSettings read(String yaml) {

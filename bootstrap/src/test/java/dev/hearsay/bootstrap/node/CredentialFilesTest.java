@@ -21,18 +21,24 @@ import org.junit.jupiter.api.Test;
 /** How changes in a node's own files are found. */
 class CredentialFilesTest extends NodeFixture {
   private Path signcerts;
+  private Path certificate;
   private Path serverCertificate;
   private CredentialFiles files;
 
   @BeforeEach
   void findFiles() {
     signcerts = folder.peer(0).mspFolder().resolve("signcerts");
+    certificate = signcerts.resolve(folder.peer(0).name() + "-cert.pem");
     serverCertificate = folder.peer(0).tlsFolder().resolve("server.crt");
     files = files();
   }
 
   private CredentialFiles files() {
     return new CredentialFiles(new PeerSettingsReader().read(folder.write("core.yaml")));
+  }
+
+  private static List<Use> uses(CredentialFiles files) {
+    return files.ownCertificates().stream().map(LocalCertificate::use).toList();
   }
 
   @Test
@@ -53,7 +59,6 @@ class CredentialFilesTest extends NodeFixture {
 
     Files.writeString(signcerts.resolve("README"), "put the certificate here");
     Files.writeString(signcerts.resolve(".DS_Store"), "\0\0\0\1Bud1");
-    Path certificate = signcerts.resolve(folder.peer(0).name() + "-cert.pem");
     Files.move(certificate, signcerts.resolve("renamed.pem"));
 
     assertThat(files.fingerprint()).isEqualTo(before);
@@ -64,7 +69,6 @@ class CredentialFilesTest extends NodeFixture {
   void filesBehindReplacedLinksAreChanges() throws IOException {
     Path first = Files.createDirectory(signcerts.resolve("..first"));
     Path second = Files.createDirectory(signcerts.resolve("..second"));
-    Path certificate = signcerts.resolve(folder.peer(0).name() + "-cert.pem");
     Files.move(certificate, first.resolve("cert.pem"));
     Files.copy(
         folder.peer(1).mspFolder().resolve("signcerts/" + folder.peer(1).name() + "-cert.pem"),
@@ -96,9 +100,7 @@ class CredentialFilesTest extends NodeFixture {
     String key = Files.readString(folder.peer(0).tlsFolder().resolve("server.key"));
     Files.writeString(serverCertificate, key + Files.readString(serverCertificate));
 
-    assertThat(files.ownCertificates())
-        .extracting(LocalCertificate::use)
-        .containsExactly(Use.ENROLLMENT, Use.SERVER_TLS);
+    assertThat(uses(files)).containsExactly(Use.ENROLLMENT, Use.SERVER_TLS);
   }
 
   @Test
@@ -108,21 +110,19 @@ class CredentialFilesTest extends NodeFixture {
     for (byte[] saved : List.of(der, pem.getBytes(UTF_16), ("\uFEFF" + pem).getBytes(UTF_8))) {
       Files.write(serverCertificate, saved);
 
-      assertThat(files.ownCertificates())
-          .extracting(LocalCertificate::use)
-          .containsExactly(Use.ENROLLMENT, Use.SERVER_TLS);
+      assertThat(uses(files)).containsExactly(Use.ENROLLMENT, Use.SERVER_TLS);
     }
   }
 
   /** As in the node, which reads only PEM there. */
   @Test
   void enrollmentCertificateIsTheFirstInPem() throws IOException {
-    Path pem = signcerts.resolve(folder.peer(0).name() + "-cert.pem");
     byte[] der =
-        Base64.getMimeDecoder().decode(Files.readString(pem).replaceAll("-----.*-----", ""));
+        Base64.getMimeDecoder()
+            .decode(Files.readString(certificate).replaceAll("-----.*-----", ""));
     Files.write(signcerts.resolve("a.der"), der);
 
-    assertThat(files.ownCertificates()).extracting(LocalCertificate::file).startsWith(pem);
+    assertThat(files.ownCertificates()).extracting(LocalCertificate::file).startsWith(certificate);
   }
 
   @Test
@@ -133,8 +133,6 @@ class CredentialFilesTest extends NodeFixture {
     folder.with(
         "peer.tls.clientKey.file", folder.peer(0).tlsFolder().resolve("server.key").toString());
 
-    assertThat(files().ownCertificates())
-        .extracting(LocalCertificate::use)
-        .containsExactly(Use.ENROLLMENT, Use.SERVER_TLS, Use.CLIENT_TLS);
+    assertThat(uses(files())).containsExactly(Use.ENROLLMENT, Use.SERVER_TLS, Use.CLIENT_TLS);
   }
 }

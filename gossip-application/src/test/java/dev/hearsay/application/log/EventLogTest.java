@@ -40,10 +40,9 @@ class EventLogTest {
     advance(60);
     log.on(rejection);
 
-    assertThat(lines.texts())
-        .containsExactly(
-            "WARN rejected data from peer1: bad signature (of an alive)",
-            "WARN rejected data from peer1: bad signature (of an alive) [repeated 2 more times]");
+    assertLogged(
+        "WARN rejected data from peer1: bad signature (of an alive)",
+        "WARN rejected data from peer1: bad signature (of an alive) [repeated 2 more times]");
   }
 
   @Test
@@ -52,11 +51,10 @@ class EventLogTest {
     log.on(new GossipEvent.Rejected(Rejection.BAD_SIGNATURE, "peer2", ""));
     log.on(new GossipEvent.Rejected(Rejection.ILLEGAL_TAG, "peer1", ""));
 
-    assertThat(lines.texts())
-        .containsExactly(
-            "WARN rejected data from peer1: bad signature",
-            "WARN rejected data from peer2: bad signature",
-            "WARN rejected data from peer1: illegal tag");
+    assertLogged(
+        "WARN rejected data from peer1: bad signature",
+        "WARN rejected data from peer2: bad signature",
+        "WARN rejected data from peer1: illegal tag");
   }
 
   @Test
@@ -79,8 +77,7 @@ class EventLogTest {
     log.on(new GossipEvent.SeedUnavailable(ENDPOINT, SeedKind.BOOTSTRAP, "connection refused"));
     log.on(new GossipEvent.SeedUnavailable(ENDPOINT, SeedKind.BOOTSTRAP, "connection refused"));
 
-    assertThat(lines.texts())
-        .containsExactly("WARN bootstrap peer peer0.org1:7051: connection refused; still trying");
+    assertLogged("WARN bootstrap peer peer0.org1:7051: connection refused; still trying");
   }
 
   @Test
@@ -90,10 +87,9 @@ class EventLogTest {
     log.seedRemoved(ENDPOINT, SeedKind.ANCHOR);
     log.seedRemoved(ENDPOINT, SeedKind.ANCHOR);
 
-    assertThat(lines.texts())
-        .containsExactly(
-            "WARN anchor peer " + ENDPOINT + ": connection refused; still trying",
-            "INFO anchor peer " + ENDPOINT + ": no longer configured; stopped trying");
+    assertLogged(
+        "WARN anchor peer " + ENDPOINT + ": connection refused; still trying",
+        "INFO anchor peer " + ENDPOINT + ": no longer configured; stopped trying");
   }
 
   @Test
@@ -105,11 +101,10 @@ class EventLogTest {
     log.seedReached(ENDPOINT, SeedKind.ANCHOR, PEER);
     log.on(unavailable);
 
-    assertThat(lines.texts())
-        .containsExactly(
-            "WARN anchor peer peer0.org1:7051: connection refused; still trying",
-            "INFO anchor peer peer0.org1:7051: reached 000000000000",
-            "WARN anchor peer peer0.org1:7051: connection refused; still trying");
+    assertLogged(
+        "WARN anchor peer peer0.org1:7051: connection refused; still trying",
+        "INFO anchor peer peer0.org1:7051: reached 000000000000",
+        "WARN anchor peer peer0.org1:7051: connection refused; still trying");
   }
 
   @Test
@@ -123,12 +118,11 @@ class EventLogTest {
     log.on(alive);
     log.on(new GossipEvent.Rejected(Rejection.ILLEGAL_TAG, PEER.toString(), ""));
 
-    assertThat(lines.texts())
-        .containsExactly(
-            "INFO member 000000000000 at peer0.org1:7051 is alive again",
-            "DEBUG learned identity of a?b (000000000000) of Org1MSP",
-            "INFO member a?b (000000000000) at peer0.org1:7051 is alive again",
-            "WARN rejected data from a?b (000000000000): illegal tag");
+    assertLogged(
+        "INFO member 000000000000 at peer0.org1:7051 is alive again",
+        "DEBUG learned identity of a?b (000000000000) of Org1MSP",
+        "INFO member a?b (000000000000) at peer0.org1:7051 is alive again",
+        "WARN rejected data from a?b (000000000000): illegal tag");
   }
 
   @Test
@@ -139,11 +133,10 @@ class EventLogTest {
     advance(60);
     log.on(foreign);
 
-    assertThat(lines.texts())
-        .containsExactly(
-            "DEBUG rejected data from peer1: foreign identity",
-            "INFO channel mychannel: configuration 0 is in effect",
-            "WARN rejected data from peer1: foreign identity");
+    assertLogged(
+        "DEBUG rejected data from peer1: foreign identity",
+        "INFO channel mychannel: configuration 0 is in effect",
+        "WARN rejected data from peer1: foreign identity");
   }
 
   @Test
@@ -156,15 +149,14 @@ class EventLogTest {
     log.on(new GossipEvent.Rejected(Rejection.UNREACHABLE, "peer2", ""));
     log.on(new GossipEvent.Rejected(Rejection.SUBSCRIBER_FULL, "ledger", ""));
 
-    assertThat(lines.texts())
-        .containsExactly(
-            "WARN rejected data from peer1: PKI-ID mismatch (claims another)",
-            "WARN no connection with 10.0.0.1: no TLS certificate",
-            "WARN rejected data from peer1: overloaded (too many hellos)",
-            "WARN not sent to peer1: lane full (the lane is BLOCKS)",
-            "DEBUG not sent to peer1: connection refused",
-            "DEBUG not sent to peer2: unreachable",
-            "WARN not delivered to ledger: subscriber full");
+    assertLogged(
+        "WARN rejected data from peer1: PKI-ID mismatch (claims another)",
+        "WARN no connection with 10.0.0.1: no TLS certificate",
+        "WARN rejected data from peer1: overloaded (too many hellos)",
+        "WARN not sent to peer1: lane full (the lane is BLOCKS)",
+        "DEBUG not sent to peer1: connection refused",
+        "DEBUG not sent to peer2: unreachable",
+        "WARN not delivered to ledger: subscriber full");
   }
 
   @ParameterizedTest
@@ -179,7 +171,7 @@ class EventLogTest {
   void routineRejectionsAreNotWarnings() {
     log.on(new GossipEvent.Rejected(Rejection.STALE_ALIVE, "peer1", ""));
 
-    assertThat(lines.texts()).containsExactly("DEBUG rejected data from peer1: stale alive");
+    assertLogged("DEBUG rejected data from peer1: stale alive");
   }
 
   @Test
@@ -188,11 +180,10 @@ class EventLogTest {
     log.on(new GossipEvent.MemberDead(PEER, ENDPOINT, GossipEvent.DeathCause.SILENT));
     log.on(new GossipEvent.MemberForgotten(PEER, GossipEvent.ForgetCause.IDENTITY_PURGED));
 
-    assertThat(lines.texts())
-        .containsExactly(
-            "INFO member 000000000000 at peer0.org1:7051 is alive",
-            "WARN member 000000000000 at peer0.org1:7051 is dead: silent",
-            "DEBUG forgot member 000000000000: identity purged");
+    assertLogged(
+        "INFO member 000000000000 at peer0.org1:7051 is alive",
+        "WARN member 000000000000 at peer0.org1:7051 is dead: silent",
+        "DEBUG forgot member 000000000000: identity purged");
   }
 
   @Test
@@ -208,14 +199,13 @@ class EventLogTest {
     log.on(online);
     log.on(offline);
 
-    assertThat(lines.texts())
-        .containsExactly(
-            "INFO channel mychannel: peer 000000000000 at peer0.org1:7051 is online",
-            "WARN member 000000000000 at peer0.org1:7051 is dead: silent",
-            "DEBUG channel mychannel: peer 000000000000 at peer0.org1:7051 is offline",
-            "INFO member 000000000000 at peer0.org1:7051 is alive again",
-            "DEBUG channel mychannel: peer 000000000000 at peer0.org1:7051 is online",
-            "INFO channel mychannel: peer 000000000000 at peer0.org1:7051 is offline");
+    assertLogged(
+        "INFO channel mychannel: peer 000000000000 at peer0.org1:7051 is online",
+        "WARN member 000000000000 at peer0.org1:7051 is dead: silent",
+        "DEBUG channel mychannel: peer 000000000000 at peer0.org1:7051 is offline",
+        "INFO member 000000000000 at peer0.org1:7051 is alive again",
+        "DEBUG channel mychannel: peer 000000000000 at peer0.org1:7051 is online",
+        "INFO channel mychannel: peer 000000000000 at peer0.org1:7051 is offline");
   }
 
   @Test
@@ -272,11 +262,14 @@ class EventLogTest {
     log.on(new GossipEvent.SubscriberFailed("exception"));
     log.on(new GossipEvent.SubscriberCutOff(Duration.ofSeconds(30)));
 
-    assertThat(lines.texts())
-        .containsExactly(
-            "ERROR cannot sign with this node's key: the key does not answer",
-            "ERROR a subscriber failed: exception",
-            "ERROR closed a subscription: too many unread blocks for longer than 30 s");
+    assertLogged(
+        "ERROR cannot sign with this node's key: the key does not answer",
+        "ERROR a subscriber failed: exception",
+        "ERROR closed a subscription: too many unread blocks for longer than 30 s");
+  }
+
+  private void assertLogged(String... expected) {
+    assertThat(lines.texts()).containsExactly(expected);
   }
 
   private void advance(long seconds) {

@@ -101,19 +101,14 @@ class StepObserverTest {
       all.add((ports, environment) -> ports.comm().write(OTHER_LINK, envelope));
       SignedMessage message = new SignedMessage(envelope, GossipMessage.of(new Content.Empty()));
       ConnectionInfo from = new ConnectionInfo(LINK, IDENTITY, envelope, "here");
-      all.add((ports, environment) ->
-          environment
-              .replies()
-              .accept(new Output.Delivered(1, new ChannelMessage(TRADE, message))));
-      all.add((ports, environment) ->
-          environment
-              .replies()
-              .accept(new Output.Delivered(2, new ChannelMessage(TRADE, message))));
-      all.add((ports, environment) ->
-          environment
-              .replies()
-              .accept(new Output.PassedThrough(1, new ReceivedMessage(message, from))));
+      all.add(reply(new Output.Delivered(1, new ChannelMessage(TRADE, message))));
+      all.add(reply(new Output.Delivered(2, new ChannelMessage(TRADE, message))));
+      all.add(reply(new Output.PassedThrough(1, new ReceivedMessage(message, from))));
     }
+  }
+
+  private static Effect reply(Output output) {
+    return (ports, environment) -> environment.replies().accept(output);
   }
 
   private static void addJobsAndTimers(List<Effect> all) {
@@ -138,7 +133,7 @@ class StepObserverTest {
             new Output.OfBlocks(1, TRADE, new BlockEvent.Skipped(new BlockRange(2, 4))),
             new Output.Lagging(1),
             new Output.Lagging(2))
-        .forEach(output -> all.add((ports, environment) -> environment.replies().accept(output)));
+        .forEach(output -> all.add(reply(output)));
   }
 
   @Test

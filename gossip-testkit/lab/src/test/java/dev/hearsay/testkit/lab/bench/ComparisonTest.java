@@ -46,10 +46,7 @@ class ComparisonTest {
   @Test
   void numbersThatNeverDifferShareOneLine() {
     Comparison comparison =
-        new Comparison(
-            List.of(
-                new Benchmark("a", List.of(Map.of("rate", 50), Map.of("rate", 50.0))),
-                new Benchmark("b", List.of(Map.of("rate", 50)))));
+        compare(List.of(Map.of("rate", 50), Map.of("rate", 50.0)), List.of(Map.of("rate", 50)));
 
     assertThat(comparison.table())
         .containsExactly("median  a  b  ratio", "always the same: rate 50");
@@ -58,10 +55,7 @@ class ComparisonTest {
   @Test
   void thereIsNoRatioToZero() {
     Comparison comparison =
-        new Comparison(
-            List.of(
-                new Benchmark("a", List.of(Map.of("pulled", 0))),
-                new Benchmark("b", List.of(Map.of("pulled", 1500.25)))));
+        compare(List.of(Map.of("pulled", 0)), List.of(Map.of("pulled", 1500.25)));
 
     assertThat(comparison.table())
         .containsExactly("median  a         b  ratio", "pulled  0  1,500.25      -");
@@ -72,13 +66,13 @@ class ComparisonTest {
 
   @Test
   void resultsWithoutCommonNumbersAreToldApartFromEqualOnes() {
-    Comparison comparison =
-        new Comparison(
-            List.of(
-                new Benchmark("a", List.of(Map.of("pulled", 0))),
-                new Benchmark("b", List.of(NOTHING))));
+    Comparison comparison = compare(List.of(Map.of("pulled", 0)), List.of(NOTHING));
 
     assertThat(comparison.table()).containsExactly("the results have no numeric field in common");
+  }
+
+  private static Comparison compare(List<Map<String, Object>> a, List<Map<String, Object>> b) {
+    return new Comparison(List.of(new Benchmark("a", a), new Benchmark("b", b)));
   }
 
   @SuppressWarnings("unchecked")
