@@ -54,13 +54,16 @@ public final class ImageFiles {
           + "regex:/java.base/sun/security/tools/keytool/(Main|Resources).*";
 
   /**
-   * Library classes that Hearsay does not need: Netty's codecs for other protocols, and
-   * Prometheus's optional protobuf format. A scraper that prefers that format gets the text format
-   * instead.
+   * Library classes that Hearsay does not need: Netty's codecs and Bouncy Castle's classes for
+   * other protocols, protobuf's compiler plugin API, and Prometheus's optional protobuf format. A
+   * scraper that prefers that format gets the text format instead.
    */
   private static final Pattern UNUSED_CLASSES =
       Pattern.compile(
           "io/grpc/netty/shaded/io/netty/handler/codec/(compression|rtsp|spdy|http/websocketx)/.+"
+              + "|org/bouncycastle/(cades|cbor|cmc|cms/jcajce|dvcs|eac|est|its|mime|mozilla|oer|tsp)/.+"
+              + "|org/bouncycastle/(asn1|cert)/(c509|cmc|cmp|crmf|dane|dvcs|esf|est|plants)/.+"
+              + "|com/google/protobuf/compiler/.+"
               + "|io/prometheus/metrics/(shaded|expositionformats/(generated|internal))/.+");
 
   /**
