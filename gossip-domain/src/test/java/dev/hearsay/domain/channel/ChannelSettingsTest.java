@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.block.BlockSettings;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +44,17 @@ final class ChannelSettingsTest {
         "earlyRequestGap", settings -> settings.earlyRequestGap = Duration.ofMillis(4_001));
     assertThatThrownBy(() -> ChannelLimits.defaults().with(limits -> limits.maxLeaders = 0))
         .hasMessageContaining("maxLeaders");
+  }
+
+  @Test
+  void everyLimitOfZeroIsRejectedByName() {
+    var parts = ChannelLimits.class.getRecordComponents();
+    for (var zero : parts) {
+      Object[] values = Arrays.stream(parts).map(part -> part.equals(zero) ? 0 : 1).toArray();
+      assertThatThrownBy(() -> ChannelLimits.class.getConstructors()[0].newInstance(values))
+          .cause()
+          .hasMessageStartingWith(zero.getName());
+    }
   }
 
   private static void assertRejected(String name, Consumer<ChannelSettings.Builder> change) {
