@@ -32,6 +32,27 @@ final class ChannelDirectoryTest {
   }
 
   @Test
+  void macsOfTheLeastRecentSenderAreForgottenWhenTheCacheIsFull() {
+    int sendersThatFit = 16_384 / CHANNELS;
+    for (int i = 0; i <= sendersThatFit; i++) {
+      find(TestIdentities.pki("peer" + i), ChannelMac.of(PEER, channel(0)));
+    }
+    computed = 0;
+
+    assertThat(find(PEER, ChannelMac.of(PEER, channel(0)))).isEqualTo(channel(0));
+    assertThat(computed).isEqualTo(CHANNELS);
+  }
+
+  @Test
+  void versionGrowsWhenAChannelIsReplaced() {
+    long before = directory.version();
+
+    add(channel(0));
+
+    assertThat(directory.version()).isPositive().isGreaterThan(before);
+  }
+
+  @Test
   void channelIsFoundByTheMacOfItsSender() {
     for (int i = 0; i < CHANNELS; i++) {
       assertThat(find(PEER, ChannelMac.of(PEER, channel(i)))).isEqualTo(channel(i));

@@ -11,6 +11,7 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content.StateInfo;
 import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.testing.TestIdentities;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +30,8 @@ final class ChannelPeersTest {
           new MemoryBudget(Long.MAX_VALUE),
           new Rejections(fixture.events));
   private final ChannelPeers list = new ChannelPeers(fixture.node, store);
+  private final ChannelPartPeers parts =
+      new ChannelPartPeers(new ChannelSession(fixture.node, ChannelFixture.CHANNEL, 1), list);
 
   ChannelPeersTest() {
     state(peer0, 1, 5);
@@ -87,6 +90,25 @@ final class ChannelPeersTest {
     fixture.markDead(peer0);
 
     assertThat(listed()).containsExactly(peerOfOrg2.pkiId());
+  }
+
+  @Test
+  void partsAreNotSharedUnlessThisNodeSignalsThatItAcceptsThem() {
+    assertThat(parts.members()).isEmpty();
+    assertThat(parts.acceptLargeParts()).isTrue();
+    assertThat(parts.heightClaimedBy(peer0.pkiId())).isEqualTo(5);
+  }
+
+  @Test
+  void partMessageIsVerifiedOnlyIfItsAuthorIsKnown() {
+    List<Object> results = new ArrayList<>();
+    var message = fixture.signed(ChannelMessages.info(peer0, 1, 5));
+    for (PkiId author : List.of(TestIdentities.pki("stranger"), peer0.pkiId())) {
+      parts.verify(message, author, author, fixture.time.now(), (it, now) -> results.add(it));
+    }
+
+    assertThat(results).first().asString().contains("UNKNOWN_IDENTITY");
+    assertThat(fixture.checks).isOne();
   }
 
   private void state(ValidatedIdentity author, long sequence, long height) {

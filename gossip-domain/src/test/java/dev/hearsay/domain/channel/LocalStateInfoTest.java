@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.StateInfo;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.testing.TestIdentities;
+import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,6 +23,31 @@ final class LocalStateInfoTest {
       new Content.Chaincode("asset", "1.0", Bytes.EMPTY);
 
   private final ChannelFixture fixture = new ChannelFixture();
+
+  @Test
+  void onlyANewValueCountsAsAChange() {
+    Now now = fixture.time.now();
+    LocalStateInfo local = local();
+
+    assertThat(local.ledgerHeight(1, now)).isFalse();
+    assertThat(local.chaincodes(List.of(), now)).isFalse();
+    assertThat(local.hide(false, now)).isFalse();
+    assertThat(local.raiseIncarnation(new PeerTime(0, 0), now)).isFalse();
+    assertThat(local.version()).isOne();
+    assertThat(local.chaincodes(List.of(CHAINCODE), now)).isTrue();
+  }
+
+  @Test
+  void signingChangesTheVersionButPublishesNothing() {
+    LocalStateInfo local = local();
+    assertThat(local.isLatestUnpublished()).isFalse();
+
+    local.sign(now -> {}, detail -> {});
+    fixture.settle();
+
+    assertThat(local.version()).isEqualTo(2);
+    assertThat(local.wasPublished()).isFalse();
+  }
 
   @Test
   void stateInfoIsSignedAtJoiningButNotPublishedWithoutMembers() {
@@ -201,5 +228,10 @@ final class LocalStateInfoTest {
 
   private void update(List<Content.Chaincode> chaincodes) {
     fixture.state.updateChaincodes(ChannelFixture.CHANNEL, chaincodes, fixture.time.now());
+  }
+
+  private LocalStateInfo local() {
+    ChannelSession session = new ChannelSession(fixture.node, ChannelFixture.CHANNEL, 1);
+    return new LocalStateInfo(session, 0, fixture.time.now());
   }
 }

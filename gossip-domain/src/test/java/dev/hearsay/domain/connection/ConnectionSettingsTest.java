@@ -4,7 +4,10 @@ package dev.hearsay.domain.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.hearsay.domain.connection.ConnectionSettings.Dialling;
+import dev.hearsay.domain.connection.ConnectionSettings.Links;
 import java.time.Duration;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 class ConnectionSettingsTest {
@@ -39,5 +42,36 @@ class ConnectionSettingsTest {
         .isThrownBy(() ->
             DEFAULTS.dialling().with(dialling -> dialling.longestBackOff = Duration.ofMillis(1)))
         .withMessageContaining("longestBackOff");
+  }
+
+  @Test
+  void everyLinkLimitMustBePositive() {
+    Links links = DEFAULTS.links();
+    assertRejected("pendingHandshakes", () -> links.with(it -> it.pendingHandshakes = 0));
+    assertRejected("inboundPerPeer", () -> links.with(it -> it.inboundPerPeer = 0));
+    assertRejected("handshakeBytes", () -> links.with(it -> it.handshakeBytes = 0));
+    assertRejected("window", () -> links.with(it -> it.window = 0));
+    assertRejected("largeMessageBytes", () -> links.with(it -> it.largeMessageBytes = 0));
+    assertRejected("readAheadBytes", () -> links.with(it -> it.readAheadBytes = 0));
+  }
+
+  @Test
+  void everyDialLimitMustBePositive() {
+    Dialling dials = DEFAULTS.dialling();
+    assertRejected("concurrent dials", () -> dials.with(it -> it.concurrent = 0));
+    assertRejected("waiting dials", () -> dials.with(it -> it.waiting = 0));
+    assertRejected("dial timeout", () -> dials.with(it -> it.timeout = Duration.ZERO));
+    assertRejected("attemptsBeforeDead", () -> dials.with(it -> it.attemptsBeforeDead = 0));
+    assertRejected("firstBackOff", () -> dials.with(it -> it.firstBackOff = Duration.ZERO));
+  }
+
+  @Test
+  void backOffMayBeAConstantDay() {
+    Duration day = Duration.ofDays(1);
+    assertThat(new Dialling(1, 1, day, 1, day, day).longestBackOff()).isEqualTo(day);
+  }
+
+  private static void assertRejected(String name, ThrowingCallable change) {
+    assertThatIllegalArgumentException().isThrownBy(change).withMessageContaining(name);
   }
 }
