@@ -20,10 +20,7 @@ class BlockLimitsTest {
 
   @Test
   void concurrentVerificationsAreLimitedPerBlockAndInTotal() {
-    Node small =
-        fixture.node(
-            "small",
-            BlockFixture.settings(new BlockSettings.Checks(1_000, 2, 3, 1_000_000), 0, 100));
+    Node small = nodeWith(new BlockSettings.Checks(1_000, 2, 3, 1_000_000));
     small.push(0, 0, 0, 0);
     small.push(1, 2);
     assertThat(small.rejections()).containsExactly(Rejection.OVERLOADED, Rejection.OVERLOADED);
@@ -36,10 +33,7 @@ class BlockLimitsTest {
 
   @Test
   void forgedBlocksOfOnePeerDoNotDisplaceBlocksOfOthers() {
-    Node small =
-        fixture.node(
-            "small",
-            BlockFixture.settings(new BlockSettings.Checks(1_000, 8, 3, 1_000_000), 0, 100));
+    Node small = nodeWith(new BlockSettings.Checks(1_000, 8, 3, 1_000_000));
     for (long number = 0; number < 8; number++) {
       small.pushFrom("flooder", fixture.forged(number));
     }
@@ -66,10 +60,7 @@ class BlockLimitsTest {
 
   @Test
   void largeBlocksOfOnePeerDoNotDisplaceBlocksOfOthers() {
-    Node small =
-        fixture.node(
-            "small",
-            BlockFixture.settings(new BlockSettings.Checks(10_000, 100, 3, 3_000), 0, 100));
+    Node small = nodeWith(new BlockSettings.Checks(10_000, 100, 3, 3_000));
     for (long number = 0; number < 3; number++) {
       small.pushFrom("flooder", fixture.block(number, 900));
     }
@@ -82,9 +73,7 @@ class BlockLimitsTest {
 
   @Test
   void bytesInVerificationAreLimitedExceptForASingleLargeBlock() {
-    Node small =
-        fixture.node(
-            "small", BlockFixture.settings(new BlockSettings.Checks(1_000, 10, 3, 100), 0, 100));
+    Node small = nodeWith(new BlockSettings.Checks(1_000, 10, 3, 100));
     small.push(fixture.block(0, 500));
     small.push(1);
     assertThat(small.rejections()).containsExactly(Rejection.OVERLOADED);
@@ -99,10 +88,7 @@ class BlockLimitsTest {
   void blocksThatReachTheByteLimitsExactlyAreVerifiedAndOneMoreIsNot() {
     SignedMessage first = fixture.block(0, 500);
     int size = first.envelope().weight();
-    Node small =
-        fixture.node(
-            "small",
-            BlockFixture.settings(new BlockSettings.Checks(size, 10, 3, 2L * size), 0, 100));
+    Node small = nodeWith(new BlockSettings.Checks(size, 10, 3, 2L * size));
 
     small.push(first);
     small.push(fixture.block(1, 500));
@@ -114,9 +100,7 @@ class BlockLimitsTest {
 
   @Test
   void oversizedBlockIsRejectedWithoutVerification() {
-    Node small =
-        fixture.node(
-            "small", BlockFixture.settings(new BlockSettings.Checks(100, 10, 3, 10_000), 0, 100));
+    Node small = nodeWith(new BlockSettings.Checks(100, 10, 3, 10_000));
     small.push(fixture.block(0, 100));
 
     assertThat(small.rejections()).containsExactly(Rejection.OVERSIZED_MESSAGE);
@@ -156,5 +140,9 @@ class BlockLimitsTest {
     assertThat(node.blocks.store().bytes()).isZero();
     node.push(0);
     assertThat(node.rejections()).containsExactly(Rejection.KNOWN_BLOCK);
+  }
+
+  private Node nodeWith(BlockSettings.Checks checks) {
+    return fixture.node("small", BlockFixture.settings(checks, 0, 100));
   }
 }

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Each block is delivered once, and memory stays within its limits. */
@@ -78,12 +79,7 @@ class BlockNetworkTest {
   @Test
   void pullDeliversWithinASecondWhatLostPushesMissed() {
     BlockFixture fixture = new BlockFixture();
-    List<Node> nodes = new ArrayList<>();
-    for (int i = 0; i < 8; i++) {
-      nodes.add(fixture.node("n" + i));
-    }
-    nodes.forEach(node -> nodes.stream().filter(n -> n != node).forEach(node::knows));
-    nodes.forEach(Node::started);
+    List<Node> nodes = meshOfEight(fixture);
     SplittableRandom random = new SplittableRandom(42);
     for (long number = 0; number < 200; number++) {
       SignedMessage block = fixture.block(number);
@@ -103,16 +99,18 @@ class BlockNetworkTest {
   @Test
   void blockOfASinglePeerReachesAllPeersByPull() {
     BlockFixture fixture = new BlockFixture();
-    List<Node> nodes = new ArrayList<>();
-    for (int i = 0; i < 8; i++) {
-      nodes.add(fixture.node("n" + i));
-    }
-    nodes.forEach(node -> nodes.stream().filter(n -> n != node).forEach(node::knows));
-    nodes.forEach(Node::started);
+    List<Node> nodes = meshOfEight(fixture);
     nodes.getFirst().has(0);
     nodes.forEach(node -> node.blocks.fetcher().heightClaimed(1));
     fixture.advance(Duration.ofSeconds(2));
 
     assertThat(nodes.subList(1, 8)).allSatisfy(n -> assertThat(n.delivered).containsExactly(0L));
+  }
+
+  private static List<Node> meshOfEight(BlockFixture fixture) {
+    List<Node> nodes = IntStream.range(0, 8).mapToObj(i -> fixture.node("n" + i)).toList();
+    nodes.forEach(node -> nodes.stream().filter(n -> n != node).forEach(node::knows));
+    nodes.forEach(Node::started);
+    return nodes;
   }
 }

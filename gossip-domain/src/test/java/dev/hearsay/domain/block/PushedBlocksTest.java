@@ -57,8 +57,7 @@ class PushedBlocksTest {
 
   @Test
   void blocksAreDeliveredInOrderOfArrival() {
-    node.push(2, 0, 3, 1);
-    fixture.advance(CHECK);
+    pushAndVerify(2, 0, 3, 1);
 
     assertThat(node.delivered).containsExactly(2L, 0L, 3L, 1L);
     assertThat(node.height()).isEqualTo(4);
@@ -66,10 +65,8 @@ class PushedBlocksTest {
 
   @Test
   void duplicateBlockIsRejectedWithoutVerification() {
-    node.push(0, 2);
-    fixture.advance(CHECK);
-    node.push(0, 2);
-    fixture.advance(CHECK);
+    pushAndVerify(0, 2);
+    pushAndVerify(0, 2);
 
     assertThat(node.checks).isEqualTo(2);
     assertThat(node.delivered).containsExactly(0L, 2L);
@@ -91,8 +88,7 @@ class PushedBlocksTest {
 
   @Test
   void blockIsDeliveredOnceIfTwoCopiesAreVerifiedAtTheSameTime() {
-    node.push(0, 0);
-    fixture.advance(CHECK);
+    pushAndVerify(0, 0);
 
     assertThat(node.checks).isEqualTo(2);
     assertThat(node.delivered).containsExactly(0L);
@@ -108,8 +104,7 @@ class PushedBlocksTest {
     assertThat(node.events.of(GossipEvent.Rejected.class).getFirst().detail()).startsWith("0: ");
     assertThat(node.blocks.store().numbers()).isEmpty();
 
-    node.push(0);
-    fixture.advance(CHECK);
+    pushAndVerify(0);
     assertThat(node.delivered).containsExactly(0L);
   }
 
@@ -118,8 +113,7 @@ class PushedBlocksTest {
     node.checkDuration = Duration.ofMillis(50);
     node.push(fixture.forged(0));
     node.checkDuration = CHECK;
-    node.push(0);
-    fixture.advance(CHECK);
+    pushAndVerify(0);
 
     assertThat(node.delivered).containsExactly(0L);
     fixture.advanceMillis(50);
@@ -133,8 +127,7 @@ class PushedBlocksTest {
     node.push(fixture.forged(0));
     fixture.advanceMillis(20);
     node.checkDuration = CHECK;
-    node.push(0);
-    fixture.advance(CHECK);
+    pushAndVerify(0);
 
     assertThat(node.events.of(GossipEvent.BlockDelivered.class).getFirst().sinceFirstSight())
         .isEqualTo(Duration.ofMillis(21));
@@ -148,23 +141,20 @@ class PushedBlocksTest {
     assertThat(node.checks).isZero();
 
     node.blocks.setAdmission(BlockAdmission.ALL, fixture.time.now());
-    node.push(0);
-    fixture.advance(CHECK);
+    pushAndVerify(0);
     assertThat(node.delivered).containsExactly(0L);
   }
 
   @Test
   void missingBlocksAreAcceptedUntilASubscriberLagsTooFar() {
-    node.push(1);
-    fixture.advance(CHECK);
+    pushAndVerify(1);
 
     node.blocks.setAdmission(BlockAdmission.NONE, fixture.time.now());
     node.push(0);
     assertThat(node.rejections()).containsExactly(Rejection.SUBSCRIBER_FULL);
 
     node.blocks.setAdmission(BlockAdmission.MISSING, fixture.time.now());
-    node.push(0);
-    fixture.advance(CHECK);
+    pushAndVerify(0);
     assertThat(node.delivered).containsExactly(1L, 0L);
   }
 
@@ -232,8 +222,7 @@ class PushedBlocksTest {
 
   @Test
   void onlyTheNextBlockIsAcceptedWhileMemoryIsShort() {
-    node.push(2);
-    fixture.advance(CHECK);
+    pushAndVerify(2);
     node.blocks.setAdmission(BlockAdmission.NEXT, fixture.time.now());
 
     for (long number : new long[] {1, 4, 0, 1, 3}) {
@@ -244,5 +233,10 @@ class PushedBlocksTest {
     assertThat(node.delivered).containsExactly(2L, 0L, 1L, 3L);
     assertThat(node.outOfOrder).isOne();
     assertThat(node.rejections()).hasSize(2).containsOnly(Rejection.SUBSCRIBER_FULL);
+  }
+
+  private void pushAndVerify(long... numbers) {
+    node.push(numbers);
+    fixture.advance(CHECK);
   }
 }

@@ -50,8 +50,7 @@ final class StateTransferTest {
   @Test
   void missingBlocksAreRequestedInRangesOf11() {
     late.started();
-    reportHeightOf(source);
-    fixture.advance(Duration.ofSeconds(10));
+    reportSourceAndWait(10);
 
     assertThat(late.delivered)
         .containsExactlyElementsOf(LongStream.range(0, BLOCKS).boxed().toList());
@@ -66,8 +65,7 @@ final class StateTransferTest {
   void blocksThatArePulledAreNotRequestedByStateTransfer() {
     fixture.lost = sent -> false;
     late.started();
-    reportHeightOf(source);
-    fixture.advance(Duration.ofSeconds(20));
+    reportSourceAndWait(20);
 
     assertThat(late.delivered).hasSize(BLOCKS);
     assertThat(fixture.sent(RemoteStateRequest.class)).isEmpty();
@@ -79,8 +77,7 @@ final class StateTransferTest {
     late.knows(silent).started();
     late.statedHeights.put(silent, (long) BLOCKS);
     fixture.lost = sent -> sent.content() instanceof DataDigest || sent.to().equals("silent");
-    reportHeightOf(source);
-    fixture.advance(Duration.ofSeconds(20));
+    reportSourceAndWait(20);
 
     assertThat(late.delivered).hasSize(BLOCKS);
   }
@@ -104,8 +101,7 @@ final class StateTransferTest {
   void spanIsHalvedUntilThePeerAnswers() {
     fixture.lost = sent -> sent.content() instanceof DataDigest || isLongerThan(3, sent);
     late.started();
-    reportHeightOf(source);
-    fixture.advance(Duration.ofSeconds(30));
+    reportSourceAndWait(30);
 
     assertThat(late.delivered).hasSize(BLOCKS);
     assertThat(fixture.sent(RemoteStateRequest.class))
@@ -299,8 +295,7 @@ final class StateTransferTest {
     List<Node> empty = List.of(fixture.node("b"), fixture.node("c"), fixture.node("d"));
     empty.forEach(node -> late.knows(node).statedHeights.put(node, (long) BLOCKS));
     late.started();
-    reportHeightOf(source);
-    fixture.advance(Duration.ofSeconds(9));
+    reportSourceAndWait(9);
 
     assertThat(late.delivered).hasSize(BLOCKS);
   }
@@ -312,8 +307,7 @@ final class StateTransferTest {
     Node empty = fixture.node("empty");
     late.knows(empty).started();
     late.statedHeights.put(empty, (long) BLOCKS);
-    reportHeightOf(source);
-    fixture.advance(Duration.ofSeconds(9));
+    reportSourceAndWait(9);
 
     assertThat(late.delivered).hasSize(BLOCKS);
     assertThat(requested()).startsWith("empty", "source");
@@ -327,8 +321,7 @@ final class StateTransferTest {
     late.foreign.add(source);
     late.knows(forger).started();
     late.statedHeights.put(forger, (long) BLOCKS);
-    reportHeightOf(source);
-    fixture.advance(Duration.ofSeconds(9));
+    reportSourceAndWait(9);
 
     assertThat(late.delivered).hasSize(BLOCKS);
     assertThat(requested()).startsWith("forger", "source", "source");
@@ -454,5 +447,10 @@ final class StateTransferTest {
         source.identity,
         new GossipMessage(source.lastNonce, BlockFixture.CHANNEL, Tag.CHAN_OR_ORG, response),
         fixture.time.now());
+  }
+
+  private void reportSourceAndWait(int seconds) {
+    reportHeightOf(source);
+    fixture.advance(Duration.ofSeconds(seconds));
   }
 }

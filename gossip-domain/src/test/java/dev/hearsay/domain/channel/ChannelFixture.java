@@ -437,4 +437,9 @@ final class ChannelFixture extends PartialMessenger
   public void unknownAuthor(PkiId author, Now now) {
     unknownAuthors.add(author);
   }
+
+  void configureBothOrgs(int sequence) {
+    state.configure(
+        ChannelMessages.config(sequence, TestIdentities.ORG1, TestIdentities.ORG2), time.now());
+  }
 }

@@ -110,8 +110,7 @@ final class ChannelStateTest {
     fixture.receiveStateInfo(peer0, 1, 5);
     fixture.receiveStateInfo(peerOfOrg2, 1, 5);
     fixture.excludedReaders.add(peerOfOrg2.pkiId());
-    fixture.state.configure(
-        config(2, TestIdentities.ORG1, TestIdentities.ORG2), fixture.time.now());
+    fixture.configureBothOrgs(2);
     assertThat(fixture.isEligible(peerOfOrg2)).isTrue();
     fixture.settle();
 
@@ -127,8 +126,7 @@ final class ChannelStateTest {
     fixture.receiveStateInfo(peerOfOrg2, 1, 5);
     fixture.excludedReaders.add(peerOfOrg2.pkiId());
     fixture.checkDuration = Duration.ofMillis(50);
-    fixture.state.configure(
-        config(2, TestIdentities.ORG1, TestIdentities.ORG2), fixture.time.now());
+    fixture.configureBothOrgs(2);
     fixture.excludedReaders.clear();
     fixture.checkDuration = ChannelFixture.CRYPTO;
     fixture.receiveStateInfo(peerOfOrg2, 2, 6);
@@ -143,8 +141,7 @@ final class ChannelStateTest {
     fixture.receiveStateInfo(peerOfOrg2, 1, 5);
     fixture.excludedReaders.add(peerOfOrg2.pkiId());
     fixture.overloaded = true;
-    fixture.state.configure(
-        config(2, TestIdentities.ORG1, TestIdentities.ORG2), fixture.time.now());
+    fixture.configureBothOrgs(2);
     fixture.settle();
     assertThat(fixture.isEligible(peerOfOrg2)).isTrue();
 
@@ -159,11 +156,9 @@ final class ChannelStateTest {
     fixture.receiveStateInfo(peerOfOrg2, 1, 5);
     fixture.excludedReaders.add(peerOfOrg2.pkiId());
     fixture.checkDuration = Duration.ofMillis(50);
-    fixture.state.configure(
-        config(2, TestIdentities.ORG1, TestIdentities.ORG2), fixture.time.now());
+    fixture.configureBothOrgs(2);
     fixture.excludedReaders.clear();
-    fixture.state.configure(
-        config(3, TestIdentities.ORG1, TestIdentities.ORG2), fixture.time.now());
+    fixture.configureBothOrgs(3);
     fixture.advance(Duration.ofSeconds(1));
 
     assertThat(fixture.isEligible(peerOfOrg2)).isTrue();
@@ -276,8 +271,7 @@ final class ChannelStateTest {
   void stateInfoSignedBeforeRejoiningIsNotPublished() {
     fixture.joined();
     fixture.state.leave(CHANNEL, fixture.time.now());
-    fixture.state.configure(
-        config(1, TestIdentities.ORG1, TestIdentities.ORG2), fixture.time.now());
+    fixture.configureBothOrgs(1);
     fixture.settle();
 
     assertThat(fixture.published()).noneMatch(info -> info.properties().leftChannel());

@@ -2,7 +2,6 @@
 package dev.hearsay.domain.channel;
 
 import static dev.hearsay.domain.channel.ChannelFixture.CHANNEL;
-import static dev.hearsay.domain.channel.ChannelMessages.config;
 import static dev.hearsay.domain.channel.ChannelMessages.inChannel;
 import static dev.hearsay.domain.channel.ChannelMessages.info;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -81,16 +80,14 @@ final class LateVerificationsTest {
     fixture.receive(peerOfOrg2, message);
     fixture.advance(SLOW);
     fixture.excludedReaders.add(peerOfOrg2.pkiId());
-    fixture.state.configure(
-        config(2, TestIdentities.ORG1, TestIdentities.ORG2), fixture.time.now());
+    fixture.configureBothOrgs(2);
     fixture.excludedReaders.clear();
     leave();
     joinAgain();
     fixture.checkDuration = ChannelFixture.CRYPTO;
     fixture.receive(peerOfOrg2, message);
     fixture.settle();
-    fixture.state.configure(
-        config(3, TestIdentities.ORG1, TestIdentities.ORG2), fixture.time.now());
+    fixture.configureBothOrgs(3);
     fixture.advance(SLOW);
 
     assertThat(fixture.isEligible(peerOfOrg2)).isTrue();
@@ -102,8 +99,7 @@ final class LateVerificationsTest {
   }
 
   private void joinAgain() {
-    fixture.state.configure(
-        config(2, TestIdentities.ORG1, TestIdentities.ORG2), fixture.time.now());
+    fixture.configureBothOrgs(2);
   }
 
   private SignedMessage declaration() {

@@ -62,8 +62,7 @@ final class LocalStateInfoTest {
 
   @Test
   void stateInfoIsPublishedAtJoiningIfThereAreMembers() {
-    fixture.member("peer0", TestIdentities.ORG1);
-    fixture.joined();
+    joinWithAMember();
 
     assertThat(fixture.publishedHeights()).containsExactly(1L);
     var message = fixture.gossiped.getFirst().message().message();
@@ -93,8 +92,7 @@ final class LocalStateInfoTest {
 
   @Test
   void chaincodesArePublishedAtOnce() {
-    fixture.member("peer0", TestIdentities.ORG1);
-    fixture.joined();
+    joinWithAMember();
     assertThat(
             fixture.state.updateChaincodes(
                 ChannelFixture.CHANNEL, List.of(CHAINCODE), fixture.time.now()))
@@ -106,8 +104,7 @@ final class LocalStateInfoTest {
 
   @Test
   void growingHeightIsPublishedAtTheNextInterval() {
-    fixture.member("peer0", TestIdentities.ORG1);
-    fixture.joined();
+    joinWithAMember();
     for (long height = 2; height <= 40; height++) {
       grow(height);
       fixture.advance(Duration.ofMillis(99));
@@ -124,8 +121,7 @@ final class LocalStateInfoTest {
 
   @Test
   void unchangedHeightIsNotPublishedAgain() {
-    fixture.member("peer0", TestIdentities.ORG1);
-    fixture.joined();
+    joinWithAMember();
     grow(5);
     fixture.advance(TICK);
     grow(5);
@@ -137,8 +133,7 @@ final class LocalStateInfoTest {
 
   @Test
   void changeDuringSigningIsPublishedAtTheNextInterval() {
-    fixture.member("peer0", TestIdentities.ORG1);
-    fixture.joined();
+    joinWithAMember();
     update(List.of(CHAINCODE));
     grow(9);
     fixture.settle();
@@ -150,8 +145,7 @@ final class LocalStateInfoTest {
 
   @Test
   void chaincodeChangeDuringSigningIsPublishedAtOnce() {
-    fixture.member("peer0", TestIdentities.ORG1);
-    fixture.joined();
+    joinWithAMember();
     update(List.of(CHAINCODE));
     update(List.of());
     fixture.settle();
@@ -190,8 +184,7 @@ final class LocalStateInfoTest {
 
   @Test
   void sequenceGrowsEvenIfTheClockIsSetBack() {
-    fixture.member("peer0", TestIdentities.ORG1);
-    fixture.joined();
+    joinWithAMember();
     fixture.time.jumpWall(Duration.ofHours(-1));
     update(List.of(CHAINCODE));
     fixture.settle();
@@ -213,8 +206,7 @@ final class LocalStateInfoTest {
 
   @Test
   void heightZeroIsPublishedAsOne() {
-    fixture.member("peer0", TestIdentities.ORG1);
-    fixture.joined();
+    joinWithAMember();
     grow(0);
     fixture.advance(TICK);
 
@@ -233,5 +225,10 @@ final class LocalStateInfoTest {
   private LocalStateInfo local() {
     ChannelSession session = new ChannelSession(fixture.node, ChannelFixture.CHANNEL, 1);
     return new LocalStateInfo(session, 0, fixture.time.now());
+  }
+
+  private void joinWithAMember() {
+    fixture.member("peer0", TestIdentities.ORG1);
+    fixture.joined();
   }
 }

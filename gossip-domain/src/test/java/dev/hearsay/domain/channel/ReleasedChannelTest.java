@@ -45,8 +45,7 @@ final class ReleasedChannelTest {
 
   @Test
   void channelThatWasJoinedAgainIsNotReleased() {
-    fixture.state.configure(
-        config(1, TestIdentities.ORG1, TestIdentities.ORG2), fixture.time.now());
+    fixture.configureBothOrgs(1);
     fixture.advance(FAREWELL.multipliedBy(2));
 
     assertThat(fixture.released).isEmpty();
@@ -115,8 +114,7 @@ final class ReleasedChannelTest {
 
   @Test
   void channelThatWasLeftCanBeJoinedWithAnOlderConfiguration() {
-    fixture.state.configure(
-        config(7, TestIdentities.ORG1, TestIdentities.ORG2), fixture.time.now());
+    fixture.configureBothOrgs(7);
     leave();
 
     assertThat(fixture.state.validate(config(1, TestIdentities.ORG1))).isEmpty();
@@ -150,8 +148,7 @@ final class ReleasedChannelTest {
   @Test
   void releasedChannelCanBeJoinedAgain() {
     fixture.advance(FAREWELL);
-    fixture.state.configure(
-        config(1, TestIdentities.ORG1, TestIdentities.ORG2), fixture.time.now());
+    fixture.configureBothOrgs(1);
     fixture.receiveStateInfo(peer0, 2, 6);
 
     assertThat(fixture.peers()).containsExactly(peer0.pkiId());

@@ -53,9 +53,7 @@ final class StateInfoAdmissionTest {
   void duplicateIsRejectedBeforeItsSignatureIsVerified() {
     SignedMessage message = fixture.receiveStateInfo(peer0, 1, 5);
     fixture.receive(peer1, message);
-    fixture.settle();
-
-    assertThat(fixture.rejections()).containsExactly(Rejection.STALE_STATE_INFO);
+    assertEventuallyRejected(Rejection.STALE_STATE_INFO);
     assertThat(fixture.checks).isEqualTo(1);
     assertThat(fixture.forwarded()).hasSize(1);
   }
@@ -93,9 +91,7 @@ final class StateInfoAdmissionTest {
     SignedMessage message = fixture.signed(info(peer0, 1, 5));
     fixture.receive(peer0, message);
     fixture.receive(peer1, message);
-    fixture.settle();
-
-    assertThat(fixture.rejections()).containsExactly(Rejection.STALE_STATE_INFO);
+    assertEventuallyRejected(Rejection.STALE_STATE_INFO);
     assertThat(fixture.delivered).hasSize(1);
     assertThat(fixture.forwarded()).hasSize(1);
   }
@@ -104,9 +100,7 @@ final class StateInfoAdmissionTest {
   void messageOfAnUnknownAuthorIsRejectedAndItsIdentityRequested() {
     ValidatedIdentity unknownPeer = TestIdentities.peer("unknownPeer", TestIdentities.ORG1);
     fixture.receive(peer0, fixture.signed(info(unknownPeer, 1, 5)));
-    fixture.settle();
-
-    assertThat(fixture.rejections()).containsExactly(Rejection.UNKNOWN_IDENTITY);
+    assertEventuallyRejected(Rejection.UNKNOWN_IDENTITY);
     assertThat(fixture.unknownAuthors).containsExactly(unknownPeer.pkiId());
     assertThat(fixture.checks).isZero();
   }
@@ -164,8 +158,7 @@ final class StateInfoAdmissionTest {
   void genuineStateInfoIsAcceptedAfterAForgedOne() {
     StateInfo info = info(peer0, 1, 5);
     fixture.receive(peer1, fixture.signed(info, peer1.pkiId()));
-    fixture.settle();
-    assertThat(fixture.rejections()).containsExactly(Rejection.READERS_RULE_NOT_MET);
+    assertEventuallyRejected(Rejection.READERS_RULE_NOT_MET);
     assertThat(fixture.isEligible(peer0)).isFalse();
 
     fixture.receive(peer0, fixture.signed(info));
@@ -187,18 +180,14 @@ final class StateInfoAdmissionTest {
     SignedMessage signed = fixture.signed(info(peer0, 1, 5));
     fixture.receive(
         peer0, new SignedMessage(Envelope.unsigned(signed.envelope().payload()), signed.message()));
-    fixture.settle();
-
-    assertThat(fixture.rejections()).containsExactly(Rejection.MISSING_SIGNATURE);
+    assertEventuallyRejected(Rejection.MISSING_SIGNATURE);
   }
 
   @Test
   void stateInfoIsRejectedIfItsAuthorIsForgottenDuringVerification() {
     fixture.receive(peer0, fixture.signed(info(peer0, 1, 5)));
     fixture.forget(peer0);
-    fixture.settle();
-
-    assertThat(fixture.rejections()).containsExactly(Rejection.UNKNOWN_IDENTITY);
+    assertEventuallyRejected(Rejection.UNKNOWN_IDENTITY);
     assertThat(fixture.isEligible(peer0)).isFalse();
   }
 
@@ -266,9 +255,7 @@ final class StateInfoAdmissionTest {
     fixture.awaitFirstPublication();
     SignedMessage own = fixture.gossiped.getFirst().message();
     fixture.receive(peer0, own);
-    fixture.settle();
-
-    assertThat(fixture.rejections()).containsExactly(Rejection.STALE_STATE_INFO);
+    assertEventuallyRejected(Rejection.STALE_STATE_INFO);
     assertThat(fixture.checks).isZero();
   }
 
@@ -333,9 +320,7 @@ final class StateInfoAdmissionTest {
     StateInfo forged =
         new StateInfo(new PeerTime(-1, 3), now.pkiId(), now.channelMac(), now.properties());
     fixture.receive(peer0, fixture.signed(forged, peer0.pkiId()));
-    fixture.settle();
-
-    assertThat(fixture.rejections()).containsExactly(Rejection.READERS_RULE_NOT_MET);
+    assertEventuallyRejected(Rejection.READERS_RULE_NOT_MET);
     assertThat(fixture.published()).hasSize(1);
   }
 
@@ -405,5 +390,10 @@ final class StateInfoAdmissionTest {
     SignedMessage valid = fixture.signed(info(peer0, 1, 5));
     Envelope changed = Envelope.signed(valid.envelope().payload(), signature);
     fixture.receive(peer0, new SignedMessage(changed, valid.message()));
+  }
+
+  private void assertEventuallyRejected(Rejection reason) {
+    fixture.settle();
+    assertThat(fixture.rejections()).containsExactly(reason);
   }
 }

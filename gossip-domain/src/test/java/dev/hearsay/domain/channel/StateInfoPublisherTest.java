@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.testing.TestIdentities;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** When a new ledger height is published before the publish interval has passed. */
@@ -29,10 +30,8 @@ final class StateInfoPublisherTest {
   @Test
   void newHeightIsPublishedEarlyWhenItStopsGrowing() {
     grow(5);
-    fixture.advance(Duration.ofMillis(99));
-    assertThat(fixture.publishedHeights()).containsExactly(1L);
-    fixture.advance(REST);
-    assertThat(fixture.publishedHeights()).containsExactly(1L, 5L);
+    assertThat(heightsAfter(Duration.ofMillis(99))).containsExactly(1L);
+    assertThat(heightsAfter(REST)).containsExactly(1L, 5L);
   }
 
   @Test
@@ -42,8 +41,7 @@ final class StateInfoPublisherTest {
       fixture.advance(Duration.ofMillis(90));
     }
     assertThat(fixture.publishedHeights()).containsExactly(1L);
-    fixture.advance(REST);
-    assertThat(fixture.publishedHeights()).containsExactly(1L, 11L);
+    assertThat(heightsAfter(REST)).containsExactly(1L, 11L);
   }
 
   @Test
@@ -51,11 +49,9 @@ final class StateInfoPublisherTest {
     grow(5);
     fixture.receiveStateInfo(peer0, 1, 5);
     fixture.receiveStateInfo(peer1, 1, 6);
-    fixture.advance(REST);
-    assertThat(fixture.publishedHeights()).containsExactly(1L);
+    assertThat(heightsAfter(REST)).containsExactly(1L);
 
-    fixture.advance(Duration.ofSeconds(4));
-    assertThat(fixture.publishedHeights()).containsExactly(1L, 5L);
+    assertThat(heightsAfter(Duration.ofSeconds(4))).containsExactly(1L, 5L);
   }
 
   @Test
@@ -63,9 +59,7 @@ final class StateInfoPublisherTest {
     grow(5);
     fixture.receiveStateInfo(peer0, 1, 5);
     fixture.receiveStateInfo(peer0, 2, 6);
-    fixture.advance(REST);
-
-    assertThat(fixture.publishedHeights()).containsExactly(1L, 5L);
+    assertThat(heightsAfter(REST)).containsExactly(1L, 5L);
   }
 
   @Test
@@ -75,9 +69,7 @@ final class StateInfoPublisherTest {
     fixture.receiveStateInfo(peer1, 1, 4);
     fixture.receiveStateInfo(peerOfOrg2, 1, 5);
     fixture.receiveStateInfo(secondPeerOfOrg2, 1, 5);
-    fixture.advance(REST);
-
-    assertThat(fixture.publishedHeights()).containsExactly(1L, 5L);
+    assertThat(heightsAfter(REST)).containsExactly(1L, 5L);
   }
 
   @Test
@@ -85,9 +77,7 @@ final class StateInfoPublisherTest {
     fixture.receiveStateInfo(peer0, 1, 5);
     fixture.receiveStateInfo(peer1, 1, 5);
     grow(5);
-    fixture.advance(REST);
-
-    assertThat(fixture.publishedHeights()).containsExactly(1L, 5L);
+    assertThat(heightsAfter(REST)).containsExactly(1L, 5L);
   }
 
   @Test
@@ -96,9 +86,7 @@ final class StateInfoPublisherTest {
     fixture.receiveStateInfo(peer0, 1, 5);
     fixture.receiveStateInfo(peer1, 1, 5);
     grow(6);
-    fixture.advance(REST);
-
-    assertThat(fixture.publishedHeights()).containsExactly(1L, 6L);
+    assertThat(heightsAfter(REST)).containsExactly(1L, 6L);
   }
 
   @Test
@@ -106,11 +94,9 @@ final class StateInfoPublisherTest {
     grow(5);
     fixture.advance(REST);
     grow(6);
-    fixture.advance(REST);
-    assertThat(fixture.publishedHeights()).containsExactly(1L, 5L);
+    assertThat(heightsAfter(REST)).containsExactly(1L, 5L);
 
-    fixture.advance(Duration.ofSeconds(1).minus(REST));
-    assertThat(fixture.publishedHeights()).containsExactly(1L, 5L, 6L);
+    assertThat(heightsAfter(Duration.ofSeconds(1).minus(REST))).containsExactly(1L, 5L, 6L);
   }
 
   @Test
@@ -118,8 +104,7 @@ final class StateInfoPublisherTest {
     grow(-2);
     fixture.receiveStateInfo(peer0, 1, 5);
     fixture.receiveStateInfo(peer1, 1, 5);
-    fixture.advance(REST);
-    assertThat(fixture.publishedHeights()).containsExactly(1L, -2L);
+    assertThat(heightsAfter(REST)).containsExactly(1L, -2L);
   }
 
   @Test
@@ -137,5 +122,10 @@ final class StateInfoPublisherTest {
 
   private void grow(long height) {
     fixture.state.updateLedgerHeight(ChannelFixture.CHANNEL, height, fixture.time.now());
+  }
+
+  private List<Long> heightsAfter(Duration duration) {
+    fixture.advance(duration);
+    return fixture.publishedHeights();
   }
 }

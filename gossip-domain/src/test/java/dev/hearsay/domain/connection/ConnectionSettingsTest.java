@@ -23,25 +23,14 @@ class ConnectionSettingsTest {
 
   @Test
   void invalidLimitsAreRejectedByName() {
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> DEFAULTS.withHandshakeTimeout(Duration.ZERO))
-        .withMessageContaining("handshakeTimeout");
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> DEFAULTS.withGrace(Duration.ofSeconds(-1)))
-        .withMessageContaining("grace");
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> DEFAULTS.withMaxPendingAcks(0))
-        .withMessageContaining("maxPendingAcks");
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> DEFAULTS.links().with(links -> links.total = 99))
-        .withMessageContaining("pendingHandshakes 100");
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> new ConnectionSettings.Lanes(0, 1, 1))
-        .withMessageContaining("lane messages");
-    assertThatIllegalArgumentException()
-        .isThrownBy(() ->
-            DEFAULTS.dialling().with(dialling -> dialling.longestBackOff = Duration.ofMillis(1)))
-        .withMessageContaining("longestBackOff");
+    assertRejected("handshakeTimeout", () -> DEFAULTS.withHandshakeTimeout(Duration.ZERO));
+    assertRejected("grace", () -> DEFAULTS.withGrace(Duration.ofSeconds(-1)));
+    assertRejected("maxPendingAcks", () -> DEFAULTS.withMaxPendingAcks(0));
+    assertRejected("pendingHandshakes 100", () -> DEFAULTS.links().with(links -> links.total = 99));
+    assertRejected("lane messages", () -> new ConnectionSettings.Lanes(0, 1, 1));
+    assertRejected(
+        "longestBackOff",
+        () -> DEFAULTS.dialling().with(dialling -> dialling.longestBackOff = Duration.ofMillis(1)));
   }
 
   @Test

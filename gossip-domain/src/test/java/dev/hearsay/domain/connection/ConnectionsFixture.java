@@ -261,4 +261,20 @@ final class ConnectionsFixture {
   Stream<GossipEvent.Rejected> rejectionEvents() {
     return events(GossipEvent.Rejected.class).stream();
   }
+
+  void answerDial(LinkId link, ValidatedIdentity peer, boolean probe) {
+    establish(link, peer);
+    receive(link, handshakeOf(peer, probe));
+  }
+
+  LinkId acceptHandshake(ValidatedIdentity peer, boolean probe) {
+    LinkId link = acceptLink(peer);
+    receive(link, handshakeOf(peer, probe));
+    return link;
+  }
+
+  void resumeOffload() {
+    offloadIsPaused = false;
+    runJobs();
+  }
 }

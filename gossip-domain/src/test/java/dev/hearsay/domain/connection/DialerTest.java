@@ -30,8 +30,7 @@ class DialerTest {
     node.send(ANN, Lane.MEMBERSHIP, "first");
     node.send(ANN, Lane.MEMBERSHIP, "second");
     LinkId link = node.lastDial();
-    node.establish(link, ANN);
-    node.receive(link, node.handshakeOf(ANN, false));
+    node.answerDial(link, ANN, false);
     node.send(ANN, Lane.MEMBERSHIP, "third");
 
     assertThat(node.comm.dials).hasSize(1);

@@ -30,9 +30,7 @@ class EndpointProbesTest {
   @Test
   void identifyReportsTheIdentityAndClosesTheLink() {
     LinkId link = identify();
-    node.establish(link, ANN);
-
-    node.receive(link, node.handshakeOf(ANN, false));
+    node.answerDial(link, ANN, false);
 
     assertThat(node.codec.messageOf(node.comm.written(link).getFirst()))
         .isEqualTo(HandshakeMessages.own(SELF, ConnectionsFixture.OWN_HASH, true));
@@ -50,8 +48,7 @@ class EndpointProbesTest {
     node.receive(link, node.handshakeOf(ANN, false));
     node.linkDown(link, LinkEnd.COMPLETED);
 
-    node.offloadIsPaused = false;
-    node.runJobs();
+    node.resumeOffload();
 
     assertThat(node.listener.reports).contains("identified " + THERE + " ann@Org1");
     assertThat(node.comm.finished).isEmpty();
@@ -66,8 +63,7 @@ class EndpointProbesTest {
     node.receive(link, node.handshakeOf(ANN, false));
     node.linkDown(link, LinkEnd.COMPLETED);
 
-    node.offloadIsPaused = false;
-    node.runJobs();
+    node.resumeOffload();
 
     assertThat(node.listener.reports)
         .containsExactly("not identified " + THERE + " TLS_BINDING_MISMATCH");
@@ -78,8 +74,7 @@ class EndpointProbesTest {
   void callsWhileTheAttemptRunsShareTheResult() {
     LinkId link = identify();
     identify();
-    node.establish(link, ANN);
-    node.receive(link, node.handshakeOf(ANN, false));
+    node.answerDial(link, ANN, false);
 
     assertThat(node.comm.dials).hasSize(1);
     assertThat(node.listener.reports).containsOnlyOnce("identified " + THERE + " ann@Org1");
@@ -108,9 +103,7 @@ class EndpointProbesTest {
   @Test
   void identifyingThisNodeFailsWithAReasonOfItsOwn() {
     LinkId link = identify();
-    node.establish(link, SELF);
-
-    node.receive(link, node.handshakeOf(SELF, false));
+    node.answerDial(link, SELF, false);
 
     assertThat(node.listener.reports)
         .containsExactly("not identified " + THERE + " SELF_CONNECTION");
@@ -118,9 +111,7 @@ class EndpointProbesTest {
 
   @Test
   void probeByThisNodeIsAnswered() {
-    LinkId link = node.acceptLink(SELF);
-
-    node.receive(link, node.handshakeOf(SELF, true));
+    LinkId link = node.acceptHandshake(SELF, true);
 
     assertThat(node.comm.finished).containsExactly(link);
     assertThat(node.listener.reports).isEmpty();
@@ -128,9 +119,7 @@ class EndpointProbesTest {
 
   @Test
   void inboundProbeIsAnsweredAndItsLinkFinished() {
-    LinkId link = node.acceptLink(ANN);
-
-    node.receive(link, node.handshakeOf(ANN, true));
+    LinkId link = node.acceptHandshake(ANN, true);
 
     assertThat(node.comm.calls)
         .containsSubsequence(
@@ -144,13 +133,11 @@ class EndpointProbesTest {
   @Test
   void inboundProbeIsNotFinishedBeforeTheOwnHandshakeIsSent() {
     node.offloadIsPaused = true;
-    LinkId link = node.acceptLink(ANN);
-    node.receive(link, node.handshakeOf(ANN, true));
+    LinkId link = node.acceptHandshake(ANN, true);
     node.verifyHandshakes();
     assertThat(node.comm.finished).isEmpty();
 
-    node.offloadIsPaused = false;
-    node.runJobs();
+    node.resumeOffload();
 
     assertThat(node.comm.calls.getLast()).isEqualTo("finish " + link);
     assertThat(node.comm.written(link)).hasSize(1);
@@ -158,8 +145,7 @@ class EndpointProbesTest {
 
   @Test
   void linkOfAProbeIsAbortedIfThePeerDoesNotCloseIt() {
-    LinkId link = node.acceptLink(ANN);
-    node.receive(link, node.handshakeOf(ANN, true));
+    LinkId link = node.acceptHandshake(ANN, true);
 
     node.advance(Duration.ofSeconds(2));
 
@@ -170,9 +156,7 @@ class EndpointProbesTest {
   @Test
   void probeInResponseToAProbeIsRejected() {
     LinkId link = identify();
-    node.establish(link, ANN);
-
-    node.receive(link, node.handshakeOf(ANN, true));
+    node.answerDial(link, ANN, true);
 
     assertThat(node.listener.reports)
         .containsExactly("not identified " + THERE + " HANDSHAKE_EXPECTED");

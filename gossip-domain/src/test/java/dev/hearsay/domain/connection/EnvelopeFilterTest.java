@@ -108,8 +108,7 @@ class EnvelopeFilterTest {
     node.connections.send(addressOf(FRED), ALIVE, Lane.MEMBERSHIP, node.now());
     node.connections.send(addressOf(FRED), REQUEST, node.now());
     LinkId link = node.lastDial();
-    node.establish(link, FRED);
-    node.receive(link, node.handshakeOf(FRED, false));
+    node.answerDial(link, FRED, false);
 
     assertThat(aliveMessagesOn(link)).hasSize(2).containsOnly(ALIVE.withoutSecret());
   }
@@ -119,8 +118,7 @@ class EnvelopeFilterTest {
     node.knownIdentities.clear();
     node.connections.send(addressOf(ANN), ALIVE, Lane.MEMBERSHIP, node.now());
     LinkId link = node.lastDial();
-    node.establish(link, ANN);
-    node.receive(link, node.handshakeOf(ANN, false));
+    node.answerDial(link, ANN, false);
 
     assertThat(aliveMessagesOn(link)).containsExactly(ALIVE.withoutSecret());
   }

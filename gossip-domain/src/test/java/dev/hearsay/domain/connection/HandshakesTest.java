@@ -70,8 +70,7 @@ class HandshakesTest {
     LinkId second = node.acceptLink(ZOE);
     assertThat(node.comm.written).isEmpty();
 
-    node.offloadIsPaused = false;
-    node.runJobs();
+    node.resumeOffload();
 
     assertThat(node.signedHandshakes).hasSize(1);
     assertThat(node.comm.written(first)).isEqualTo(node.comm.written(second)).hasSize(1);
@@ -117,12 +116,10 @@ class HandshakesTest {
   @Test
   void oneMessageIsRequestedBeforeTheVerificationAndOneAfterIt() {
     node.offloadIsPaused = true;
-    LinkId link = node.acceptLink(ANN);
-    node.receive(link, node.handshakeOf(ANN, false));
+    LinkId link = node.acceptHandshake(ANN, false);
     assertThat(node.comm.requested(link)).isOne();
 
-    node.offloadIsPaused = false;
-    node.runJobs();
+    node.resumeOffload();
 
     assertThat(node.comm.requested(link)).isEqualTo(2);
   }
@@ -137,8 +134,7 @@ class HandshakesTest {
     node.verifyHandshakes();
     assertThat(node.connections.links()).isZero();
 
-    node.offloadIsPaused = false;
-    node.runJobs();
+    node.resumeOffload();
 
     assertThat(node.connections.links()).isOne();
     assertThat(node.comm.written(link)).hasSize(1);
@@ -272,9 +268,7 @@ class HandshakesTest {
 
   @Test
   void connectionToThisNodeItselfIsRejected() {
-    LinkId link = node.acceptLink(SELF);
-
-    node.receive(link, node.handshakeOf(SELF, false));
+    LinkId link = node.acceptHandshake(SELF, false);
 
     assertThat(node.comm.aborted).containsEntry(link, "SELF_CONNECTION");
     assertThat(node.listener.reports).isEmpty();
@@ -283,12 +277,10 @@ class HandshakesTest {
   @Test
   void resultForALinkThatIsGoneIsIgnored() {
     node.offloadIsPaused = true;
-    LinkId link = node.acceptLink(ANN);
-    node.receive(link, node.handshakeOf(ANN, false));
+    LinkId link = node.acceptHandshake(ANN, false);
     node.linkDown(link, LinkEnd.FAILED);
 
-    node.offloadIsPaused = false;
-    node.runJobs();
+    node.resumeOffload();
 
     assertThat(node.connections.links()).isZero();
     assertThat(node.listener.reports).isEmpty();
@@ -320,12 +312,10 @@ class HandshakesTest {
   void handshakeIsVerifiedAgainWithoutTheStoredIdentityIfTrustChangedMeanwhile() {
     node.knownIdentities.put(REVOKED.pkiId(), REVOKED);
     node.offloadIsPaused = true;
-    LinkId link = node.acceptLink(REVOKED);
-    node.receive(link, node.handshakeOf(REVOKED, false));
+    LinkId link = node.acceptHandshake(REVOKED, false);
 
     node.connections.invalidatePendingHandshakes();
-    node.offloadIsPaused = false;
-    node.runJobs();
+    node.resumeOffload();
 
     assertThat(node.comm.aborted).containsEntry(link, "FOREIGN_IDENTITY");
     assertThat(node.connections.links()).isZero();
@@ -345,9 +335,7 @@ class HandshakesTest {
   void responseWithTheProbeFlagIsRejected() {
     node.send(ANN, Lane.MEMBERSHIP, "hello");
     LinkId link = node.lastDial();
-    node.establish(link, ANN);
-
-    node.receive(link, node.handshakeOf(ANN, true));
+    node.answerDial(link, ANN, true);
 
     assertThat(node.comm.aborted).containsEntry(link, "HANDSHAKE_EXPECTED");
     assertThat(node.events(DialFailed.class)).hasSize(1);

@@ -36,8 +36,7 @@ class RejectedHandshakesTest {
   }
 
   private void resumeOffload() {
-    node.offloadIsPaused = false;
-    node.runJobs();
+    node.resumeOffload();
   }
 
   /** Rejects a handshake while this node's own one is being signed. */

@@ -22,9 +22,7 @@ class UnexpectedPeerTest {
     node.knownIdentities.put(ANN.pkiId(), ANN);
     node.send(ANN, Lane.MEMBERSHIP, "for ann only");
     LinkId link = node.lastDial();
-    node.establish(link, ZOE);
-
-    node.receive(link, node.handshakeOf(ZOE, false));
+    node.answerDial(link, ZOE, false);
 
     assertThat(node.listener.reports)
         .containsExactly("proved zoe@Org1", "switched ann to zoe@Org1");
@@ -39,9 +37,7 @@ class UnexpectedPeerTest {
     node.knownIdentities.put(ANN.pkiId(), ANN);
     node.send(ANN, Lane.MEMBERSHIP, "for ann only");
     LinkId link = node.lastDial();
-    node.establish(link, FRED);
-
-    node.receive(link, node.handshakeOf(FRED, false));
+    node.answerDial(link, FRED, false);
 
     assertThat(node.comm.aborted).containsEntry(link, "UNEXPECTED_PEER");
     assertThat(node.listener.reports).isEmpty();

@@ -397,4 +397,21 @@ final class DiscoveryFixture extends PartialMessenger implements IdentityStore, 
   public void unknownAuthor(PkiId author, PkiId bearer, Now now) {
     unknownAuthors.add(author);
   }
+
+  /** Answers the last request to a peer with only that peer's alive message. */
+  void respondAlive(SimplePeer peer, long incarnation, long sequence) {
+    Envelope own = alive(peer, incarnation, sequence).envelope();
+    respond(peer, nonceOfLastRequestTo(peer), List.of(own), List.of());
+  }
+
+  void pushAndWait(AliveBuilder alive, int seconds) {
+    push(alive);
+    advanceSeconds(seconds);
+  }
+
+  /** Advances time, and returns how many identifications have been started in all. */
+  int identificationsAfter(int seconds) {
+    advanceSeconds(seconds);
+    return identifications.size();
+  }
 }

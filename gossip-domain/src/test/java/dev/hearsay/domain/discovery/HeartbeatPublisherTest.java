@@ -136,8 +136,7 @@ class HeartbeatPublisherTest {
     assertThat(node.events(SigningFailed.class)).isNotEmpty();
 
     node.keyWorks = true;
-    node.push(node.alive(peer, 11, 1));
-    node.advanceSeconds(5);
+    node.pushAndWait(node.alive(peer, 11, 1), 5);
 
     assertThat(heartbeats()).hasSize(3);
   }
@@ -149,8 +148,7 @@ class HeartbeatPublisherTest {
 
     node.discovery.updateMetadata(Bytes.utf8("changed"), node.now());
     assertThat(node.gossiped).hasSize(sent);
-    node.push(node.alive(peer, 11, 1));
-    node.advanceSeconds(5);
+    node.pushAndWait(node.alive(peer, 11, 1), 5);
 
     assertThat(heartbeats().getLast().membership().metadata()).isEqualTo(Bytes.utf8("changed"));
     assertThat(node.discovery.self().metadata()).isEqualTo(Bytes.utf8("changed"));

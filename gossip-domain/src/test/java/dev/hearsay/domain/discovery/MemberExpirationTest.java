@@ -42,13 +42,11 @@ class MemberExpirationTest {
   void expirationIsSkippedOnceAfterAPauseOfThisNode() {
     SimplePeer silent = SimplePeer.in(ORG1, "silent");
     node.push(node.alive(peer, 1, 1));
-    node.push(node.alive(silent, 1, 1));
-    node.advanceSeconds(6);
+    node.pushAndWait(node.alive(silent, 1, 1), 6);
 
     node.time.pause(Duration.ofMinutes(20));
     node.advance(TICK);
-    node.push(node.alive(peer, 1, 2));
-    node.advanceSeconds(6);
+    node.pushAndWait(node.alive(peer, 1, 2), 6);
 
     assertThat(node.alive()).containsExactly("peer");
     assertThat(node.events(MemberDead.class))
@@ -122,8 +120,7 @@ class MemberExpirationTest {
   void longestSilenceOfADeadMemberIsReportedExceptForSeeds() {
     SimplePeer seed = SimplePeer.in(ORG1, "seed");
     node.discovery.connect(new Seed.Bootstrap(seed.external()), node.now());
-    node.push(node.alive(seed, 1, 1));
-    node.advanceSeconds(10);
+    node.pushAndWait(node.alive(seed, 1, 1), 10);
     node.push(node.alive(peer, 1, 1));
 
     node.advanceSeconds(30);
@@ -136,8 +133,7 @@ class MemberExpirationTest {
   /** Expired members cannot be removed while the process is paused. */
   @Test
   void deadMembersDuringAPauseStayWithinTheReportedBound() {
-    node.push(node.alive(peer, 1, 1));
-    node.advanceSeconds(30);
+    node.pushAndWait(node.alive(peer, 1, 1), 30);
 
     node.time.pause(Duration.ofMinutes(20));
     assertThat(node.discovery.usages(node.now())).allMatch(ResourceUsage::isWithinBound);
@@ -148,8 +144,7 @@ class MemberExpirationTest {
 
   @Test
   void tombstoneRejectsOldMessagesFor1000Seconds() {
-    node.push(node.alive(peer, 1, 2));
-    node.advanceSeconds(999);
+    node.pushAndWait(node.alive(peer, 1, 2), 999);
 
     node.push(node.alive(peer, 1, 2));
     assertThat(node.alive()).isEmpty();
@@ -162,8 +157,7 @@ class MemberExpirationTest {
 
   @Test
   void newerMessageRestoresAForgottenMember() {
-    node.push(node.alive(peer, 1, 1));
-    node.advanceSeconds(600);
+    node.pushAndWait(node.alive(peer, 1, 1), 600);
 
     node.push(node.alive(peer, 1, 2));
 
@@ -172,8 +166,7 @@ class MemberExpirationTest {
 
   @Test
   void newerMessageRestartsTheRetentionPeriod() {
-    node.push(node.alive(peer, 1, 1));
-    node.advanceSeconds(400);
+    node.pushAndWait(node.alive(peer, 1, 1), 400);
     node.push(node.alive(peer, 1, 2));
 
     node.advanceSeconds(400);
@@ -231,8 +224,7 @@ class MemberExpirationTest {
   @Test
   void identityOfARetainedSeedCountsAsUsed() {
     node.discovery.connect(new Seed.Anchor(peer.internal(), ORG1), node.now());
-    node.push(node.alive(peer, 1, 1));
-    node.advanceSeconds(510);
+    node.pushAndWait(node.alive(peer, 1, 1), 510);
     node.identitiesUsed.clear();
 
     node.advanceSeconds(6);
@@ -304,8 +296,7 @@ class MemberExpirationTest {
     node.gossiped.clear();
     node.sent.clear();
 
-    node.push(node.alive(peer, 1, 2));
-    node.advanceSeconds(60);
+    node.pushAndWait(node.alive(peer, 1, 2), 60);
 
     assertThat(node.alive()).isEmpty();
     assertThat(node.dead()).isEmpty();

@@ -48,16 +48,12 @@ class MemberLifecycleTest {
 
   @Test
   void onlyNewerMessagesKeepAMemberAlive() {
-    node.push(node.alive(peer, 5, 5));
-    node.advanceSeconds(20);
-    node.push(node.alive(peer, 5, 4));
-    node.advanceSeconds(8);
+    node.pushAndWait(node.alive(peer, 5, 5), 20);
+    node.pushAndWait(node.alive(peer, 5, 4), 8);
     assertThat(node.dead()).containsExactly("peer");
 
-    node.push(node.alive(peer, 5, 6));
-    node.advanceSeconds(20);
-    node.push(node.alive(peer, 5, 7));
-    node.advanceSeconds(8);
+    node.pushAndWait(node.alive(peer, 5, 6), 20);
+    node.pushAndWait(node.alive(peer, 5, 7), 8);
     assertThat(node.alive()).containsExactly("peer");
   }
 

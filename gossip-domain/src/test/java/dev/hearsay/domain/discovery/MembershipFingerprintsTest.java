@@ -104,8 +104,7 @@ class MembershipFingerprintsTest {
   @Test
   void requestContainsTheFingerprintOfTheKnownMembers() {
     node.push(node.alive(peer, 1, 1));
-    node.push(node.alive(foreignPeer, 1, 1));
-    node.advanceSeconds(1);
+    node.pushAndWait(node.alive(foreignPeer, 1, 1), 1);
 
     assertThat(lastRequestTo(peer).known()).containsExactly(fingerprint(node.self, peer));
     assertThat(lastRequestTo(foreignPeer).known())

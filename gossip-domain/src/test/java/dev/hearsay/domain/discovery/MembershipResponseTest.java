@@ -218,10 +218,8 @@ class MembershipResponseTest {
   @Test
   void lateResponseIsRejected() {
     long nonce = node.sendRequestTo(friend);
-    node.push(node.alive(friend, 1, 2));
-    node.advanceSeconds(20);
-    node.push(node.alive(friend, 1, 3));
-    node.advanceSeconds(15);
+    node.pushAndWait(node.alive(friend, 1, 2), 20);
+    node.pushAndWait(node.alive(friend, 1, 3), 15);
 
     node.respond(friend, nonce, List.of(envelope(peer)), List.of());
 

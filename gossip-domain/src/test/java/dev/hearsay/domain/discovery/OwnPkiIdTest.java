@@ -27,8 +27,7 @@ class OwnPkiIdTest {
 
   @Test
   void ownAliveMessageThatComesBackIsRejectedWithoutVerification() {
-    node.push(node.alive(peer, 1, 1));
-    node.advanceSeconds(6);
+    node.pushAndWait(node.alive(peer, 1, 1), 6);
     SignedMessage heartbeat = node.gossiped.getLast().message();
     assertThat(heartbeat.envelope()).isEqualTo(node.discovery.self().envelope());
     int checks = node.checksAsked;

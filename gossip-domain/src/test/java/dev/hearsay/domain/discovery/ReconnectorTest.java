@@ -70,11 +70,7 @@ class ReconnectorTest {
     assertThat(request.selfInformation().secret()).isPresent();
     assertThat(node.dead()).containsExactly("peer");
 
-    node.respond(
-        peer,
-        node.nonceOfLastRequestTo(peer),
-        List.of(node.alive(peer, 1, 2).envelope()),
-        List.of());
+    node.respondAlive(peer, 1, 2);
     assertThat(node.alive()).containsExactly("peer");
   }
 
@@ -161,8 +157,7 @@ class ReconnectorTest {
       assertThat(node.probes).hasSize(second);
       probed(peer.internal(), false);
     }
-    node.push(node.alive(peer, 2, 1));
-    node.advanceSeconds(10);
+    node.pushAndWait(node.alive(peer, 2, 1), 10);
 
     assertThat(node.probes).hasSize(3);
   }
@@ -173,11 +168,7 @@ class ReconnectorTest {
     node.discovery.connect(new Seed.Bootstrap(alias), node.now());
     node.discovery.identified(alias, peer.identity(), node.now());
     node.settle();
-    node.respond(
-        peer,
-        node.nonceOfLastRequestTo(peer),
-        List.of(node.alive(peer, 1, 1).envelope()),
-        List.of());
+    node.respondAlive(peer, 1, 1);
     node.advanceSeconds(6);
 
     node.discovery.presumedDead(peer.pkiId(), node.now());

@@ -69,11 +69,7 @@ class SeedConnectorTest {
     connect(new Seed.Bootstrap(SEED));
     identified(seed);
 
-    node.respond(
-        seed,
-        node.nonceOfLastRequestTo(seed),
-        List.of(node.alive(seed, 1, 1).envelope()),
-        List.of());
+    node.respondAlive(seed, 1, 1);
     node.advanceSeconds(20);
 
     assertThat(node.alive()).containsExactly("seed");
@@ -95,11 +91,7 @@ class SeedConnectorTest {
   void deadSeedIsContactedAgainAndAnAliveOneIsNot() {
     connect(new Seed.Bootstrap(SEED));
     identified(seed);
-    node.respond(
-        seed,
-        node.nonceOfLastRequestTo(seed),
-        List.of(node.alive(seed, 1, 1).envelope()),
-        List.of());
+    node.respondAlive(seed, 1, 1);
 
     connect(new Seed.Anchor(SEED, ORG1));
     assertThat(node.identifications).hasSize(1);
@@ -116,9 +108,7 @@ class SeedConnectorTest {
     identified(seed);
     node.respond(seed, node.nonceOfLastRequestTo(seed), List.of(), List.of());
 
-    node.advanceSeconds(6);
-
-    assertThat(node.identifications).hasSize(2);
+    assertThat(node.identificationsAfter(6)).isEqualTo(2);
     assertThat(node.events(SeedUnavailable.class))
         .containsExactly(
             new SeedUnavailable(
@@ -130,11 +120,7 @@ class SeedConnectorTest {
   void seedWithPurgedIdentityIsIdentifiedAgain() {
     connect(new Seed.Bootstrap(SEED));
     identified(seed);
-    node.respond(
-        seed,
-        node.nonceOfLastRequestTo(seed),
-        List.of(node.alive(seed, 1, 1).envelope()),
-        List.of());
+    node.respondAlive(seed, 1, 1);
     node.advanceSeconds(6);
 
     node.discovery.purge(seed.pkiId(), node.now());
@@ -156,10 +142,8 @@ class SeedConnectorTest {
       identifyFailed(Rejection.UNREACHABLE, "");
     }
 
-    node.advanceSeconds(1);
-    assertThat(node.identifications).hasSize(33);
-    node.advanceSeconds(1);
-    assertThat(node.identifications).hasSize(34);
+    assertThat(node.identificationsAfter(1)).isEqualTo(33);
+    assertThat(node.identificationsAfter(1)).isEqualTo(34);
   }
 
   @Test
@@ -203,8 +187,7 @@ class SeedConnectorTest {
             new SeedUnavailable(SEED, SeedKind.BOOTSTRAP, "belongs to Org2, expected Org1"));
     assertThat(node.rejections()).containsExactly(Rejection.WRONG_ORGANIZATION);
     assertThat(node.sent).isEmpty();
-    node.advanceSeconds(1);
-    assertThat(node.identifications).hasSize(2);
+    assertThat(node.identificationsAfter(1)).isEqualTo(2);
   }
 
   @Test
@@ -271,9 +254,7 @@ class SeedConnectorTest {
   void seedThatIsThisNodeIsNotContactedAgain() {
     connect(new Seed.Bootstrap(SEED));
     identified(node.self);
-    node.advanceSeconds(60);
-
-    assertThat(node.identifications).hasSize(1);
+    assertThat(node.identificationsAfter(60)).isEqualTo(1);
     assertThat(node.sent).isEmpty();
     assertThat(node.events(SeedUnavailable.class)).isEmpty();
   }
@@ -282,9 +263,7 @@ class SeedConnectorTest {
   void seedThatRejectsASelfConnectionIsNotContactedAgain() {
     connect(new Seed.Bootstrap(SEED));
     identifyFailed(Rejection.SELF_CONNECTION, "");
-    node.advanceSeconds(60);
-
-    assertThat(node.identifications).hasSize(1);
+    assertThat(node.identificationsAfter(60)).isEqualTo(1);
     assertThat(node.events(SeedUnavailable.class)).isEmpty();
   }
 
@@ -311,9 +290,7 @@ class SeedConnectorTest {
     identified(seed);
 
     node.respond(foreignPeer, node.nonceOfLastRequestTo(seed), List.of(), List.of());
-    node.advanceSeconds(6);
-
-    assertThat(node.identifications).hasSize(2);
+    assertThat(node.identificationsAfter(6)).isEqualTo(2);
   }
 
   @Test

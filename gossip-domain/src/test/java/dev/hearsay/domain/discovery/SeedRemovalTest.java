@@ -33,9 +33,7 @@ class SeedRemovalTest {
     fail();
 
     list(CHANNEL);
-    node.advanceSeconds(30);
-
-    assertThat(node.identifications).hasSize(1);
+    assertThat(node.identificationsAfter(30)).isEqualTo(1);
     assertThat(node.removedSeeds).containsExactly(endpoint);
   }
 
@@ -45,9 +43,7 @@ class SeedRemovalTest {
 
     list(CHANNEL);
     fail();
-    node.advanceSeconds(30);
-
-    assertThat(node.identifications).hasSize(1);
+    assertThat(node.identificationsAfter(30)).isEqualTo(1);
     assertThat(node.events(SeedUnavailable.class)).isEmpty();
   }
 
@@ -110,14 +106,12 @@ class SeedRemovalTest {
 
     list(CHANNEL);
     fail();
-    node.advanceSeconds(1);
-    assertThat(node.identifications).hasSize(2);
+    assertThat(node.identificationsAfter(1)).isEqualTo(2);
     assertThat(node.removedSeeds).isEmpty();
 
     list(OTHER_CHANNEL);
     fail();
-    node.advanceSeconds(30);
-    assertThat(node.identifications).hasSize(2);
+    assertThat(node.identificationsAfter(30)).isEqualTo(2);
   }
 
   @Test
@@ -204,9 +198,7 @@ class SeedRemovalTest {
 
     node.push(node.alive(SimplePeer.in(ORG1, "friend"), 1, 1));
     fail();
-    node.advanceSeconds(60);
-
-    assertThat(node.identifications).hasSize(70);
+    assertThat(node.identificationsAfter(60)).isEqualTo(70);
     assertThat(node.events(SeedUnavailable.class)).isEmpty();
   }
 
@@ -222,11 +214,7 @@ class SeedRemovalTest {
   private void answer(Endpoint at) {
     node.discovery.identified(at, peer.identity(), node.now());
     node.settle();
-    node.respond(
-        peer,
-        node.nonceOfLastRequestTo(peer),
-        List.of(node.alive(peer, 1, 1).envelope()),
-        List.of());
+    node.respondAlive(peer, 1, 1);
     node.advanceSeconds(6);
   }
 }

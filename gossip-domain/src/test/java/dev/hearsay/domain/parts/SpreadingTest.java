@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.parts.PartMessage.Announcement;
 import dev.hearsay.domain.parts.PartMessage.Part;
 import dev.hearsay.domain.parts.PartMessage.Status;
@@ -49,13 +50,11 @@ final class SpreadingTest {
   @CsvSource({"true, 250000", "false, 62500"})
   void partsGrowOnFastLinksIfAllMembersAcceptThem(boolean accepts, int partBytes) {
     d.acceptsLargeParts = accepts;
-    source.publish(fixture.block(1, 2_000_000));
-    fixture.advanceMillis(1_000);
+    publishAndWait(fixture.block(1, 2_000_000), 1_000);
     assertThat(partSizes(sent -> true)).containsOnly(62_500);
     fixture.sent.clear();
 
-    source.publish(fixture.block(2, 2_000_000));
-    fixture.advanceMillis(1_000);
+    publishAndWait(fixture.block(2, 2_000_000), 1_000);
 
     assertAllHave(1L, 2L);
     assertThat(partSizes(sent -> true)).containsOnly(partBytes);
@@ -70,8 +69,7 @@ final class SpreadingTest {
 
   @Test
   void sourceSendsOneCopyAndEveryMemberReceivesOne() {
-    source.publish(fixture.block(1));
-    fixture.advanceMillis(1_000);
+    publishAndWait(fixture.block(1), 1_000);
 
     assertAllHave(1L);
     assertThat(sentBy(source)).isEqualTo(PARTS);
@@ -105,8 +103,7 @@ final class SpreadingTest {
   void blockIsPushedWholeIfItsManifestCannotBeSigned() {
     source.canSign = false;
 
-    source.publish(fixture.block(1));
-    fixture.advanceMillis(10);
+    publishAndWait(fixture.block(1), 10);
 
     assertThat(source.pushedWhole).containsExactly(1L);
     assertThat(source.parts.recipientsOf(1)).isEmpty();
@@ -117,16 +114,14 @@ final class SpreadingTest {
   void partsSufficeIfTheAnnouncementIsLost() {
     fixture.lost = sent -> sent.message() instanceof Announcement;
 
-    source.publish(fixture.block(1));
-    fixture.advanceMillis(200);
+    publishAndWait(fixture.block(1), 200);
 
     assertAllHave(1L);
   }
 
   @Test
   void announcedBlockIsInTransitAndIsNotServedWholeUntilItHasArrived() {
-    source.publish(fixture.block(1));
-    fixture.advanceMillis(10);
+    publishAndWait(fixture.block(1), 10);
     assertThat(a.parts.isInTransit(1)).isTrue();
     assertThat(source.parts.isSending(a.self(), 1)).isTrue();
     assertThat(source.parts.isSending(TestIdentities.pki("fabric"), 1)).isFalse();
@@ -141,8 +136,7 @@ final class SpreadingTest {
   void memberThatHasTheBlockGetsNoShare() {
     a.has(1);
 
-    source.publish(fixture.block(1));
-    fixture.advanceMillis(200);
+    publishAndWait(fixture.block(1), 200);
 
     assertThat(List.of(b, c, d)).allMatch(member -> member.delivered.contains(1L));
     assertThat(fixture.partsSent(sent -> sent.from().equals(source) && sent.to().equals(a)))
@@ -156,8 +150,7 @@ final class SpreadingTest {
     d.claimedHeight = 2;
 
     source.publish(fixture.block(1));
-    source.publish(fixture.block(2));
-    fixture.advanceMillis(200);
+    publishAndWait(fixture.block(2), 200);
 
     assertThat(d.delivered).containsExactly(2L);
     assertThat(fixture.sent).allMatch(sent -> Set.of(source, d).contains(sent.to()));
@@ -170,8 +163,7 @@ final class SpreadingTest {
   void partThatOneMemberMissesIsSentToItDirectly() {
     fixture.lost = sent -> sent.from().equals(a) && sent.to().equals(b);
 
-    source.publish(fixture.block(1));
-    fixture.advanceMillis(400);
+    publishAndWait(fixture.block(1), 400);
 
     assertAllHave(1L);
     assertThat(sentBy(source)).isEqualTo(PARTS + PARTS / 4);
@@ -183,13 +175,11 @@ final class SpreadingTest {
   void shareOfADeadRelayIsDealtAgainAndTheRelayIsSkippedNextTime() {
     fixture.lost = sent -> sent.to().equals(a);
 
-    source.publish(fixture.block(1));
-    fixture.advanceMillis(400);
+    publishAndWait(fixture.block(1), 400);
     assertThat(sentBy(source)).isEqualTo(PARTS + PARTS / 4);
     assertThat(source.blamed(Rejection.PARTS_NOT_RELAYED)).containsExactly(a.id());
 
-    source.publish(fixture.block(2));
-    fixture.advanceMillis(10);
+    publishAndWait(fixture.block(2), 10);
 
     assertThat(List.of(b, c, d)).allMatch(member -> member.delivered.equals(List.of(1L, 2L)));
   }
@@ -198,8 +188,7 @@ final class SpreadingTest {
   void memberThatHearsOnlyTheSourceGetsTheBlockAfterAPause() {
     fixture.lost = sent -> sent.to().equals(b) && !sent.from().equals(source);
 
-    source.publish(fixture.block(1));
-    fixture.advanceMillis(1_200);
+    publishAndWait(fixture.block(1), 1_200);
 
     assertAllHave(1L);
   }
@@ -221,8 +210,7 @@ final class SpreadingTest {
   void lostRepairIsRequestedAgain() {
     fixture.lost =
         sent -> sent.to().equals(b) && sent.message() instanceof Part part && part.index() == 0;
-    source.publish(fixture.block(1));
-    fixture.advanceMillis(400);
+    publishAndWait(fixture.block(1), 400);
     assertThat(b.delivered).isEmpty();
 
     fixture.lost = sent -> false;
@@ -234,8 +222,7 @@ final class SpreadingTest {
   @Test
   void blockIsAbandonedIfItsSourceDiesHalfway() {
     fixture.lost = sent -> sent.message() instanceof Part part && part.index() > 7;
-    source.publish(fixture.block(1));
-    fixture.advanceMillis(2_000);
+    publishAndWait(fixture.block(1), 2_000);
     assertThat(a.parts.isInTransit(1)).isTrue();
 
     fixture.advanceMillis(1_000);
@@ -284,8 +271,7 @@ final class SpreadingTest {
   @Test
   void partsWaitUntilTheSendQueuesHaveRoom() {
     source.room = 0;
-    source.publish(fixture.block(1));
-    fixture.advanceMillis(1_500);
+    publishAndWait(fixture.block(1), 1_500);
     assertThat(sentBy(source)).isZero();
 
     source.room = PARTS;
@@ -346,8 +332,7 @@ final class SpreadingTest {
   void blockThatAnotherSourceHasAnnouncedOrSpreadIsNotDealtAgain() {
     d.publish(fixture.block(1));
     fixture.advanceMillis(10);
-    source.publish(fixture.block(1));
-    fixture.advanceMillis(1_000);
+    publishAndWait(fixture.block(1), 1_000);
     a.publish(fixture.block(1));
     fixture.advanceMillis(5_000);
 
@@ -364,5 +349,10 @@ final class SpreadingTest {
     fixture.advanceMillis(3_500);
 
     assertThat(List.of(b, c, d)).allMatch(member -> member.delivered.contains(1L));
+  }
+
+  private void publishAndWait(SignedMessage block, int millis) {
+    source.publish(block);
+    fixture.advanceMillis(millis);
   }
 }
