@@ -18,7 +18,7 @@
   <properties>
     <!-- The classes that .ci/mutate mutates, and the percentage of mutants that the tests must kill. -->
     <mutation.classes>dev.hearsay.domain.*</mutation.classes>
-    <mutation.threshold>84</mutation.threshold>
+    <mutation.threshold>85</mutation.threshold>
   </properties>
 
   <build>
