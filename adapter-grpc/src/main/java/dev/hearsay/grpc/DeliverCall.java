@@ -91,7 +91,7 @@ final class DeliverCall {
     try {
       channels.transports().blocking().execute(this::connect);
     } catch (RejectedExecutionException closed) {
-      context.execute(() -> end(DeliveryEnd.UNREACHABLE, "the shared transports are closed"));
+      context.execute(() -> end(DeliveryEnd.UNREACHABLE, StatusText.of(GrpcTransports.CLOSED)));
     }
   }
 

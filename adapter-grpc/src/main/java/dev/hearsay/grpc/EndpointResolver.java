@@ -13,6 +13,7 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -92,7 +93,11 @@ final class EndpointResolver extends NameResolver {
 
   @Override
   public void start(Listener2 listener) {
-    transports.blocking().execute(() -> listener.onResult(lookUp()));
+    try {
+      transports.blocking().execute(() -> listener.onResult(lookUp()));
+    } catch (RejectedExecutionException closed) {
+      listener.onError(GrpcTransports.CLOSED);
+    }
   }
 
   private ResolutionResult lookUp() {

@@ -114,7 +114,7 @@ final class GrpcConnector {
       try {
         awaitConnection(transports.schedule(settings.timeouts().dial(), this::onDialTimeout));
       } catch (RejectedExecutionException e) {
-        end(Status.UNAVAILABLE.withDescription("the shared transports are closed"));
+        end(GrpcTransports.CLOSED);
       }
     }
 

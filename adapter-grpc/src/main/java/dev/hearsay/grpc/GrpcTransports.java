@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
+import io.grpc.Status;
 import io.grpc.SynchronizationContext;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
@@ -31,6 +32,10 @@ import org.slf4j.LoggerFactory;
 public final class GrpcTransports implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(GrpcTransports.class);
+
+  /** The result of a dial, lookup or delivery that starts during or after {@link #close}. */
+  static final Status CLOSED =
+      Status.UNAVAILABLE.withDescription("the shared transports are closed");
 
   private static final int MAX_DEFAULT_THREADS = 4;
   private static final int DIALS_PER_PROCESSOR = 16;
@@ -171,10 +176,16 @@ public final class GrpcTransports implements AutoCloseable {
     }
   }
 
-  /** Stops all threads, waiting at most two seconds. */
+  /** Stops all threads, waiting at most three seconds. */
   @Override
   public void close() {
+    // A blocking task may be opening a call, which needs the event loops.
     blocking.shutdownNow();
+    try {
+      blocking.awaitTermination(1, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
     eventLoops
         .shutdownGracefully(QUIET_MILLIS, SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS)
         .awaitUninterruptibly(SHUTDOWN_MILLIS);
