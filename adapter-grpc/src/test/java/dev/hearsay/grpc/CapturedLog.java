@@ -7,6 +7,7 @@ import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
 
 /**
  * Captures the log entries of gRPC and Netty, with the default log settings. Reports of lost
@@ -32,7 +33,7 @@ final class CapturedLog extends Handler {
   @Override
   public void publish(LogRecord entry) {
     if (isLoggable(entry) && !String.valueOf(entry.getLoggerName()).endsWith(LOST_BUFFERS)) {
-      entries.add(entry.getLoggerName() + ": " + entry.getMessage());
+      entries.add(new SimpleFormatter().format(entry));
     }
   }
 

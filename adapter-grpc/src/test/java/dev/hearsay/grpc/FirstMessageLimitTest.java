@@ -20,8 +20,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** How much an unauthenticated peer can make a node buffer. */
+@Isolated("checks the log of the whole JVM")
 class FirstMessageLimitTest {
 
   private static final int LIMIT = 2_000;

@@ -14,9 +14,11 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Message sizes at the limit, buffered bytes and threads. */
 @Tag("slow")
+@Isolated("counts the threads of the whole JVM")
 class GrpcLimitsTest {
 
   private static final int LARGEST = GrpcLimits.Sizes.DEFAULTS.receive();

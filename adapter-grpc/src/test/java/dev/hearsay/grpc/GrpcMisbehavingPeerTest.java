@@ -27,11 +27,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A remote node that violates the protocol loses its link, and affects no other link. */
 @Tag("slow")
+@Isolated("checks the log of the whole JVM")
 class GrpcMisbehavingPeerTest {
 
   private static final byte[] GARBAGE = {(byte) 0xff, 1, 2, 3};

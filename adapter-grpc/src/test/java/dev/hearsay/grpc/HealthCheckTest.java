@@ -37,12 +37,14 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The gRPC and TCP transports neither report nor log a load balancer's health checks. */
 @Timeout(60)
+@Isolated("checks the log of the whole JVM")
 class HealthCheckTest {
 
   @AutoClose private final TestNodes nodes = new TestNodes();
