@@ -4,8 +4,8 @@ package dev.hearsay.wire.http;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.hearsay.wire.der.BoundedFile;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -57,11 +57,9 @@ public final class AdminProof {
           || !Files.isRegularFile(file)) {
         return Optional.empty();
       }
-      try (InputStream content = Files.newInputStream(file)) {
-        return Optional.of(content.readNBytes(SECRET_BYTES + 1))
-            .filter(secret -> secret.length == SECRET_BYTES)
-            .map(secret -> of(secret, server));
-      }
+      return BoundedFile.read(file, SECRET_BYTES)
+          .filter(secret -> secret.length() == SECRET_BYTES)
+          .map(secret -> of(secret.toArray(), server));
     } catch (IOException | InvalidPathException unreadable) {
       return Optional.empty();
     }
