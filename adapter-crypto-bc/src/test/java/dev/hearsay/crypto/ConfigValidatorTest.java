@@ -216,7 +216,7 @@ class ConfigValidatorTest {
     assertThat(accepted(GENESIS, after(GENESIS, members(ORG1, ORG2, ORG3), ADMIN1, ADMIN2)))
         .satisfies(config -> assertThat(config.applicationOrgs()).hasSize(3));
 
-    // Neither a second signature of one administrator nor that of the new member counts.
+    // A repeated signature does not count, and neither does the new member's signature.
     for (SigningIdentity second : List.of(ADMIN1, ADMIN3)) {
       assertThat(refused(after(GENESIS, members(ORG1, ORG2, ORG3), ADMIN1, second)))
           .startsWith("group /Channel/Application may only be changed")

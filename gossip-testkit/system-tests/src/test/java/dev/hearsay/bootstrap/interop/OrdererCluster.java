@@ -164,8 +164,8 @@ final class OrdererCluster implements NetworkPerClass.TestNetwork {
   }
 
   /**
-   * Replaces an orderer of the channel by the spare one, which creates a block. The other one goes
-   * on running. Possible once, with BFT, while the configuration is that of the genesis block.
+   * Replaces one of the channel's orderers with the spare orderer, which creates a block. The
+   * removed orderer keeps running. Requires BFT and must be the first configuration update.
    */
   void replaceBySpare(FabricOrderer leaving) throws InvalidProtocolBufferException {
     List<FabricOrderer> next = all.stream().filter(orderer -> orderer != leaving).toList();
