@@ -316,7 +316,7 @@ final class FabricNetwork implements NetworkPerClass.TestNetwork {
   void transact(FabricPeer peer, String... command) {
     peer.order(orderer(), command).expectSuccess();
     ordering.countBlock();
-    peer.awaitHeight(CHANNEL, height());
+    peer.awaitCommitted(CHANNEL, height());
   }
 
   @Override

@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -43,6 +44,7 @@ final class FabricPeer implements AutoCloseable {
    */
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
+  private static final Pattern HEIGHT = Pattern.compile("\"height\":(\\d+)");
   private static final Pattern HASH = Pattern.compile("\"currentBlockHash\":\"([^\"]+)\"");
 
   /** With the messages that it receives, and all that it learns about other peers. */
@@ -231,14 +233,27 @@ final class FabricPeer implements AutoCloseable {
 
   /** The hash of the last block in its ledger; empty if it does not respond. */
   Bytes lastHash(ChannelId channel) {
-    CommandResult outcome = peerCommand("channel", "getinfo", "-c", channel.toString());
-    Matcher hash = HASH.matcher(outcome.out());
-    return outcome.exitCode() == 0 && hash.find()
-        ? Bytes.wrap(Base64.getDecoder().decode(hash.group(1)))
-        : Bytes.EMPTY;
+    return ledgerInfo(channel, HASH)
+        .map(Base64.getDecoder()::decode)
+        .map(Bytes::wrap)
+        .orElse(Bytes.EMPTY);
   }
 
-  /** Waits until its ledger has this height. */
+  private Optional<String> ledgerInfo(ChannelId channel, Pattern field) {
+    Matcher found =
+        field.matcher(peerCommand("channel", "getinfo", "-c", channel.toString()).out());
+    return found.find() ? Optional.of(found.group(1)) : Optional.empty();
+  }
+
+  /** Waits until its ledger has this height, whether or not the peer has announced it. */
+  void awaitCommitted(ChannelId channel, long height) {
+    await(member().name() + " has committed " + height + " blocks of " + channel)
+        .atMost(TIMEOUT)
+        .until(
+            () -> ledgerInfo(channel, HEIGHT).filter(h -> Long.parseLong(h) >= height).isPresent());
+  }
+
+  /** Waits until its discovery service reports this ledger height. */
   void awaitHeight(ChannelId channel, long height) {
     await(member().name() + " has " + height + " blocks of " + channel)
         .atMost(TIMEOUT)
