@@ -14,11 +14,11 @@ import java.util.List;
  * <p>The decoder creates a record only if all of its required fields are present. Lists are
  * unmodifiable, and 64-bit numbers are unsigned.
  *
- * <p>To add a content type, add a field to {@code message.proto} and to the decoder in the {@code
- * proto} module. The compiler then flags every {@code switch} that must handle the new type. You
- * must check the following by hand: {@link TagRules#isExempt}, the routing rules in {@code
- * domain.routing}, and the lists in {@code application.service} that specify which types
- * applications can publish and subscribe to.
+ * <p>Applications switch over these types, so adding one breaks them. Wrap a new message in an
+ * existing type instead, as {@code PartCodec} does. If Fabric itself adds a type, add its field to
+ * {@code message.proto} and to the decoder, and check what the compiler cannot flag: {@link
+ * TagRules#isExempt}, the rules in {@code domain.routing}, and the lists in {@code
+ * application.service} of the types that applications can publish and subscribe to.
  */
 public sealed interface Content {
 
