@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -81,6 +82,15 @@ class OperationsServerTest {
     return socket;
   }
 
+  /** A server that closes a connection before reading the request causes a reset. */
+  private static boolean isClosedByServer(Socket socket) throws IOException {
+    try {
+      return socket.getInputStream().read() < 0;
+    } catch (SocketException reset) {
+      return true;
+    }
+  }
+
   @Test
   void responsesDoNotWaitForTheAcknowledgementOfTheirHeaders() throws Exception {
     try (OperationsServer server = start(LONG)) {
@@ -116,16 +126,14 @@ class OperationsServerTest {
       }
 
       assertThat(get(server, "/exact").body()).isEqualTo("exact");
-      assertThat(sockets.getFirst().getInputStream().read())
-          .as("the oldest is closed")
-          .isNegative();
+      assertThat(isClosedByServer(sockets.getFirst())).as("the oldest is closed").isTrue();
     }
   }
 
   @Test
   void requestThatIsNotCompletedInTimeIsClosed() throws Exception {
     try (OperationsServer server = start(Duration.ofMillis(50))) {
-      assertThat(send(server, HALF).getInputStream().read()).isNegative();
+      assertThat(isClosedByServer(send(server, HALF))).isTrue();
     }
   }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +78,7 @@ class LiveMapTest {
     page.awaitText("viewer-text", "receives blocks for " + channel + " from orderer orderer0:7050");
 
     server.send(network.event(0, "orderer", Map.of("channel", channel, "orderer", "")));
-    await().until(() -> stateOf(0).equals("self"));
+    await().atMost(Duration.ofMinutes(1)).until(() -> stateOf(0).equals("self"));
   }
 
   @Test

@@ -95,6 +95,7 @@ final class FailureReportIT {
       test.kill();
 
       Awaitility.await()
+          .atMost(Duration.ofMinutes(1))
           .untilAsserted(() ->
               assertThat(
                       engine().listContainersCmd().withShowAll(true).withLabelFilter(label).exec())

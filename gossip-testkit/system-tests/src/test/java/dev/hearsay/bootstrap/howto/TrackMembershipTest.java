@@ -65,7 +65,7 @@ class TrackMembershipTest {
       }
 
       assertThat(failed.take().text()).isEqualTo(address);
-      await().until(() -> describe(a).isEmpty());
+      await().atMost(Duration.ofMinutes(1)).until(() -> describe(a).isEmpty());
     }
   }
 

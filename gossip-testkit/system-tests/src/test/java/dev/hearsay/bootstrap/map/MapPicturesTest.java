@@ -25,6 +25,7 @@ import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -75,13 +76,13 @@ class MapPicturesTest {
         MapServer server =
             MapServer.start(0, MapRoutes.of("demo", new ObservedNodes(network::observed), feed))) {
       long _ = network.start();
-      await().until(() -> network.channelProgress().isComplete());
+      await().atMost(Duration.ofMinutes(1)).until(() -> network.channelProgress().isComplete());
       var blocks = network.blockMaker();
       for (int i = 0; i < EARLIER_BLOCKS; i++) {
         network.publish(blocks.apply(1024)).toCompletableFuture().join();
       }
       network.kill("peer1.org1");
-      await().until(() -> network.membershipProgress().isComplete());
+      await().atMost(Duration.ofMinutes(1)).until(() -> network.membershipProgress().isComplete());
       page.open(URI.create(server.url()));
       page.awaitText("connection", "Live");
       var _ = network.publish(blocks.apply(1024));

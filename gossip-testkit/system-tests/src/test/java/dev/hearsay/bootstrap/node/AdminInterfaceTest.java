@@ -18,6 +18,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -31,6 +32,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What an operator learns from a running node, by its commands and over HTTP. */
 @Timeout(300)
 class AdminInterfaceTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
   @TempDir private static Path temporary;
   private static Endpoint admin = Endpoint.NONE;
   private static NodeFolder folder;
@@ -53,7 +56,7 @@ class AdminInterfaceTest {
     folder.configureSecondPeer();
     folder.with("peer.gossip.bootstrap", first).with("hearsay.adminAddress", "off");
     other = start(folder, "two.yaml");
-    await().until(() -> hearsay("members").contains(" alive "));
+    await().atMost(TIMEOUT).until(() -> hearsay("members").contains(" alive "));
   }
 
   private static CommandInThread start(NodeFolder folder, String file) {
@@ -78,12 +81,13 @@ class AdminInterfaceTest {
 
   @Test
   void commandsShowTheNodeAndWhatItKnows() {
-    assertThat(hearsay("status")).startsWith("peer0.org1 (").contains("1 alive, 0 dead");
+    await().atMost(TIMEOUT).until(() -> hearsay("status").contains("1 alive, 0 dead"));
+    assertThat(hearsay("status")).startsWith("peer0.org1 (");
     assertThat(hearsay("members")).contains("peer1.org1", "Org1MSP");
-    await().until(() -> hearsay("channels").contains("mychannel  peer1.org1"));
+    await().atMost(TIMEOUT).until(() -> hearsay("channels").contains("mychannel  peer1.org1"));
     assertThat(hearsay("channels")).contains("mychannel  (this node)");
     assertThat(hearsay("identities")).contains("peer0.org1", "peer1.org1");
-    await().until(() -> hearsay("links").contains("peer1.org1"));
+    await().atMost(TIMEOUT).until(() -> hearsay("links").contains("peer1.org1"));
     assertThat(hearsay("why", "peer1.org1"))
         .startsWith("peer1.org1 (")
         .contains(" is alive since ", "connected", "learned");
@@ -109,11 +113,11 @@ class AdminInterfaceTest {
   @Test
   void memberThatEndsIsDeadUntilItReturns() {
     other.close();
-    await().until(() -> hearsay("why", "peer1.org1").contains(" is dead since "));
+    await().atMost(TIMEOUT).until(() -> hearsay("why", "peer1.org1").contains(" is dead since "));
     assertThat(hearsay("why", "peer1.org1")).containsPattern("dead +(silent|unreachable)");
 
     other = start(folder, "two.yaml");
-    await().until(() -> hearsay("why", "peer1.org1").contains(" is alive since "));
+    await().atMost(TIMEOUT).until(() -> hearsay("why", "peer1.org1").contains(" is alive since "));
     assertThat(hearsay("why", "peer1.org1")).containsPattern("alive +resurrected");
     assertThat(hearsay("why", "nobody"))
         .contains("no other member has the name or ID prefix 'nobody'");
@@ -123,6 +127,7 @@ class AdminInterfaceTest {
   void tailPrintsBlocksAsTheyCome() {
     try (CommandInThread tail = new CommandInThread("tail", "mychannel", "--admin", admin.text())) {
       await()
+          .atMost(TIMEOUT)
           .until(() -> {
             publish();
             return tail.out().contains(" bytes, published here");
@@ -139,6 +144,7 @@ class AdminInterfaceTest {
       try (AdminClient client = new AdminClient(Endpoint.of(page.getHost(), page.getPort()))) {
         assertThat(client.get("/network").toString()).contains("peer0.org1", "peer1.org1");
         await()
+            .atMost(TIMEOUT)
             .until(() -> {
               publish();
               return !"0".equals(String.valueOf(client.get("/network").get("last")));

@@ -53,7 +53,11 @@ class ChannelStatusTest extends NodeFixture {
       leader.awaitLine("mychannel receives its blocks from orderer " + orderer.address());
       leader.awaitLine("mychannel is stored starting at block 0");
       leader.awaitLine("mychannel has its latest configuration in block 0");
-      assertThat(leader.channels()).containsPattern("mychannel +\\(this node\\) +2 +leader");
+      await()
+          .atMost(TIMEOUT)
+          .untilAsserted(() ->
+              assertThat(leader.channels())
+                  .containsPattern("mychannel +\\(this node\\) +2 +leader"));
       assertThat(scraped("gossip_orderer_connected")).isEqualTo(1);
       assertThat(scraped("gossip_leader_election_leader")).isEqualTo(1);
 

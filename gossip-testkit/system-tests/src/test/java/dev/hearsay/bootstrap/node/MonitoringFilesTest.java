@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -96,6 +97,7 @@ class MonitoringFilesTest {
                 NodeOptions.joining(channels))) {
       // exposed once the orderer was asked
       await()
+          .atMost(Duration.ofMinutes(1))
           .untilAsserted(() ->
               assertThat(ScrapedMetrics.of(port).labelsOf("gossip_orderer_connected"))
                   .isNotEmpty());

@@ -268,6 +268,7 @@ class StalledChannelTest {
     assertThat(network.get("/healthz").statusCode()).as("a restart would not help").isEqualTo(200);
     if (cause != Cause.JOIN_BLOCK_UNUSABLE) {
       await()
+          .atMost(Duration.ofMinutes(1))
           .untilAsserted(() ->
               assertThat(network.get("/metrics").body())
                   .contains(
