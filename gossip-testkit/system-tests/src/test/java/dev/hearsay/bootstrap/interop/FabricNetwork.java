@@ -86,9 +86,7 @@ final class FabricNetwork implements NetworkPerClass.TestNetwork {
       peers.get(i).startWithBootstrap(peers.get(i ^ 1));
     }
     peers.forEach(peer -> peer.join(genesis()));
-    await("Fabric's peers know each other")
-        .atMost(TIMEOUT)
-        .until(() -> peers.stream().allMatch(peer -> peer.members().size() == peers.size()));
+    awaitMembership();
     Member unused = unusedMember(1);
     await("Fabric's peers respond")
         .atMost(TIMEOUT)
@@ -96,6 +94,13 @@ final class FabricNetwork implements NetworkPerClass.TestNetwork {
             peers.stream()
                 .allMatch(
                     peer -> GrpcChannels.respondsToPing(peer.port(), peer.tlsRoot(), unused)));
+  }
+
+  private void awaitMembership() {
+    List<Endpoint> all = peers.stream().map(FabricPeer::endpoint).toList();
+    await("Fabric's peers know each other")
+        .atMost(CATCH_UP_TIMEOUT)
+        .until(() -> peers.stream().allMatch(peer -> peer.members().keySet().containsAll(all)));
   }
 
   /** Joins the orderer and all peers to a channel from its genesis block. */
@@ -257,10 +262,11 @@ final class FabricNetwork implements NetworkPerClass.TestNetwork {
         organization.plan().mspId(), organization.mspFolder().resolveSibling(""));
   }
 
-  /** Starts the orderer and the peers that an earlier test has stopped. */
+  /** Starts whatever an earlier test has stopped, and waits until the peers know each other. */
   void restore() {
     orderer().restore();
     peers.stream().filter(peer -> !peer.isAlive()).forEach(FabricPeer::start);
+    awaitMembership();
   }
 
   FabricOrderer orderer() {
