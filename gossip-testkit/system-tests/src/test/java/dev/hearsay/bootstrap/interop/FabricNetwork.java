@@ -86,7 +86,7 @@ final class FabricNetwork implements NetworkPerClass.TestNetwork {
       peers.get(i).startWithBootstrap(peers.get(i ^ 1));
     }
     peers.forEach(peer -> peer.join(genesis()));
-    awaitMembership();
+    awaitMembership(TIMEOUT);
     Member unused = unusedMember(1);
     await("Fabric's peers respond")
         .atMost(TIMEOUT)
@@ -96,10 +96,10 @@ final class FabricNetwork implements NetworkPerClass.TestNetwork {
                     peer -> GrpcChannels.respondsToPing(peer.port(), peer.tlsRoot(), unused)));
   }
 
-  private void awaitMembership() {
+  private void awaitMembership(Duration timeout) {
     List<Endpoint> all = peers.stream().map(FabricPeer::endpoint).toList();
     await("Fabric's peers know each other")
-        .atMost(CATCH_UP_TIMEOUT)
+        .atMost(timeout)
         .until(() -> peers.stream().allMatch(peer -> peer.members().keySet().containsAll(all)));
   }
 
@@ -266,7 +266,7 @@ final class FabricNetwork implements NetworkPerClass.TestNetwork {
   void restore() {
     orderer().restore();
     peers.stream().filter(peer -> !peer.isAlive()).forEach(FabricPeer::start);
-    awaitMembership();
+    awaitMembership(CATCH_UP_TIMEOUT);
   }
 
   FabricOrderer orderer() {

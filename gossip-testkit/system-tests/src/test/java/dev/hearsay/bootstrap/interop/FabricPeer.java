@@ -240,9 +240,9 @@ final class FabricPeer implements AutoCloseable {
   }
 
   private Optional<String> ledgerInfo(ChannelId channel, Pattern field) {
-    Matcher found =
-        field.matcher(peerCommand("channel", "getinfo", "-c", channel.toString()).out());
-    return found.find() ? Optional.of(found.group(1)) : Optional.empty();
+    CommandResult outcome = peerCommand("channel", "getinfo", "-c", channel.toString());
+    Matcher found = field.matcher(outcome.out());
+    return outcome.exitCode() == 0 && found.find() ? Optional.of(found.group(1)) : Optional.empty();
   }
 
   /** Waits until its ledger has this height, whether or not the peer has announced it. */
