@@ -81,8 +81,10 @@ class AdminInterfaceTest {
 
   @Test
   void commandsShowTheNodeAndWhatItKnows() {
-    await().atMost(TIMEOUT).until(() -> hearsay("status").contains("1 alive, 0 dead"));
-    assertThat(hearsay("status")).startsWith("peer0.org1 (");
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() ->
+            assertThat(hearsay("status")).startsWith("peer0.org1 (").contains("1 alive, 0 dead"));
     assertThat(hearsay("members")).contains("peer1.org1", "Org1MSP");
     await().atMost(TIMEOUT).until(() -> hearsay("channels").contains("mychannel  peer1.org1"));
     assertThat(hearsay("channels")).contains("mychannel  (this node)");
