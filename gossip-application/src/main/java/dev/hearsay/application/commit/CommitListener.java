@@ -7,7 +7,8 @@ import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 
 /**
  * A listener that is notified when a block is committed in any channel. Each channel calls the
- * listener on that channel's own thread.
+ * listener on that channel's own thread. While the process runs, each method receives every block
+ * once and in order, even if a write fails and is repeated.
  */
 public interface CommitListener {
 

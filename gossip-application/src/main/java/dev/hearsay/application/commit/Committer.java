@@ -85,6 +85,14 @@ public final class Committer implements ChannelLedger, AutoCloseable {
    */
   private long reportedMissing;
 
+  /**
+   * The next blocks to pass to the listeners before and after the append. A failed write can lose
+   * blocks, which are then committed again, but the listeners see each block only once.
+   */
+  private long nextCommitting;
+
+  private long nextCommitted;
+
   private volatile Position position;
 
   /**
@@ -289,15 +297,23 @@ public final class Committer implements ChannelLedger, AutoCloseable {
         warnings.accept(new CommitWarning.Removed(number, crypto.self().org()));
       }
       warnOfMissingConfiguration(summary);
-      listeners.forEach(listener -> listener.committing(channel, number, block));
+      if (!isBelow(number, nextCommitting)) {
+        listeners.forEach(listener -> listener.committing(channel, number, block));
+        nextCommitting = number + 1;
+      }
       boolean configures = configurations.activeNumber() == number;
       boolean isOutdated = isBelow(number, configurations.activeNumber());
-      if (isOutdated || (isConfigBlock && !configures)) {
-        append(() -> ledger.appendInvalidConfiguration(number, block));
-      } else {
-        append(() -> ledger.append(number, block, configures));
-      }
-      listeners.forEach(listener -> listener.committed(summary, link.hash(), block.length()));
+      append(() -> {
+        if (isOutdated || (isConfigBlock && !configures)) {
+          write(() -> ledger.appendInvalidConfiguration(number, block));
+        } else {
+          write(() -> ledger.append(number, block, configures));
+        }
+        if (!isBelow(number, nextCommitted)) {
+          nextCommitted = number + 1;
+          listeners.forEach(listener -> listener.committed(summary, link.hash(), block.length()));
+        }
+      });
     }
 
     @Override
@@ -342,7 +358,7 @@ public final class Committer implements ChannelLedger, AutoCloseable {
   private void append(Runnable append) {
     unstored = append;
     unstoredAt = ledger.height();
-    write(append);
+    append.run();
     unstored = null;
   }
 
@@ -402,7 +418,7 @@ public final class Committer implements ChannelLedger, AutoCloseable {
   public void recover() {
     // If the failed write lost earlier blocks, appending this one would leave a gap.
     if (unstored != null && ledger.height() == unstoredAt) {
-      write(unstored);
+      unstored.run();
     }
     unstored = null;
     write(ledger::force);

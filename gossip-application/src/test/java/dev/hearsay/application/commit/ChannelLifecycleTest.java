@@ -8,6 +8,11 @@ import dev.hearsay.application.ledger.RefusedBlockException;
 import dev.hearsay.application.testing.Chain;
 import dev.hearsay.application.testing.ChannelFixture;
 import dev.hearsay.application.testing.FakeGossip;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.BlockFormat.BlockSummary;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -132,5 +137,37 @@ class ChannelLifecycleTest extends ChannelFixture {
     assertThat(ledger.height()).isEqualTo(1);
     assertThat(gossip.isInChannel()).isFalse();
     assertThat(orderer.isOpen).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 3})
+  void listenerSeesEachBlockOnceAndInOrderDespiteAFailedWrite(long firstLost) {
+    List<Long> before = new ArrayList<>();
+    List<Long> after = new ArrayList<>();
+    listeners.add(
+        new CommitListener() {
+          @Override
+          public void committing(ChannelId channel, long number, Bytes block) {
+            before.add(number);
+          }
+
+          @Override
+          public void committed(BlockSummary block, Bytes hash, int bytes) {
+            after.add(block.number());
+          }
+        });
+    Chain chain = Chain.of("C....");
+    join(chain, 0);
+    deliver(chain, 1, 2);
+    ledger.isFull = true;
+    deliver(chain, 3);
+    ledger.blocks.tailMap(firstLost).clear();
+    ledger.isFull = false;
+    loop.advance(10);
+
+    deliver(chain, 1, 2, 3, 4);
+
+    assertThat(before).containsExactly(1L, 2L, 3L, 4L);
+    assertThat(after).containsExactly(1L, 2L, 3L, 4L);
   }
 }

@@ -4,6 +4,7 @@ package dev.hearsay.application.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.commit.ChannelLifecycle;
+import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.commit.CommitPorts;
 import dev.hearsay.application.commit.Committer;
 import dev.hearsay.application.commit.JoinBlock;
@@ -27,6 +28,7 @@ public abstract class ChannelFixture {
   protected final ChainCrypto crypto = new ChainCrypto();
   protected final FakeOrderer orderer = new FakeOrderer();
   protected final List<Throwable> fatal = new ArrayList<>();
+  protected final List<CommitListener> listeners = new ArrayList<>();
   protected FakeGossip gossip = newNode();
   protected Leadership leadership = Leadership.NONE;
   protected boolean isLedgerOptional = true;
@@ -70,7 +72,7 @@ public abstract class ChannelFixture {
             new ChannelLifecycle.Node(
                 name -> node,
                 ports(),
-                List.of(),
+                listeners,
                 DeliveryClientSettings.defaults(leadership),
                 () -> orderer,
                 new Semaphore(1))));
