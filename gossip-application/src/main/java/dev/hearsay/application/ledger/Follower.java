@@ -13,6 +13,7 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Rejection;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,8 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,8 +32,8 @@ import org.slf4j.LoggerFactory;
  * durable height to the node.
  *
  * <p>Every request is a step in a queue. Steps normally run immediately, but they wait while the
- * node is joining the channel or applying a configuration. The queue is bounded by the channel's
- * limit on unread blocks.
+ * node is joining the channel or applying a configuration, and while other actions get a turn on
+ * the loop. The queue is bounded by the channel's limit on unread blocks.
  *
  * <p>The follower stops when it is closed or when the ledger throws. It then closes its {@link
  * #scope}, which also stops the state machines that supply it with blocks. Confined to its loop,
@@ -41,6 +44,12 @@ public final class Follower {
 
   private static final Logger LOG = LoggerFactory.getLogger(LedgerFollower.class);
 
+  /** The maximum number of received events that share the cost of being made durable. */
+  private static final int MAX_GROUP = 256;
+
+  /** How long a slow ledger or consumer may occupy the loop before other actions get a turn. */
+  private static final Duration TURN = Duration.ofMillis(250);
+
   private final CommitTarget ledger;
   private final ChannelGossip gossip;
   private final EventLoop loop;
@@ -48,6 +57,11 @@ public final class Follower {
   private final Consumer<Optional<Throwable>> onStop;
   private final ReorderBuffer buffer;
   private final Queue<Runnable> steps = new ArrayDeque<>();
+
+  /** The events from the node that have not been turned into steps yet. */
+  private final Queue<Runnable> inbox = new ConcurrentLinkedQueue<>();
+
+  private final AtomicBoolean isInboxDue = new AtomicBoolean();
 
   /** The results of {@link #request} that are not complete yet, oldest first. */
   private final Queue<CompletableFuture<Void>> requests = new ArrayDeque<>();
@@ -102,6 +116,27 @@ public final class Follower {
   }
 
   // ---- Steps
+
+  /**
+   * Queues an event of the node's subscription, which calls {@link #add}, {@link #giveUp} or {@link
+   * #withdraw}. Never waits, however slow the ledger is. Thread-safe.
+   */
+  public void receive(Runnable event) {
+    inbox.add(event);
+    if (!isInboxDue.getAndSet(true)) {
+      scope.execute(() -> then(this::readInbox));
+    }
+  }
+
+  private void readInbox() {
+    isInboxDue.set(false);
+    for (int count = 1; !inbox.isEmpty(); count++) {
+      inbox.remove().run();
+      if (count % MAX_GROUP == 0 || inbox.isEmpty()) {
+        force();
+      }
+    }
+  }
 
   /** Adds a verified block. It is not durable until the next call to {@link #force}. */
   public void add(Item block) {
@@ -193,7 +228,13 @@ public final class Follower {
       return;
     }
     isRunningSteps = true;
+    long begin = loop.now().elapsedNanos();
     while (!isWaitingForNode && scope.isOpen()) {
+      if (buffer.hasNext() && loop.now().hasPassed(TURN, begin)) {
+        makeDurable();
+        awaitNode(CompletableFuture.completedStage(null), () -> {});
+        break;
+      }
       Optional<Item> next = buffer.poll(item -> ledger.maySkipTo(item.number(), item.block()));
       if (next.isPresent()) {
         commit(next.get());
@@ -309,6 +350,7 @@ public final class Follower {
 
   private void end(Optional<Throwable> failure) {
     steps.clear();
+    inbox.clear();
     onStop.accept(failure);
     while (!requests.isEmpty()) {
       requests.remove().completeExceptionally(failure.orElseGet(this::stopped));
@@ -357,7 +399,7 @@ public final class Follower {
   }
 
   /**
-   * Returns whether the node is joining or applying a configuration, so that steps have to wait.
+   * Returns whether steps have to wait, for example because the node is applying a configuration.
    */
   public boolean isWaitingForNode() {
     return isWaitingForNode;

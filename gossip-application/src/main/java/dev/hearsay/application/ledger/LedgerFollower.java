@@ -36,9 +36,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The follower keeps running when the node leaves and rejoins the channel. It reports the height
  * again as soon as the node delivers or skips blocks that the sink already has.
  *
- * <p>The follower stops when it is closed, when the node stops, when the sink fails or {@linkplain
- * RefusedBlockException rejects a block}, or when the sink is so slow that the node closes the
- * subscription. The follower then closes the sink. Thread-safe.
+ * <p>The follower stops when it is closed, when the node stops, or when the sink fails or
+ * {@linkplain RefusedBlockException rejects a block}, but never because the sink is slow. The
+ * follower then closes the sink. Thread-safe.
  */
 public final class LedgerFollower implements AutoCloseable {
 

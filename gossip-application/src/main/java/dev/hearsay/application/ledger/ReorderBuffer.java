@@ -75,6 +75,11 @@ public final class ReorderBuffer {
     return ahead.size();
   }
 
+  /** Returns whether the next block in order has arrived. */
+  boolean hasNext() {
+    return ahead.containsKey(next);
+  }
+
   /**
    * Removes and returns the next block in order, if it has arrived. If all blocks below the lowest
    * buffered block will never arrive, returns that block instead.

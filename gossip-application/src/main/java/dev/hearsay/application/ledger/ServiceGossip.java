@@ -13,7 +13,6 @@ import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.Subscription;
-import dev.hearsay.application.service.SubscriptionCutOffException;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.PeerAddress;
@@ -28,7 +27,6 @@ import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -36,9 +34,6 @@ import java.util.function.Consumer;
 /** Connects the state machines of one channel to a running node. */
 @InternalApi
 public record ServiceGossip(GossipService service, ChannelId channel) implements ChannelGossip {
-
-  /** The maximum number of deliveries that share the cost of being made durable. */
-  private static final int MAX_BATCH = 256;
 
   @Override
   public NodeView view() {
@@ -101,16 +96,18 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
     var ignored = service.gossip(new GossipMessage(0, channel, Tag.CHAN_AND_ORG, message));
   }
 
+  /**
+   * {@inheritDoc} The reader never waits for the ledger, because the node closes a subscription
+   * that is not being read. The backlog is still bounded, because a block counts as unread until it
+   * is durable.
+   */
   @Override
   public void subscribe(Follower follower) {
     feed(
         service.acceptChain(channel),
         follower.scope(),
-        batch -> {
-          batch.forEach(event -> apply(event, follower));
-          follower.force();
-        },
-        follower::close);
+        event -> follower.receive(() -> apply(event, follower)),
+        () -> follower.receive(() -> follower.then(follower::close)));
   }
 
   private static void apply(ChainNews event, Follower follower) {
@@ -122,33 +119,32 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
     }
   }
 
+  /**
+   * {@inheritDoc} The reader waits for the loop, so any backlog stays in the bounded subscription.
+   */
   @Override
   public void subscribe(LoopScope scope, Consumer<LeadershipMessage> handler) {
     feed(
         service.accept(
             MessageFilter.<ChannelMessage>everything().in(channel).saying(LeadershipMessage.class)),
         scope,
-        batch -> batch.forEach(message -> handler.accept((LeadershipMessage) message.content())),
-        scope::close);
+        message -> scope.call(() -> handler.accept((LeadershipMessage) message.content())),
+        () -> scope.call(scope::close));
   }
 
   /**
-   * Moves messages to a loop. The next batch is read only after the loop has handled the previous
-   * one, so any backlog stays in the subscription, where it is bounded.
+   * Reads a subscription on a new thread until the scope is closed.
    *
-   * @param onEnd runs on the loop if the subscription ends because the node has stopped
+   * @param onEnd runs if the subscription ends because the node has stopped
    */
   private <T> void feed(
-      Subscription<T> messages, LoopScope scope, Consumer<List<T>> handler, Runnable onEnd) {
+      Subscription<T> messages, LoopScope scope, Consumer<T> handler, Runnable onEnd) {
     scope.onClose(messages::close);
     Runnable reader =
         () -> {
           try {
-            for (T first : messages) {
-              List<T> batch = batchOf(first, messages);
-              scope.call(() -> handler.accept(batch));
-            }
-            scope.call(onEnd);
+            messages.forEach(handler);
+            onEnd.run();
           } catch (RuntimeException | Error failure) {
             scope.call(() -> {
               throw failure;
@@ -156,20 +152,5 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
           }
         };
     var ignored = Thread.ofVirtual().name("hearsay-channel-" + channel).start(reader);
-  }
-
-  private static <T> List<T> batchOf(T first, Subscription<T> messages) {
-    List<T> batch = new ArrayList<>(List.of(first));
-    try {
-      boolean hasMore = true;
-      while (hasMore && batch.size() < MAX_BATCH) {
-        hasMore = messages.poll(Duration.ZERO).map(batch::add).isPresent();
-      }
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-    } catch (SubscriptionCutOffException ended) {
-      // The next read will throw this exception again, after the batch has been handled.
-    }
-    return batch;
   }
 }

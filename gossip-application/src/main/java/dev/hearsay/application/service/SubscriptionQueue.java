@@ -59,6 +59,7 @@ final class SubscriptionQueue<T> implements Subscription<T> {
     try {
       if (!ended) {
         entries.add(new Entry<>(message, taken));
+        read |= lock.hasWaiters(changed);
         changed.signal();
       }
     } finally {

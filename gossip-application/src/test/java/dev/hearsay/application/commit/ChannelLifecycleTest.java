@@ -11,6 +11,7 @@ import dev.hearsay.application.testing.FakeGossip;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -169,5 +170,26 @@ class ChannelLifecycleTest extends ChannelFixture {
 
     assertThat(before).containsExactly(1L, 2L, 3L, 4L);
     assertThat(after).containsExactly(1L, 2L, 3L, 4L);
+  }
+
+  @Test
+  void slowConsumerIsCheckpointedAndCanBeStoppedAfterEachBlock() {
+    listeners.add(
+        new CommitListener() {
+          @Override
+          public void committing(ChannelId channel, long number, Bytes block) {
+            loop.block(Duration.ofSeconds(1));
+          }
+        });
+    Chain chain = Chain.of("C......");
+    ChannelLifecycle channel = join(chain, 0);
+    deliver(chain, 6, 5, 4, 3, 2, 1);
+    assertThat(gossip.reportedHeight).isEqualTo(ledger.height());
+
+    var detached = channel.detach();
+    loop.advance(10);
+
+    assertThat(detached).isCompleted();
+    assertThat(ledger.height()).isBetween(2L, 4L);
   }
 }

@@ -24,12 +24,17 @@ public final class ManualLoop implements EventLoop {
     long until = nanos + Duration.ofSeconds(seconds).toNanos();
     for (int steps = 0; !due.isEmpty() && due.firstKey() <= until; steps++) {
       assertThat(steps).as("actions in a busy loop").isLessThan(100_000);
-      nanos = due.firstKey();
+      nanos = Math.max(nanos, due.firstKey());
       Runnable action = due.firstEntry().getValue().remove();
       due.values().removeIf(Queue::isEmpty);
       action.run();
     }
-    nanos = until;
+    nanos = Math.max(nanos, until);
+  }
+
+  /** Lets time pass within the running action, as a blocking call does. */
+  public void block(Duration duration) {
+    nanos += duration.toNanos();
   }
 
   @Override

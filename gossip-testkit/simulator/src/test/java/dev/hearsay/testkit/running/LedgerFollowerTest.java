@@ -32,6 +32,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
@@ -121,6 +122,26 @@ class LedgerFollowerTest {
     publish(alice, 1);
 
     awaitUntil(() -> ledger.height() == 61);
+  }
+
+  /** The node closes a subscription that is not being read. */
+  @Test
+  void subscriptionIsReadWhileTheSinkHangs() {
+    RunningNode bob = joinWithBob();
+    List<Subscription<?>> opened = new CopyOnWriteArrayList<>();
+    sink.disk = new CompletableFuture<>();
+    LedgerFollower ledger = follow(recording(opened, bob), sink);
+    publish(alice, 1);
+    awaitUntil(() -> sink.numbers.size() == 1);
+    publish(alice, 2, 3);
+    awaitUntil(() -> deliveredTo(bob) == 3);
+
+    bob.close();
+
+    awaitUntil(() -> opened.getFirst().hasEnded());
+    sink.disk.complete(null);
+    done(ledger.termination());
+    assertThat(sink.numbers).containsExactly(1L, 2L, 3L);
   }
 
   @Test
@@ -373,6 +394,7 @@ class LedgerFollowerTest {
   private static final class RecordingSink implements BlockSink {
     private final List<Long> numbers = new CopyOnWriteArrayList<>();
     private final List<Bytes> blocks = new CopyOnWriteArrayList<>();
+    private CompletableFuture<Void> disk = CompletableFuture.completedFuture(null);
     private int capacity = Integer.MAX_VALUE;
     private long refused;
     private volatile boolean closed;
@@ -395,6 +417,7 @@ class LedgerFollowerTest {
       numbers.add(number);
       blocks.add(block);
       height = number + 1;
+      disk.join();
     }
 
     @Override
