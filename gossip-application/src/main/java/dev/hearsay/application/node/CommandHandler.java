@@ -243,7 +243,7 @@ final class CommandHandler {
         }
       }
       components.push.add(message, PkiId.NONE, now);
-      components.backpressure.published(ticket);
+      components.backpressure.published(channel, ticket);
     }
   }
 

@@ -18,7 +18,6 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.identity.CertStore;
 import dev.hearsay.domain.identity.IdentityMapper;
-import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.parts.PartPeers;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.Offload;
@@ -198,16 +197,19 @@ final class NodeComponents {
     router.connect(this);
   }
 
-  /** Measures the blocks that are waiting to be pushed or written to a peer, counting each copy. */
-  private static Supplier<Load> unpushed(PushGossip push, Connections connections) {
-    return () ->
-        new Load(push.pendingBlocks(), push.pendingBlockBytes())
-            .plus(
-                new Load(connections.backlogCount(Lane.BLOCKS), connections.backlog(Lane.BLOCKS)));
+  /**
+   * Measures a channel's blocks that are waiting to be written to a peer, counting each copy. The
+   * push buffer counts for every channel, because it does not wait for peers.
+   */
+  private static Function<ChannelId, Load> unpushed(PushGossip push, Connections connections) {
+    return channel ->
+        new Load(
+            push.pendingBlocks() + connections.backlogCount(channel),
+            push.pendingBlockBytes() + connections.backlog(channel));
   }
 
-  private static Supplier<Load> unsplit(ChannelState channels) {
-    return () -> new Load(0, channels.partBacklogBytes());
+  private static Function<ChannelId, Load> unsplit(ChannelState channels) {
+    return channel -> new Load(0, channels.partBacklogBytes(channel));
   }
 
   /**

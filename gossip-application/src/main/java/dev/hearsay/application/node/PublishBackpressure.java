@@ -1,18 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.time.SlowLink;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
  * Applies backpressure to publishers. A publisher receives the reply to {@code gossip} only when
- * the backlog of blocks to push is small enough. The number of waiting publishers is limited, and
- * additional publishers are rejected.
+ * its channel's backlog of blocks to push is small enough, so a congested channel does not hold up
+ * the others. The number of waiting publishers is limited, and additional publishers are rejected.
  *
  * <p>A slow peer slows publishers down, but a peer that stops reading cannot hold them up
  * indefinitely: blocks that have made no progress for a while are excluded from the backlog until
@@ -24,14 +28,15 @@ final class PublishBackpressure {
   private static final Duration STUCK_AFTER = Duration.ofSeconds(2);
 
   private final ServiceSettings settings;
-  private final Supplier<Load> unpushed;
-  private final Supplier<Load> unsplit;
+  private final Function<ChannelId, Load> unpushed;
+  private final Function<ChannelId, Load> unsplit;
   private final Supplier<Now> now;
   private final Consumer<Output> outputs;
-  private final Queue<Long> waiting = new ArrayDeque<>();
-  private Load seen = Load.NONE;
-  private Load stuck = Load.NONE;
-  private long movedNanos;
+
+  /** The channels that have waiting publishers or unpushed blocks. */
+  private final Map<ChannelId, Backlog> backlogs = new LinkedHashMap<>();
+
+  private int waiting;
 
   /**
    * Creates the backpressure state for one node.
@@ -42,8 +47,8 @@ final class PublishBackpressure {
    */
   PublishBackpressure(
       ServiceSettings settings,
-      Supplier<Load> unpushed,
-      Supplier<Load> unsplit,
+      Function<ChannelId, Load> unpushed,
+      Function<ChannelId, Load> unsplit,
       Supplier<Now> now,
       Consumer<Output> outputs) {
     this.settings = settings;
@@ -55,10 +60,10 @@ final class PublishBackpressure {
 
   /** Returns whether another publisher may wait, and rejects the publisher if not. */
   boolean admits(long ticket) {
-    if (waiting.size() < settings.maxWaitingPublishers()) {
+    if (waiting < settings.maxWaitingPublishers()) {
       return true;
     }
-    outputs.accept(new Output.Replied(ticket, new Reply.TooManyWaiting(waiting.size())));
+    outputs.accept(new Output.Replied(ticket, new Reply.TooManyWaiting(waiting)));
     return false;
   }
 
@@ -66,11 +71,13 @@ final class PublishBackpressure {
    * Queues the publisher of a message. Called after the message has been stored and added to the
    * push buffer.
    */
-  void published(long ticket) {
-    if (waiting.isEmpty()) {
-      movedNanos = now.get().elapsedNanos();
+  void published(ChannelId channel, long ticket) {
+    Backlog backlog = backlogs.computeIfAbsent(channel, Backlog::new);
+    if (backlog.tickets.isEmpty()) {
+      backlog.movedNanos = now.get().elapsedNanos();
     }
-    waiting.add(ticket);
+    backlog.tickets.add(ticket);
+    waiting++;
   }
 
   /**
@@ -78,26 +85,47 @@ final class PublishBackpressure {
    * the end of each step.
    */
   void release() {
-    if (!waiting.isEmpty()) {
-      detectStuckBlocks(unpushed.get());
-    }
-    while (!waiting.isEmpty()
-        && unpushed.get().minus(stuck).plus(unsplit.get()).isWithin(settings.unpushed())) {
-      outputs.accept(new Output.Replied(waiting.remove(), new Reply.Done()));
-    }
+    backlogs.values().removeIf(Backlog::release);
   }
 
-  private void detectStuckBlocks(Load current) {
-    if (!seen.isWithin(current)) {
-      movedNanos = now.get().elapsedNanos();
+  /** The backlog of one channel. */
+  private final class Backlog {
+    private final ChannelId channel;
+    private final Queue<Long> tickets = new ArrayDeque<>();
+    private Load seen = Load.NONE;
+    private Load stuck = Load.NONE;
+    private long movedNanos;
+
+    Backlog(ChannelId channel) {
+      this.channel = channel;
     }
-    seen = current;
-    stuck = stuck.isWithin(current) ? stuck : current;
-    long blockBytes = current.bytes() / Math.max(1, current.items());
-    Duration sending =
-        blockBytes < SlowLink.LARGE_BYTES ? Duration.ZERO : SlowLink.timeFor(blockBytes);
-    if (now.get().hasPassed(STUCK_AFTER.plus(sending), movedNanos)) {
-      stuck = current;
+
+    /** Releases the publishers if there is room, and returns whether the channel is now idle. */
+    boolean release() {
+      Load current = unpushed.apply(channel);
+      if (!tickets.isEmpty()) {
+        detectStuckBlocks(current);
+      }
+      while (!tickets.isEmpty()
+          && current.minus(stuck).plus(unsplit.apply(channel)).isWithin(settings.unpushed())) {
+        waiting--;
+        outputs.accept(new Output.Replied(tickets.remove(), new Reply.Done()));
+      }
+      return tickets.isEmpty() && current.items() == 0;
+    }
+
+    private void detectStuckBlocks(Load current) {
+      if (!seen.isWithin(current)) {
+        movedNanos = now.get().elapsedNanos();
+      }
+      seen = current;
+      stuck = stuck.isWithin(current) ? stuck : current;
+      long blockBytes = current.bytes() / Math.max(1, current.items());
+      Duration sending =
+          blockBytes < SlowLink.LARGE_BYTES ? Duration.ZERO : SlowLink.timeFor(blockBytes);
+      if (now.get().hasPassed(STUCK_AFTER.plus(sending), movedNanos)) {
+        stuck = current;
+      }
     }
   }
 }

@@ -8,8 +8,9 @@ import java.util.function.Consumer;
 /**
  * The limits for publishers and subscribers.
  *
- * @param unpushed the limit on the backlog of blocks waiting to be pushed. Above this limit, {@code
- *     gossip} makes its callers wait. Each copy in a peer's send queue counts separately.
+ * @param unpushed the limit on a channel's backlog of blocks waiting to be pushed. Above this
+ *     limit, {@code gossip} makes its callers wait. Each copy in a peer's send queue counts
+ *     separately.
  * @param maxWaitingPublishers the maximum number of waiting calls
  * @param unreadBlocks the limit on a subscription's unread blocks. Above this limit, the channel
  *     accepts only the lowest missing blocks. Above a second threshold, the channel does not accept

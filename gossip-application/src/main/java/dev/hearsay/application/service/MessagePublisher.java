@@ -3,6 +3,7 @@ package dev.hearsay.application.service;
 
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.NodePorts;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
@@ -12,12 +13,14 @@ import dev.hearsay.domain.message.TagRules;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
+import dev.hearsay.domain.time.SlowLink;
 import dev.hearsay.domain.trust.MessageSigner;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Publishes the application's messages. Each message is checked, encoded and signed on the caller's
@@ -34,7 +37,9 @@ final class MessagePublisher {
   private final MessageSigner signer;
   private final CommandSender commands;
   private final long maxInFlightBytes;
-  private final AtomicLong inFlightBytes = new AtomicLong();
+
+  /** The bytes in flight for each channel that has any. Guarded by this object. */
+  private final Map<ChannelId, Long> inFlight = new HashMap<>();
 
   MessagePublisher(NodePorts ports, CommandSender commands, long maxUnpushedBytes) {
     this.codec = ports.codec();
@@ -48,17 +53,30 @@ final class MessagePublisher {
     requireGossiped(message);
     SignedMessage encoded = encode(message);
     int bytes = encoded.envelope().weight();
-    long before = inFlightBytes.getAndAdd(bytes);
-    if (before > maxInFlightBytes) {
-      inFlightBytes.addAndGet(-bytes);
-      return CompletableFuture.failedStage(
-          new RejectedExecutionException(
-              before
-                  + " bytes have not been pushed yet: wait for the stages returned by gossip()"));
+    try {
+      reserve(message.channel(), bytes);
+    } catch (RejectedExecutionException full) {
+      return CompletableFuture.failedStage(full);
     }
     return commands
         .execute(new Command.Gossip(encoded, linkOf(message.content())))
-        .whenComplete((done, failure) -> inFlightBytes.addAndGet(-bytes));
+        .whenComplete((done, failure) -> release(message.channel(), bytes));
+  }
+
+  /** A channel with little in flight is never rejected because of the backlog of other channels. */
+  private synchronized void reserve(ChannelId channel, long bytes) {
+    long total = inFlight.values().stream().mapToLong(Long::longValue).sum();
+    if (total > maxInFlightBytes
+        && inFlight.getOrDefault(channel, 0L) > Math.min(maxInFlightBytes, SlowLink.LARGE_BYTES)) {
+      throw new RejectedExecutionException(
+          total + " bytes have not been pushed yet: wait for the stages returned by gossip()");
+    }
+    inFlight.merge(channel, bytes, Long::sum);
+  }
+
+  private synchronized void release(ChannelId channel, long bytes) {
+    inFlight.merge(channel, -bytes, Long::sum);
+    inFlight.remove(channel, 0L);
   }
 
   private BlockLink linkOf(Content content) {

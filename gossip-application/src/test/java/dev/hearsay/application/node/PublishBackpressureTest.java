@@ -4,12 +4,15 @@ package dev.hearsay.application.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.Output.Replied;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.time.Now;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class PublishBackpressureTest {
+
+  private static final ChannelId BUSY = ChannelId.of("busy");
 
   private final OutputLog recorded = new OutputLog();
   private Load unpushed = Load.NONE;
@@ -22,8 +25,8 @@ class PublishBackpressureTest {
                 settings.unpushed = new Load(3, 100);
                 settings.maxWaitingPublishers = 2;
               }),
-          () -> unpushed,
-          () -> unsplit,
+          channel -> channel.equals(BUSY) ? unpushed : Load.NONE,
+          channel -> channel.equals(BUSY) ? unsplit : Load.NONE,
           () -> new Now(TimeUnit.MILLISECONDS.toNanos(millis), Instant.EPOCH),
           recorded);
 
@@ -48,6 +51,18 @@ class PublishBackpressureTest {
 
     assertThat(recorded.replies())
         .containsExactly(new Replied(1, new Reply.Done()), new Replied(2, new Reply.Done()));
+  }
+
+  @Test
+  void backlogOfOneChannelDoesNotDelayAnother() {
+    unpushed = new Load(4, 400);
+    unsplit = new Load(0, 400);
+    publish(1);
+
+    backpressure.published(ChannelId.of("quiet"), 2);
+    backpressure.release();
+
+    assertThat(recorded.replies()).containsExactly(new Replied(2, new Reply.Done()));
   }
 
   @Test
@@ -142,7 +157,7 @@ class PublishBackpressureTest {
 
   private void publish(long ticket) {
     assertThat(backpressure.admits(ticket)).isTrue();
-    backpressure.published(ticket);
+    backpressure.published(BUSY, ticket);
     backpressure.release();
   }
 }

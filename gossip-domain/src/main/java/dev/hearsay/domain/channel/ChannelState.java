@@ -420,13 +420,11 @@ public final class ChannelState implements ChannelAudience.Lookup {
   }
 
   /**
-   * Returns the size in bytes of the blocks waiting to be sent in parts. A block is counted once
-   * for each member that is expected to need it.
+   * Returns the size in bytes of a channel's blocks that are waiting to be sent in parts. A block
+   * is counted once for each member that is expected to need it.
    */
-  public long partBacklogBytes() {
-    return directory.all().stream()
-        .mapToLong(channel -> channel.blocks().parts().backlogBytes())
-        .sum();
+  public long partBacklogBytes(ChannelId channel) {
+    return joined(channel).map(found -> found.blocks().parts().backlogBytes()).orElse(0L);
   }
 
   /** Returns the resource usage of the stores in all channels. */

@@ -5,6 +5,7 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.event.GossipEvent.MessageReceived;
 import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.BlockId;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.id.PkiId;
@@ -244,6 +245,11 @@ public final class Connections {
     return context.links().queued().bytes(lane);
   }
 
+  /** Returns the size in bytes of the queued messages that contain whole blocks of a channel. */
+  public long backlog(ChannelId channel) {
+    return context.links().queued().bytes(channel);
+  }
+
   /**
    * Returns the total size in bytes of all queued blocks, plus the size of any message that is
    * still being sent and has made its link unwritable.
@@ -255,6 +261,11 @@ public final class Connections {
   /** Returns the number of messages queued in a lane across all peers. */
   public int backlogCount(Lane lane) {
     return context.links().queued().messages(lane);
+  }
+
+  /** Returns the number of queued messages that contain whole blocks of a channel. */
+  public int backlogCount(ChannelId channel) {
+    return context.links().queued().messages(channel);
   }
 
   /** Returns the number of messages queued for each peer, omitting peers that have none. */

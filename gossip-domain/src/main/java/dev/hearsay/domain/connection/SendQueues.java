@@ -3,6 +3,7 @@ package dev.hearsay.domain.connection;
 
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.BlockId;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Lane;
@@ -168,7 +169,7 @@ final class SendQueues {
   /** Updates the counters for a message that was added (1) or removed (-1). */
   private void count(QueuedMessage message, int change) {
     size += change;
-    totals.add(message.lane(), change, (long) change * message.envelope().weight());
+    totals.add(message, change);
     for (BlockId block : message.blocks()) {
       blocks.merge(block, change, SendQueues::sumUnlessZero);
       totals.blocks.merge(block, change, SendQueues::sumUnlessZero);
@@ -222,15 +223,32 @@ final class SendQueues {
   static final class Totals {
     private final Map<Lane, Integer> messages = new EnumMap<>(Lane.class);
     private final Map<Lane, Long> bytes = new EnumMap<>(Lane.class);
+    private final Map<ChannelId, Integer> channelMessages = new HashMap<>();
+    private final Map<ChannelId, Long> channelBytes = new HashMap<>();
     private final Map<BlockId, Integer> blocks = new HashMap<>();
 
-    private void add(Lane lane, int count, long weight) {
-      messages.merge(lane, count, Integer::sum);
-      bytes.merge(lane, weight, Long::sum);
+    private void add(QueuedMessage message, int change) {
+      long weight = (long) change * message.envelope().weight();
+      messages.merge(message.lane(), change, Integer::sum);
+      bytes.merge(message.lane(), weight, Long::sum);
+      if (!message.blocks().isEmpty()) {
+        ChannelId channel = message.blocks().getFirst().channel();
+        channelMessages.merge(channel, change, SendQueues::sumUnlessZero);
+        channelBytes.merge(channel, weight, Long::sum);
+        channelBytes.remove(channel, 0L);
+      }
+    }
+
+    int messages(ChannelId channel) {
+      return channelMessages.getOrDefault(channel, 0);
     }
 
     int messages(Lane lane) {
       return messages.getOrDefault(lane, 0);
+    }
+
+    long bytes(ChannelId channel) {
+      return channelBytes.getOrDefault(channel, 0L);
     }
 
     long bytes(Lane lane) {
