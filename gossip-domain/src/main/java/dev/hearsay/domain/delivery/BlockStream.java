@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The stream does not keep a position of its own. It uses the ledger height, which also advances
  * when blocks arrive from other peers.
  *
+ * <p>Blocks are requested one at a time, because the size of the next block is unknown. That costs
+ * no round trip, since the transport reads ahead by a limited number of bytes.
+ *
  * <p>Confined to one thread.
  */
 @InternalApi
@@ -53,6 +56,9 @@ public final class BlockStream {
    * block is missing.
    */
   private static final Duration MIN_CONNECTION_LIFETIME = Duration.ofSeconds(2);
+
+  /** If the ledger is more than this many blocks ahead, reconnecting is cheaper than reading on. */
+  private static final int MAX_REDUNDANT_BLOCKS = 10;
 
   private static final int MAX_DOUBLINGS = 5;
   private static final int SILENCES_PER_TIMEOUT = 3;
@@ -103,7 +109,7 @@ public final class BlockStream {
     private final Orderer orderer;
     private final long delivery;
     private final long openedNanos;
-    private final DeliveryWindow window = new DeliveryWindow();
+
     private final Progress progress = new Progress();
 
     /** The number of the next block that this orderer will send. */
@@ -116,6 +122,9 @@ public final class BlockStream {
     private @Nullable Long busyNanos;
 
     private boolean hasOldBlocks = true;
+
+    /** Whether the orderer has been allowed to send its next block. */
+    private boolean maySend;
 
     /** The time when the last block arrived or, if none has, when the delivery started. */
     private long receivedNanos;
@@ -146,7 +155,7 @@ public final class BlockStream {
     void received(Bytes block, Now arrival, Now now) {
       next++;
       progress.complete(arrival);
-      window.received(block.length());
+      maySend = false;
       hasOldBlocks &= busyNanos == null || !arrival.hasPassed(IDLE_TIME, busyNanos);
       markBusy(arrival);
       receivedNanos = now.elapsedNanos();
@@ -276,7 +285,19 @@ public final class BlockStream {
     Source opened = new Source(orderer, delivery, first, now);
     source = opened;
     ports.client().deliver(delivery, orderer, new DeliverRequest(channel, first, Content.BLOCKS));
-    ports.client().request(delivery, opened.window.take(owner.maxFetchedBytes()));
+    requestNext(opened, 0, now);
+  }
+
+  /** Lets the orderer send one more block, unless the unstored bytes use up the owner's memory. */
+  private void requestNext(Source from, long unstoredBytes, Now now) {
+    if (!from.maySend && unstoredBytes < owner.maxFetchedBytes()) {
+      from.maySend = true;
+      from.upToDateNanos = now.elapsedNanos();
+      if (from.busyNanos != null) {
+        from.markBusy(now);
+      }
+      ports.client().request(from.delivery, 1);
+    }
   }
 
   /**
@@ -294,7 +315,7 @@ public final class BlockStream {
     if (isReached && !wereAllTried) {
       servedNanos = now.elapsedNanos();
     }
-    if (current.progress.isArriving(now)) {
+    if (current.progress.isArriving(now) || !current.maySend) {
       servedNanos = now.elapsedNanos();
       current.upToDateNanos = now.elapsedNanos();
       return;
@@ -410,6 +431,13 @@ public final class BlockStream {
     from.received(block, arrival, now);
     servedNanos = now.elapsedNanos();
     unsuccessfulSwitches = 0;
+    if (isBelow(from.next + MAX_REDUNDANT_BLOCKS, owner.height())
+        && now.hasPassed(MIN_CONNECTION_LIFETIME, from.openedNanos)) {
+      disconnect();
+      open(from.orderer, now);
+      return;
+    }
+    requestNext(from, block.length(), now);
     if (isBelow(number, owner.height())) {
       return; // Another peer delivered this block first.
     }
@@ -441,13 +469,7 @@ public final class BlockStream {
   /** Lets the orderer send more blocks, now that the blocks received so far are stored. */
   public void stored(Now now) {
     if (source != null) {
-      int more = source.window.take(owner.maxFetchedBytes());
-      if (more > 0) {
-        if (source.busyNanos != null) {
-          source.markBusy(now);
-        }
-        ports.client().request(source.delivery, more);
-      }
+      requestNext(source, 0, now);
     }
   }
 

@@ -96,30 +96,53 @@ class BlockStreamTest {
   }
 
   @Test
-  void moreSmallBlocksThanLargeOnesMayBeOnTheirWay() {
+  void smallBlocksDoNotEarnTheOrdererALargerWindow() {
     DeliveryFixture delivery = DeliveryFixture.staticLeader("one");
-    for (int i = 0; i < 100; i++) {
+    for (int i = 0; i < 300; i++) {
       delivery.receive(GOOD);
     }
-    assertThat(delivery.permitted - 100).isEqualTo(256);
 
-    delivery.permitted = 0;
-    Bytes large = Bytes.wrap(new byte[9 << 20]);
-    for (int i = 0; i < 256; i++) {
-      delivery.receive(large);
-    }
     assertThat(delivery.permitted).isEqualTo(1);
   }
 
-  @Test
-  void blocksOnTheirWayFitInTheChannelsShareOfMemory() {
+  @ParameterizedTest
+  @CsvSource({"6, 1, 1", "5, 0, 1", "0, 0, 0"})
+  void nextBlockIsRequestedOnlyWhileMemoryIsFree(long free, int whileStoring, int afterward) {
     DeliveryFixture delivery = DeliveryFixture.staticLeader("one");
-    delivery.maxFetchedBytes = 10L * GOOD.length();
-    for (int i = 0; i < 100; i++) {
-      delivery.receive(GOOD);
-    }
+    Now now = delivery.time.now();
+    delivery.maxFetchedBytes = free;
+    delivery.permitted = 0;
 
-    assertThat(delivery.permitted - 100).isEqualTo(10);
+    delivery.stream.received(delivery.last().delivery(), GOOD, now, now);
+    assertThat(delivery.permitted).isEqualTo(whileStoring);
+    delivery.stream.stored(now);
+    assertThat(delivery.permitted).isEqualTo(afterward);
+  }
+
+  @Test
+  void ordererThatMayNotSendIsNotLagging() {
+    DeliveryFixture delivery = DeliveryFixture.staticLeader("one", "two");
+    delivery.maxFetchedBytes = 0;
+    delivery.statedHeight = 100;
+    delivery.receive(GOOD);
+
+    delivery.time.advance(Duration.ofMinutes(2));
+
+    assertThat(delivery.requests).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5000, 3, 5000", "5000, 0, 1", "5, 3, 1"})
+  void streamSeeksForwardIfGossipIsFarAheadButDoesNotKeepReconnecting(
+      long height, int seconds, long first) {
+    DeliveryFixture delivery = DeliveryFixture.staticLeader("one");
+    delivery.time.advance(Duration.ofSeconds(seconds));
+    delivery.height = height;
+
+    delivery.receive(GOOD);
+
+    assertThat(delivery.last().first()).isEqualTo(first);
+    assertThat(delivery.stream.view().ends()).isEmpty();
   }
 
   @Test

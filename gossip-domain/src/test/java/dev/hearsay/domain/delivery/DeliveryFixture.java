@@ -80,6 +80,7 @@ final class DeliveryFixture implements DeliveryOwner, OrdererClient {
 
   /** The orderer that was asked last sends a block. */
   void receive(Bytes block) {
+    permitted--;
     stream.received(last().delivery(), block, time.now(), time.now());
     stream.stored(time.now());
   }
