@@ -194,6 +194,11 @@ public final class Committer implements ChannelLedger, AutoCloseable {
       return position.lastHash();
     }
 
+    @Override
+    public Optional<Bytes> read(long number) {
+      return verified.read(number);
+    }
+
     /** {@inheritDoc} Without a ledger, any gap may be skipped that has no configuration in it. */
     @Override
     public boolean maySkipTo(long number, Bytes block) {

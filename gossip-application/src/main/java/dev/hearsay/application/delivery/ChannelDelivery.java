@@ -6,8 +6,6 @@ import dev.hearsay.application.ledger.ChannelGossip;
 import dev.hearsay.application.ledger.Follower;
 import dev.hearsay.application.ledger.ReorderBuffer.Item;
 import dev.hearsay.application.loop.LoopScope;
-import dev.hearsay.application.service.ForkedBlockException;
-import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
@@ -24,12 +22,12 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererListener;
 import dev.hearsay.domain.time.Now;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -38,17 +36,19 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Feeds a {@link Follower} from the {@link BlockStream} of one channel, until the delivery is
- * stopped, the stream gives up, or the follower stops. Each block is verified, published if block
- * gossip is enabled, and committed before the stream sees its next event. Confined to the
- * follower's loop, except for {@link #view}.
+ * stopped, the stream gives up, or the follower stops. Each block is verified and committed before
+ * the stream sees its next event. If block gossip is enabled, a {@link LeaderPublisher} follows at
+ * its own pace. Confined to the follower's loop, except for {@link #view}.
  */
 @InternalApi
 public final class ChannelDelivery {
 
   private static final Logger LOG = LoggerFactory.getLogger(OrdererDelivery.class);
 
-  /** The maximum number of events to handle before making their blocks durable. */
-  private static final int MAX_GROUP = 64;
+  /** The minimum time between two forces, so that a burst of blocks shares their cost. */
+  private static final Duration FORCE_INTERVAL = Duration.ofMillis(25);
+
+  private static final Duration RESTART_DELAY = Duration.ofSeconds(5);
 
   /**
    * What the deliveries of all of a node's channels have in common.
@@ -68,21 +68,11 @@ public final class ChannelDelivery {
   private final Supplier<OrderingService> orderers;
   private final LoopScope scope;
   private final FetchedBlockVerifier verifier;
-  private final PublishThrottle throttle;
+
   private final DeliveryLog log;
 
-  /** The pending events. Their number is limited by the blocks requested from the orderer. */
-  private final Queue<Consumer<BlockStream>> events = new ArrayDeque<>();
-
-  private @Nullable BlockStream stream;
   private volatile DeliveryView view;
   private long lastDelivery;
-  private int eventsInGroup;
-
-  /** Whether an event is being handled, or its block is still on its way into the ledger. */
-  private boolean isBusy;
-
-  private boolean hasBlockInProgress;
   private boolean wasStopped;
 
   /**
@@ -99,7 +89,7 @@ public final class ChannelDelivery {
     this.scope =
         ledger.scope().child("channel '" + gossip.channel() + "': stopped fetching blocks");
     this.verifier = new FetchedBlockVerifier(gossip.channel(), source.crypto(), ledger);
-    this.throttle = new PublishThrottle(gossip, scope);
+
     this.log = new DeliveryLog(gossip.channel(), gossip.metrics());
     this.view =
         new DeliveryView(gossip.channel(), Endpoint.NONE, scope.now().wall(), 0, Map.of(), "");
@@ -108,7 +98,8 @@ public final class ChannelDelivery {
   /**
    * Starts fetching blocks.
    *
-   * @param isStatic whether to keep trying no matter how long the orderers are unreachable
+   * @param isStatic whether to keep trying no matter how long the orderers are unreachable, and
+   *     whatever fails
    * @param onEnd called once if the delivery ends without a call to {@link #stop}
    */
   public void start(boolean isStatic, Runnable onEnd) {
@@ -117,26 +108,29 @@ public final class ChannelDelivery {
         onEnd.run();
       }
     });
-    scope.run(() -> {
-      OrdererClient client = source.clients().get();
-      scope.onClose(client::close);
-      client.start(new Events());
-      DeliveryPorts ports =
-          new DeliveryPorts(
-              client,
-              () -> ++lastDelivery,
-              scope.<DeliveryTimer>timers(timer -> enqueue(to -> to.wake(timer, scope.now()))),
-              scope.randomness());
-      BlockStream started =
-          new BlockStream(
-              gossip.channel(), source.settings(), isStatic, new Owner(), ports, scope.now());
-      stream = started;
-      scope.onClose(() -> {
-        started.stop();
-        log.report(started.view());
-        ledger.force();
-      });
-    });
+    attempt(isStatic);
+  }
+
+  private void attempt(boolean isStatic) {
+    LoopScope own =
+        scope.child((failed, exception) -> {
+          LOG.error("channel '{}': fetching blocks failed", gossip.channel(), exception);
+          if (isStatic) {
+            scope.after(RESTART_DELAY, () -> attempt(isStatic));
+            failed.close();
+            view =
+                new DeliveryView(
+                    view.channel(),
+                    Endpoint.NONE,
+                    view.lastBlock(),
+                    view.blocks(),
+                    view.ends(),
+                    exception.toString());
+          } else {
+            scope.close();
+          }
+        });
+    own.run(() -> new Attempt(own).start(isStatic));
   }
 
   /** Stops this delivery. Afterward, it adds no more blocks to the ledger. */
@@ -150,20 +144,58 @@ public final class ChannelDelivery {
     return view;
   }
 
-  // ---- Events
+  /** One stream, its client and its publisher. An unexpected exception ends all three. */
+  private final class Attempt implements OrdererListener, DeliveryOwner {
+    private final LoopScope loop;
+    private final LeaderPublisher publisher;
 
-  /** Moves the client's events to the loop. */
-  private final class Events implements OrdererListener {
+    /** The pending events. At most one of them holds a block from the current orderer. */
+    private final Queue<Consumer<BlockStream>> events = new ArrayDeque<>();
+
+    private @Nullable BlockStream stream;
+    private boolean isBusy;
+    private boolean hasNewBlock;
+    private boolean isForceDue;
+    private long nextForceNanos;
+
+    Attempt(LoopScope loop) {
+      this.loop = loop;
+      this.publisher =
+          new LeaderPublisher(ledger, gossip, loop, () -> enqueue(to -> to.stored(loop.now())));
+      this.nextForceNanos = loop.now().elapsedNanos();
+    }
+
+    void start(boolean isStatic) {
+      OrdererClient client = source.clients().get();
+      loop.onClose(client::close);
+      client.start(this);
+      DeliveryPorts ports =
+          new DeliveryPorts(
+              client,
+              () -> ++lastDelivery,
+              loop.<DeliveryTimer>timers(timer -> enqueue(to -> to.wake(timer, loop.now()))),
+              loop.randomness());
+      BlockStream started =
+          new BlockStream(gossip.channel(), source.settings(), isStatic, this, ports, loop.now());
+      stream = started;
+      loop.onClose(() -> {
+        started.stop();
+        force();
+      });
+    }
+
+    // ---- Events
+
     @Override
     public void received(long delivery, Bytes block) {
-      Now arrival = scope.now();
-      scope.execute(() -> enqueue(to -> to.received(delivery, block, arrival, scope.now())));
+      Now arrival = loop.now();
+      loop.execute(() -> enqueue(to -> to.received(delivery, block, arrival, loop.now())));
     }
 
     @Override
     public void receiving(long delivery, int bytes) {
-      scope.execute(() -> {
-        if (Objects.requireNonNull(stream).receiving(delivery, bytes, scope.now())) {
+      loop.execute(() -> {
+        if (Objects.requireNonNull(stream).receiving(delivery, bytes, loop.now())) {
           ledger.markArriving();
         }
       });
@@ -172,83 +204,61 @@ public final class ChannelDelivery {
     @Override
     public void ended(long delivery, DeliveryEnd cause, String detail) {
       LOG.debug("channel '{}': a connection to an orderer closed: {}", gossip.channel(), detail);
-      scope.execute(() -> enqueue(to -> to.ended(delivery, cause, detail, scope.now())));
+      loop.execute(() -> enqueue(to -> to.ended(delivery, cause, detail, loop.now())));
     }
-  }
 
-  private void enqueue(Consumer<BlockStream> event) {
-    events.add(event);
-    if (!isBusy) {
-      isBusy = true;
-      scope.execute(this::next);
+    @Override
+    public void ended(Orderer orderer, DeliveryEnd cause, String detail, boolean isNew) {
+      log.ended(orderer, cause, detail, isNew);
     }
-  }
 
-  /** Handles the next event. Blocks that arrive together share the cost of being made durable. */
-  private void next() {
-    if (ledger.isWaitingForNode()) {
-      // The ledger's height and the configuration that verifies its next block do not match yet.
-      ledger.then(() -> scope.execute(this::next));
-      return;
-    }
-    BlockStream current = Objects.requireNonNull(stream);
-    if (events.isEmpty() || eventsInGroup == MAX_GROUP) {
-      eventsInGroup = 0;
-      ledger.force();
-      current.stored(scope.now());
-      view = current.view();
-      log.report(view);
-    }
-    isBusy = !events.isEmpty();
-    if (isBusy && scope.isOpen()) {
-      eventsInGroup++;
-      events.remove().accept(current);
-      if (!hasBlockInProgress) {
-        scope.execute(this::next);
+    private void enqueue(Consumer<BlockStream> event) {
+      events.add(event);
+      if (!isBusy) {
+        next();
       }
     }
-  }
 
-  // ---- One block
+    /** Finishes the previous event, and handles the next one. */
+    private void next() {
+      isBusy = true;
+      if (ledger.isWaitingForNode()) {
+        // The ledger's height and the configuration that verifies its next block do not match yet.
+        ledger.then(() -> loop.execute(this::next));
+        return;
+      }
+      BlockStream current = Objects.requireNonNull(stream);
+      if (hasNewBlock) {
+        hasNewBlock = false;
+        current.leaveIfRemoved(loop.now());
+      }
+      current.stored(loop.now());
+      isBusy = !events.isEmpty() && loop.isOpen();
+      if (isBusy) {
+        events.remove().accept(current);
+        loop.execute(this::next);
+        forceSoon();
+      }
+    }
 
-  private void publish(long number, Bytes block) {
-    scope.when(
-        gossip.publish(number, block),
-        published -> commit(number, block),
-        failure -> {
-          switch (failure) {
-            // The organization is not a member at this height, but a later block may add it.
-            case UnknownChannelException outside -> {}
-            // The node has seen another block with this number, which the ledger has not taken.
-            case ForkedBlockException fork -> warnUnpublished(number, fork);
-            case RejectedExecutionException busy -> warnUnpublished(number, busy);
-            default -> throw failure;
-          }
-          commit(number, block);
-        });
-  }
+    private void forceSoon() {
+      if (!isForceDue) {
+        isForceDue = true;
+        loop.after(
+            Duration.ofNanos(Math.max(0, nextForceNanos - loop.now().elapsedNanos())), this::force);
+      }
+    }
 
-  private void warnUnpublished(long number, RuntimeException reason) {
-    LOG.warn(
-        "channel '{}': block {} is stored but not published: {}",
-        gossip.channel(),
-        Long.toUnsignedString(number),
-        reason.getMessage());
-  }
+    private void force() {
+      ledger.force();
+      view = Objects.requireNonNull(stream).view();
+      log.report(view);
+      isForceDue = false;
+      nextForceNanos = loop.now().elapsedNanos() + FORCE_INTERVAL.toNanos();
+    }
 
-  private void commit(long number, Bytes block) {
-    ledger.add(new Item(number, block));
-    ledger.then(() -> scope.execute(this::finish));
-  }
+    // ---- The stream's view of the ledger
 
-  private void finish() {
-    hasBlockInProgress = false;
-    Objects.requireNonNull(stream).leaveIfRemoved(scope.now());
-    next();
-  }
-
-  /** The stream's view of the ledger. */
-  private final class Owner implements DeliveryOwner {
     @Override
     public long height() {
       return ledger.height();
@@ -263,7 +273,7 @@ public final class ChannelDelivery {
 
     @Override
     public long maxFetchedBytes() {
-      return gossip.fetchShareBytes();
+      return publisher.makeRoom();
     }
 
     @Override
@@ -274,12 +284,15 @@ public final class ChannelDelivery {
     @Override
     public Optional<String> add(long number, Bytes block, boolean isOld) {
       Optional<String> problem = verifier.problemWith(number, block);
-      hasBlockInProgress = problem.isEmpty();
-      if (hasBlockInProgress && source.gossipsBlocks()) {
-        // Other peers can read the blocks added so far while this node waits for them.
-        throttle.whenReady(number, isOld, ledger::force, () -> publish(number, block));
-      } else if (hasBlockInProgress) {
-        commit(number, block);
+      hasNewBlock = problem.isEmpty();
+      if (hasNewBlock) {
+        try {
+          if (source.gossipsBlocks()) {
+            publisher.add(number, block, isOld);
+          }
+        } finally {
+          ledger.add(new Item(number, block));
+        }
       }
       return problem;
     }
@@ -287,11 +300,6 @@ public final class ChannelDelivery {
     @Override
     public boolean isHeaderOfNext(long number, Bytes header) {
       return verifier.isHeaderOfNext(number, header);
-    }
-
-    @Override
-    public void ended(Orderer orderer, DeliveryEnd cause, String detail, boolean isNew) {
-      log.ended(orderer, cause, detail, isNew);
     }
 
     @Override

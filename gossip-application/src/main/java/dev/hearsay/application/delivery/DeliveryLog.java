@@ -34,7 +34,7 @@ final class DeliveryLog {
   void report(DeliveryView view) {
     Endpoint connected = view.isConnected() ? view.orderer() : Endpoint.NONE;
     metrics.fetching(channel, connected, view.lastBlock());
-    if (view.blocks() != blocks && !view.orderer().equals(sender)) {
+    if (view.isConnected() && view.blocks() > blocks && !view.orderer().equals(sender)) {
       LOG.info("channel '{}': orderer {} is sending blocks", channel, view.orderer());
       sender = view.orderer();
     }

@@ -38,6 +38,7 @@ final class PublishThrottle {
 
   private final ChannelGossip gossip;
   private final EventLoop loop;
+  private final Runnable onReady;
 
   /** The peers that the leader waits for while it catches up. */
   private final Map<PkiId, PeerProgress> peers = new LinkedHashMap<>();
@@ -45,24 +46,31 @@ final class PublishThrottle {
   private boolean begun;
 
   /** The block that is waiting for the peers, if any. */
-  private @Nullable Wait waiting;
+  private @Nullable Long waiting;
 
   private long lastTimer;
 
-  private record Wait(long number, Runnable action) {}
-
-  PublishThrottle(ChannelGossip gossip, EventLoop loop) {
+  /**
+   * Creates a throttle that tracks no peers yet.
+   *
+   * @param onReady called when the peers are ready for a block that was not admitted
+   */
+  PublishThrottle(ChannelGossip gossip, EventLoop loop, Runnable onReady) {
+    this.onReady = onReady;
     this.gossip = gossip;
     this.loop = loop;
   }
 
   /**
-   * Runs an action once the peers are ready to accept a block. Only one block may wait at a time.
+   * Returns whether the peers are ready to accept a block. If they are not, starts to wait for
+   * them.
    *
    * @param isOld whether the orderer already had later blocks when it sent this one
-   * @param beforeWaiting an action that runs first, and only if a wait is necessary
    */
-  void whenReady(long number, boolean isOld, Runnable beforeWaiting, Runnable action) {
+  boolean admits(long number, boolean isOld) {
+    if (waiting != null) {
+      return false;
+    }
     if (!isOld) {
       readAdvertisedHeights();
     }
@@ -74,12 +82,10 @@ final class PublishThrottle {
       begin(number);
     }
     if (isAnySlow(number)) {
-      beforeWaiting.run();
-      waiting = new Wait(number, action);
-      check();
-    } else {
-      action.run();
+      waiting = number;
+      loop.execute(this::check);
     }
+    return waiting == null;
   }
 
   private void begin(long number) {
@@ -93,19 +99,19 @@ final class PublishThrottle {
   }
 
   private void check() {
-    Wait current = waiting;
+    Long current = waiting;
     if (current == null) {
       return;
     }
     long timer = ++lastTimer;
     readAdvertisedHeights();
-    if (!isAnySlow(current.number())) {
+    if (!isAnySlow(current)) {
       waiting = null;
-      current.action().run();
+      onReady.run();
       return;
     }
     loop.after(
-        askSlowPeers(current.number()),
+        askSlowPeers(current),
         () -> {
           if (timer == lastTimer) {
             check();

@@ -56,8 +56,12 @@ public interface ChannelGossip {
   /** Reports the ledger's height and the hash of its last block. */
   CompletionStage<Void> updateHeight(long height, Bytes lastHash);
 
-  /** Reports a new height like {@link #updateHeight}, but more cheaply. */
-  void ledgerGrew(long height, Bytes lastHash);
+  /**
+   * Reports a new height like {@link #updateHeight}, but more cheaply.
+   *
+   * @param advertised the height to tell other peers, which may be lower
+   */
+  void ledgerGrew(long height, Bytes lastHash, long advertised);
 
   /** Publishes a block to the local organization. Thread-safe. */
   CompletionStage<Void> publish(long number, Bytes block);

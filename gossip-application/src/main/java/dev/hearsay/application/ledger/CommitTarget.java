@@ -4,11 +4,12 @@ package dev.hearsay.application.ledger;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.BlockReader;
 import java.util.concurrent.CompletionStage;
 
 /** The ledger to which a {@link Follower} passes a channel's blocks. Numbers are unsigned. */
 @InternalApi
-public interface CommitTarget {
+public interface CommitTarget extends BlockReader {
 
   /** Returns the number of the next block. */
   long height();

@@ -10,6 +10,7 @@ import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Rejection;
@@ -73,6 +74,7 @@ public final class Follower {
   private boolean isWaitingForNode;
   private boolean nodeLacksHeight;
   private boolean isArriving;
+  private long maxAdvertised = BlockNumbers.HIGHEST;
 
   /**
    * Creates a follower that does nothing until {@link #start} is called.
@@ -113,6 +115,18 @@ public final class Follower {
     boolean wasArriving = isArriving;
     isArriving = false;
     return wasArriving;
+  }
+
+  /**
+   * Limits the height that other peers are told, so that they do not fetch blocks that this node is
+   * about to push.
+   */
+  public void advertiseAtMost(long limit) {
+    boolean hasRisen = isBelow(maxAdvertised, BlockNumbers.lower(limit, height()));
+    maxAdvertised = limit;
+    if (hasRisen && whenDurable.isEmpty() && scope.isOpen()) {
+      reportHeight();
+    }
   }
 
   // ---- Steps
@@ -298,9 +312,13 @@ public final class Follower {
     }
     if (hasGrown || nodeLacksHeight) {
       nodeLacksHeight = false;
-      gossip.ledgerGrew(height(), lastHash());
+      reportHeight();
     }
     gossip.metrics().on(new GossipEvent.BlocksWaiting(gossip.channel(), buffer.size()));
+  }
+
+  private void reportHeight() {
+    gossip.ledgerGrew(height(), lastHash(), BlockNumbers.lower(height(), maxAdvertised));
   }
 
   private void reportRejection(String reason) {
@@ -391,6 +409,11 @@ public final class Follower {
   /** Returns the number of the next block, unsigned. */
   public long height() {
     return ledger.height();
+  }
+
+  /** Returns an appended block, or empty if the ledger does not keep it. */
+  public Optional<Bytes> read(long number) {
+    return ledger.read(number);
   }
 
   /** Returns the hash of the last block, or empty if it is unknown. */

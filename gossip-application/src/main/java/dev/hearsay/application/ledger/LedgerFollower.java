@@ -212,6 +212,11 @@ public final class LedgerFollower implements AutoCloseable {
     }
 
     @Override
+    public Optional<Bytes> read(long number) {
+      return sink.read(number);
+    }
+
+    @Override
     public boolean maySkipTo(long number, Bytes block) {
       return true;
     }

@@ -5,6 +5,7 @@ package dev.hearsay.application.ledger;
 import dev.hearsay.application.ledger.ReorderBuffer.Item;
 import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.application.node.ChannelMessage;
+import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.service.BlockDelivery;
 import dev.hearsay.application.service.BlockNews;
@@ -12,6 +13,7 @@ import dev.hearsay.application.service.ChainNews;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.service.MessageFilter;
+import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.application.service.Subscription;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -72,8 +74,12 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
   }
 
   @Override
-  public void ledgerGrew(long height, Bytes lastHash) {
-    service.ledgerGrew(height, lastHash, channel);
+  public void ledgerGrew(long height, Bytes lastHash, long advertised) {
+    if (service instanceof RunningNode node) {
+      node.ledgerGrew(new Input.Command.UpdateLedgerHeight(channel, height, lastHash, advertised));
+    } else {
+      service.ledgerGrew(height, lastHash, channel);
+    }
   }
 
   @Override

@@ -59,9 +59,9 @@ final class CommandHandler {
       }
       case Command.JoinChannel(var config) -> join(ticket, config);
       case Command.LeaveChannel(var channel) -> trust.leave(ticket, channel);
-      case Command.UpdateLedgerHeight(var channel, long height, var lastHash) ->
+      case Command.UpdateLedgerHeight(var channel, long height, var lastHash, long advertised) ->
           doneIf(
-              components.channels.updateLedgerHeight(channel, height, lastHash, now),
+              components.channels.updateLedgerHeight(channel, height, lastHash, advertised, now),
               ticket,
               channel);
       case Command.UpdateChaincodes(var channel, var chaincodes) ->

@@ -203,8 +203,15 @@ public sealed interface Input {
      * unsigned.
      *
      * @param lastHash the hash of the ledger's last block, or empty if unknown
+     * @param advertised the height to publish in the StateInfo
      */
-    record UpdateLedgerHeight(ChannelId channel, long height, Bytes lastHash) implements Command {
+    record UpdateLedgerHeight(ChannelId channel, long height, Bytes lastHash, long advertised)
+        implements Command {
+      /** Creates the command for a node that advertises its whole ledger. */
+      public UpdateLedgerHeight(ChannelId channel, long height, Bytes lastHash) {
+        this(channel, height, lastHash, height);
+      }
+
       /** Creates the command for a ledger whose last block hash is unknown. */
       public UpdateLedgerHeight(ChannelId channel, long height) {
         this(channel, height, Bytes.EMPTY);

@@ -14,6 +14,7 @@ import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.node.NodeView;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -260,8 +261,13 @@ public final class RunningNode extends NodeApi implements GossipService {
 
   @Override
   public void ledgerGrew(long height, Bytes lastHash, ChannelId channel) {
-    queue.putLazily(
-        new Input.Commanded(0, new Command.UpdateLedgerHeight(channel, height, lastHash)));
+    ledgerGrew(new Command.UpdateLedgerHeight(channel, height, lastHash));
+  }
+
+  /** Reports a new height, which may differ from the height that the node advertises. */
+  @InternalApi
+  public void ledgerGrew(Command.UpdateLedgerHeight update) {
+    queue.putLazily(new Input.Commanded(0, update));
   }
 
   // ---- Stopping

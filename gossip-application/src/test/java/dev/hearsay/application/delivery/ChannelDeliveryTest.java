@@ -4,20 +4,27 @@ package dev.hearsay.application.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.commit.ChannelLifecycle;
+import dev.hearsay.application.commit.CommitListener;
+import dev.hearsay.application.commit.LedgerStore;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.application.testing.Chain;
 import dev.hearsay.application.testing.ChannelFixture;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content.LeadershipMessage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ChannelDeliveryTest extends ChannelFixture {
   private static final Chain CHAIN = Chain.of("CC" + ".".repeat(30));
@@ -29,7 +36,7 @@ class ChannelDeliveryTest extends ChannelFixture {
 
   private void sendThrough(long last) {
     LongStream.rangeClosed(1, last).mapToObj(CHAIN::block).forEach(orderer::send);
-    loop.advance(0);
+    loop.advance(1);
   }
 
   @Test
@@ -73,18 +80,20 @@ class ChannelDeliveryTest extends ChannelFixture {
 
   @ParameterizedTest
   @CsvSource({"20, 2", "1, 12"})
-  void leaderWaitsForASlowPeerUntilThePeerCatchesUpOrStalls(long peerHeight, long seconds) {
+  void publishingWaitsForASlowPeerUntilThePeerCatchesUpOrStalls(long peerHeight, long seconds) {
     gossip.peer("slow", 0, 1, CHAIN::block);
     start(Leadership.STATIC);
     sendThrough(25);
     loop.advance(1);
     assertThat(gossip.published).hasSize(20);
-    assertThat(gossip.reportedHeight).isEqualTo(21);
+    assertThat(gossip.reportedHeight).isEqualTo(26);
+    assertThat(gossip.offeredHeight).isEqualTo(21);
 
     gossip.peer("slow", 0, peerHeight, CHAIN::block);
     loop.advance(seconds);
 
     assertThat(gossip.published).hasSize(25);
+    assertThat(gossip.offeredHeight).isEqualTo(26);
   }
 
   @ParameterizedTest
@@ -115,6 +124,84 @@ class ChannelDeliveryTest extends ChannelFixture {
 
     assertThat(orderer.isOpen).isFalse();
     assertThat(ledger.height()).isEqualTo(1);
+  }
+
+  @Test
+  void deposedLeaderHasStoredWhatItPublishedAndOffersTheRest() {
+    gossip.peer("first", 0, 1, CHAIN::block);
+    gossip.network = new CompletableFuture<>();
+    start(Leadership.ELECTED);
+    loop.advance(6);
+    sendThrough(30);
+
+    gossip.candidate.accept(
+        new LeadershipMessage(new PkiId(Bytes.utf8("first")), new PeerTime(1, 1), true));
+
+    assertThat(gossip.published).hasSizeBetween(1, 29);
+    assertThat(ledger.height()).isEqualTo(31);
+    assertThat(gossip.offeredHeight).isEqualTo(31);
+  }
+
+  /** Sends as many of the 30 blocks as the node allows. */
+  private void sendPermitted(ChannelLifecycle channel) {
+    for (long next = channel.committer().height();
+        next <= Math.min(30, orderer.permitted);
+        next++) {
+      orderer.send(CHAIN.block(next));
+      loop.advance(0);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void congestedNetworkDelaysFetchingOnlyWithoutALedgerAndLosesNoBlock(boolean hasLedger) {
+    store = hasLedger ? store : LedgerStore.none();
+    gossip.maxFetchedBytes = 3L * CHAIN.block(2).length();
+    gossip.network = new CompletableFuture<>();
+    ChannelLifecycle channel = start(Leadership.STATIC);
+    sendPermitted(channel);
+    assertThat(channel.committer().height() == 31).isEqualTo(hasLedger);
+
+    gossip.network.complete(null);
+    loop.advance(0);
+    sendPermitted(channel);
+
+    assertThat(gossip.published).isEqualTo(LongStream.rangeClosed(1, 30).boxed().toList());
+  }
+
+  @Test
+  void consumerDoesNotDelayThePublicationOfItsBlock() {
+    List<Boolean> wasPublished = new ArrayList<>();
+    listeners.add(
+        new CommitListener() {
+          @Override
+          public void committing(ChannelId channel, long number, Bytes block) {
+            wasPublished.add(gossip.published.contains(number));
+          }
+        });
+    start(Leadership.STATIC);
+
+    sendThrough(30);
+
+    assertThat(wasPublished).hasSize(30).containsOnly(true);
+  }
+
+  @Test
+  void staticLeaderStartsOverAfterAnUnexpectedException() {
+    ChannelLifecycle channel = start(Leadership.STATIC);
+    orderer.failure = new IllegalStateException("planted");
+    sendThrough(1);
+    assertThat(channel.delivery().orElseThrow().problem()).contains("planted");
+    loop.advance(20);
+
+    orderer.failure = null;
+    loop.advance(20);
+    long next = orderer.requests.getLast();
+    orderer.send(CHAIN.block(next));
+    loop.advance(1);
+
+    assertThat(ledger.height()).isEqualTo(next + 1);
+    assertThat(channel.delivery().orElseThrow().isConnected()).isTrue();
   }
 
   @Test

@@ -56,6 +56,11 @@ public final class FakeGossip implements ChannelGossip {
   /** The live members that are not in the channel. */
   public final List<String> outsiders = new ArrayList<>();
 
+  /** Completes when the network is ready for more blocks. */
+  public CompletableFuture<Void> network = CompletableFuture.completedFuture(null);
+
+  public long maxFetchedBytes = Long.MAX_VALUE;
+  public long offeredHeight;
   public boolean isSilent;
   public long reportedHeight;
   public @Nullable RuntimeException joinFailure;
@@ -176,12 +181,17 @@ public final class FakeGossip implements ChannelGossip {
 
   @Override
   public CompletionStage<Void> publish(long number, Bytes block) {
-    return unless(publishFailure, () -> published.add(number));
+    return unless(publishFailure, () -> published.add(number)).thenCompose(sent -> network);
+  }
+
+  @Override
+  public long maxFetchedBytes() {
+    return maxFetchedBytes;
   }
 
   @Override
   public CompletionStage<Void> updateHeight(long height, Bytes lastHash) {
-    return unless(null, () -> ledgerGrew(height, lastHash));
+    return unless(null, () -> ledgerGrew(height, lastHash, height));
   }
 
   private static CompletionStage<Void> unless(@Nullable RuntimeException failure, Runnable action) {
@@ -191,8 +201,9 @@ public final class FakeGossip implements ChannelGossip {
   }
 
   @Override
-  public void ledgerGrew(long height, Bytes lastHash) {
+  public void ledgerGrew(long height, Bytes lastHash, long advertised) {
     reportedHeight = height;
+    offeredHeight = advertised;
   }
 
   @Override

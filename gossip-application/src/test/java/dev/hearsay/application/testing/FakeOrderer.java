@@ -22,6 +22,10 @@ public final class FakeOrderer implements OrdererClient {
   public @Nullable Bytes answer;
 
   public boolean isUnreachable;
+  public @Nullable RuntimeException failure;
+
+  /** The total number of blocks that the node has allowed. */
+  public long permitted;
 
   private @Nullable OrdererListener listener;
   private long current;
@@ -59,7 +63,12 @@ public final class FakeOrderer implements OrdererClient {
   }
 
   @Override
-  public void request(long delivery, int blocks) {}
+  public void request(long delivery, int blocks) {
+    if (failure != null) {
+      throw failure;
+    }
+    permitted += blocks;
+  }
 
   @Override
   public void cancel(long delivery) {}

@@ -90,6 +90,9 @@ public final class ChannelBlocks {
   private long pushedBlocks;
   private long deliveredBlocks;
 
+  /** The number after the highest block that was delivered or published. */
+  private long seenHeight;
+
   /** The time when the highest delivered block arrived. */
   private long highestNanos;
 
@@ -231,11 +234,16 @@ public final class ChannelBlocks {
       return problem;
     }
     parts.offer(message, number, PkiId.NONE, peers.inTree().size(), now);
+    // A leader's ledger may have a block before the leader publishes it.
+    boolean isNew = !delivered.isPast(number) || !isBelow(number, seenHeight);
     if (delivered.isPast(number)) {
       chain.remember(number, link);
       store.add(number, message.envelope(), now);
     } else {
       take(number, message.envelope(), link, now);
+    }
+    if (isNew) {
+      seenHeight = BlockNumbers.higher(seenHeight, number + 1);
       reports.delivered(number, payload.block(), BlockRoute.PUBLISHED, PkiId.NONE, Duration.ZERO);
       lazyPush.held(number, BlockRoute.PUBLISHED, now);
       lazyPush.advertise(now);
@@ -422,6 +430,7 @@ public final class ChannelBlocks {
   private void deliver(VerifiedBlock block, Copy copy, Duration sinceArrival, Now now) {
     long number = block.number();
     take(number, block.message().envelope(), block.link(), now);
+    seenHeight = BlockNumbers.higher(seenHeight, number + 1);
     reports.delivered(number, block.block(), copy.route(), copy.from(), sinceArrival);
     if (copy.route() == BlockRoute.PUSHED) {
       pushedBlocks++;

@@ -182,7 +182,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
 
   /** Sets the height of the application's ledger when the hash of its last block is unknown. */
   public boolean updateLedgerHeight(ChannelId channel, long height, Now now) {
-    return updateLedgerHeight(channel, height, Bytes.EMPTY, now);
+    return updateLedgerHeight(channel, height, Bytes.EMPTY, height, now);
   }
 
   /**
@@ -190,11 +190,13 @@ public final class ChannelState implements ChannelAudience.Lookup {
    *
    * @param lastHash the hash of the last block in the ledger, which the next block must contain, or
    *     empty if it is unknown
+   * @param advertised the height to publish in the StateInfo
    * @return false if this node has not joined the channel or has left it
    */
-  public boolean updateLedgerHeight(ChannelId channel, long height, Bytes lastHash, Now now) {
+  public boolean updateLedgerHeight(
+      ChannelId channel, long height, Bytes lastHash, long advertised, Now now) {
     Optional<GossipChannel> joined = joined(channel);
-    joined.ifPresent(found -> found.ledgerHeight(height, lastHash, now));
+    joined.ifPresent(found -> found.ledgerHeight(height, lastHash, advertised, now));
     return joined.isPresent();
   }
 

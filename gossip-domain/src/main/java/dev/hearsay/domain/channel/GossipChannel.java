@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.channel;
 
+import static dev.hearsay.domain.id.BlockNumbers.higher;
+
 import dev.hearsay.domain.block.BlockMemory;
 import dev.hearsay.domain.block.ChannelBlocks;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -177,13 +179,14 @@ final class GossipChannel implements ChannelAudience {
 
   // ---- commands
 
-  void ledgerHeight(long height, Bytes lastHash, Now now) {
+  void ledgerHeight(long height, Bytes lastHash, long advertised, Now now) {
     blocks.ledgerHeight(height, lastHash, now);
-    if (own.ledgerHeight(height, now)) {
+    if (own.ledgerHeight(advertised, now)) {
       publisher.onOwnHeight(now);
     }
     if (height != reportedHeight) {
       reportedHeight = height;
+      changes++;
       metrics.on(new GossipEvent.LedgerHeight(id(), height));
     }
   }
@@ -431,7 +434,7 @@ final class GossipChannel implements ChannelAudience {
           new ChannelView(
               config,
               hasLeft(),
-              own.ledgerHeight(),
+              higher(1, reportedHeight),
               blocks.status().provenHeight(),
               blocks.status().pushed(),
               own.latest().orElse(null),

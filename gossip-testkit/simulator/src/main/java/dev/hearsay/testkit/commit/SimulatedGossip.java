@@ -140,8 +140,8 @@ public class SimulatedGossip implements ChannelGossip {
   }
 
   @Override
-  public void ledgerGrew(long height, Bytes lastHash) {
-    var ignored = updateHeight(height, lastHash);
+  public void ledgerGrew(long height, Bytes lastHash, long advertised) {
+    send(new Command.UpdateLedgerHeight(channel, height, lastHash, advertised));
   }
 
   @Override

@@ -128,11 +128,10 @@ class OrdererDeliveryTest {
 
     try (OrdererDelivery delivery = delivery(alice, true)) {
       delivery.start(ledger, () -> configured);
-      awaitUntil(() -> ledger.height() == 301);
+      awaitUntil(() -> strict.height() > 280 || strict.refused() > 0);
     }
 
     assertThat(strict.refused()).isZero();
-    assertThat(strict.height()).isGreaterThan(280);
   }
 
   @Test

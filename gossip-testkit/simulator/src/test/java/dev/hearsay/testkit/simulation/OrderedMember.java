@@ -123,6 +123,11 @@ final class OrderedMember implements CommitTarget, SimulationListener {
   }
 
   @Override
+  public Optional<Bytes> read(long number) {
+    return Optional.empty();
+  }
+
+  @Override
   public boolean maySkipTo(long number, Bytes block) {
     return false;
   }
