@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
+import dev.hearsay.domain.block.BlockMemory;
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.block.LookAhead;
 import dev.hearsay.domain.block.StateTransferResponder;
@@ -101,7 +102,7 @@ final class NodeComponents {
             Offload.mapping(environment.offload(), Input.MessageVerified::new),
             ports.metrics(),
             settings.trust().checks().newLimiter(),
-            settings.channels().blocks().checks().maxBytes());
+            BlockMemory.forMessageChecks(settings.channels().blocks().checks()));
     signatures =
         new SigningQueue(signer, Offload.mapping(environment.offload(), Input.MessageSigned::new));
     connections =
@@ -162,7 +163,7 @@ final class NodeComponents {
             Offload.mapping(environment.offload(), Input.BlockVerified::new),
             ports.metrics(),
             settings.trust().checks().newLimiter(),
-            2 * settings.channels().blocks().checks().maxBytes());
+            BlockMemory.forBlockChecks(settings.channels().blocks().checks()));
     transferResponder =
         new StateTransferResponder(
             services,

@@ -89,7 +89,7 @@ final class Subscribers {
 
   /**
    * Limits the total size of all subscribers' unread blocks. Their other verified messages are
-   * limited to half of that size.
+   * limited to one eighth of that size.
    */
   void limit(long totalBytes, Now now) {
     maxTotalBytes = totalBytes;
@@ -279,7 +279,7 @@ final class Subscribers {
 
   private boolean addUnread(Subscriber subscriber, Load more, Content content) {
     Load total = subscriber.others.plus(more);
-    long free = Math.max(0, maxTotalBytes / 2 - totalHeld(each -> each.others));
+    long free = Math.max(0, maxTotalBytes / 8 - totalHeld(each -> each.others));
     if (total.isWithin(settings.unreadMessages()) && held(total) <= free) {
       subscriber.others = total;
       return true;

@@ -3,6 +3,7 @@ package dev.hearsay.application.privatedata;
 
 import dev.hearsay.application.privatedata.WaitingBlocks.WaitingBlock;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.Subscription;
@@ -63,9 +64,6 @@ public final class PrivateDataHandler implements AutoCloseable {
    */
   private static final int MAX_WAITING_KIB = 32 << 10;
 
-  /** With a small heap, the backlog is limited to the heap size divided by this value. */
-  private static final int HEAP_SHARE = 16;
-
   /**
    * The memory overhead of the thread that handles a message. It is counted in addition to the
    * message's content.
@@ -92,7 +90,7 @@ public final class PrivateDataHandler implements AutoCloseable {
   private final Subscription<IncomingMessage> pushes;
   private final Subscription<IncomingMessage> requests;
   private final int maxWaitingKib =
-      (int) Math.min(MAX_WAITING_KIB, (Runtime.getRuntime().maxMemory() / HEAP_SHARE) >> 10);
+      (int) Math.min(MAX_WAITING_KIB, HeapLimits.ofThisProcess().privateData() >> 10);
   private final Semaphore free = new Semaphore(maxWaitingKib);
 
   /** The blocks that the store has not processed yet. */

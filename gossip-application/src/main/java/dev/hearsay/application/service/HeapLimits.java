@@ -15,8 +15,8 @@ import dev.hearsay.domain.identity.IdentitySettings;
 /**
  * Divides the heap among a node's buffers (ADR 36), so that a node in a small container buffers
  * less instead of running out of memory. The protocol logic receives the limits as settings and
- * commands, and never reads the heap size itself. The default settings are not lowered on heaps of
- * 1 GiB or more.
+ * commands, and never reads the heap size itself. Together, the buffers get less than three
+ * quarters of the heap, which leaves one quarter for the channels.
  *
  * @param heapBytes the maximum size of the heap
  */
@@ -43,12 +43,17 @@ public record HeapLimits(long heapBytes) {
 
   /** Returns the maximum total size of the unread blocks in all subscriptions. */
   long unreadBlocks() {
-    return heapBytes / 8;
+    return heapBytes / 16;
   }
 
   /** Returns the maximum total size of the fetched blocks that are waiting to be stored. */
   public long fetchedBlocks() {
-    return heapBytes / 16;
+    return heapBytes / 128;
+  }
+
+  /** Returns the maximum size of each of the two queues in front of the private data store. */
+  public long privateData() {
+    return heapBytes / 64;
   }
 
   /**
@@ -88,11 +93,13 @@ public record HeapLimits(long heapBytes) {
                 .links()
                 .with(links -> {
                   links.largeMessageBytes = atMost(64, links.largeMessageBytes);
-                  links.readAheadBytes = atMost(16, links.readAheadBytes);
+                  links.readAheadBytes = atMost(128, links.readAheadBytes);
                 }))
         .withLanes(
             new ConnectionSettings.Lanes(
-                lanes.messages(), atMost(128, lanes.lightBytes()), atMost(32, lanes.blockBytes())));
+                lanes.messages(),
+                atMost(128, lanes.lightBytes()),
+                atMost(128, lanes.blockBytes())));
   }
 
   /** Caps the stored identities and identity messages, but leaves room for one of each. */
@@ -104,12 +111,12 @@ public record HeapLimits(long heapBytes) {
             identities.usageThreshold(),
             identities.maxIdentities(),
             identities.maxIdentityBytes(),
-            Math.max(identities.maxIdentityBytes(), atMost(16, identities.maxTotalBytes()))),
+            Math.max(identities.maxIdentityBytes(), atMost(64, identities.maxTotalBytes()))),
         new CertStoreSettings(
             pull.pull(),
             pull.maxItems(),
             pull.maxItemBytes(),
-            Math.max(pull.maxItemBytes(), atMost(16, pull.maxTotalBytes()))),
+            Math.max(pull.maxItemBytes(), atMost(64, pull.maxTotalBytes()))),
         settings.checks());
   }
 
@@ -120,7 +127,7 @@ public record HeapLimits(long heapBytes) {
       limited.limits =
           settings
               .limits()
-              .with(limits -> limits.maxUnknownBytes = atMost(64, limits.maxUnknownBytes));
+              .with(limits -> limits.maxUnknownBytes = atMost(256, limits.maxUnknownBytes));
     });
   }
 
@@ -139,8 +146,8 @@ public record HeapLimits(long heapBytes) {
   /** Caps the backlogs of publishers and subscribers. */
   private ServiceSettings limited(ServiceSettings settings) {
     return settings.with(limited -> {
-      limited.unpushed = limited(32, settings.unpushed());
-      limited.unreadBlocks = limited(8, settings.unreadBlocks());
+      limited.unpushed = limited(128, settings.unpushed());
+      limited.unreadBlocks = limited(16, settings.unreadBlocks());
       limited.unreadMessages = limited(16, settings.unreadMessages());
     });
   }

@@ -4,8 +4,14 @@ package dev.hearsay.application.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.NodeSettings;
-import java.util.List;
+import dev.hearsay.domain.block.BlockMemory;
+import dev.hearsay.domain.block.BlockSettings;
+import dev.hearsay.domain.msgstore.MemoryBudget;
+import dev.hearsay.domain.parts.PartBudgets;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How settings follow the size of the heap. */
 class HeapLimitsTest {
@@ -14,28 +20,39 @@ class HeapLimitsTest {
   private static final NodeSettings DEFAULTS = NodeSettings.defaults();
 
   @Test
-  void defaultsAreKeptFromOneGibibyteOn() {
-    assertThat(new HeapLimits(1024 * MIB).applyTo(DEFAULTS)).isEqualTo(DEFAULTS);
+  void defaultsAreKeptOnALargeHeap() {
+    assertThat(new HeapLimits(8192 * MIB).applyTo(DEFAULTS)).isEqualTo(DEFAULTS);
   }
 
-  @Test
-  void whatASmallHeapHoldsBackIsAPartOfIt() {
-    HeapLimits heap = new HeapLimits(64 * MIB);
+  /** The factors are the hard limits of the buffers, as multiples of their settings. */
+  @ParameterizedTest
+  @ValueSource(longs = {64, 128, 256, 1_024, 4_096})
+  void buffersLeaveAQuarterOfTheHeapForTheChannels(long mebibytes) {
+    HeapLimits heap = new HeapLimits(mebibytes * MIB);
     NodeSettings limited = heap.applyTo(DEFAULTS);
+    BlockSettings.Checks checks = limited.channels().blocks().checks();
+    PartBudgets parts = PartBudgets.of(checks.maxBlockBytes(), checks.maxBytes());
 
-    long held =
+    long total =
         heap.storedBlocks()
-            + limited.channels().blocks().checks().maxBytes()
-            + limited.service().unreadBlocks().bytes()
-            + limited.service().unpushed().bytes()
-            + limited.connections().links().readAheadBytes();
-    assertThat(held).isLessThan(32 * MIB);
-    assertThat(
-            List.of(
-                limited.trust().identities().maxTotalBytes(),
-                limited.trust().pull().maxTotalBytes(),
-                limited.channels().limits().maxUnknownBytes()))
-        .allMatch(bytes -> bytes <= 4 * MIB);
+            + Stream.of(parts.parts(), parts.announcements(), parts.deals())
+                .distinct()
+                .mapToLong(MemoryBudget::maxBytes)
+                .sum()
+            + 2 * BlockMemory.forBlockChecks(checks)
+            + 3 * BlockMemory.forMessageChecks(checks)
+            + BlockMemory.forOffers(checks)
+            + heap.unreadBlocks() * 9 / 8
+            + 3 * heap.fetchedBlocks()
+            + heap.stateInfos()
+            + limited.channels().limits().maxUnknownBytes()
+            + limited.trust().identities().maxTotalBytes()
+            + limited.trust().pull().maxTotalBytes()
+            + 8L * limited.connections().lanes().blockBytes()
+            + limited.connections().links().readAheadBytes()
+            + 2 * heap.privateData();
+
+    assertThat(total).isLessThan(heap.heapBytes() * 3 / 4);
   }
 
   @Test

@@ -14,6 +14,7 @@ public final class BlockMemory {
   private static final int OFFER_BYTES = 1_024;
 
   private static final int MIN_OFFERS = 16;
+  private static final int MIN_MESSAGE_CHECK_BYTES = 256 * 1_024;
 
   private final MemoryBudget stored = new MemoryBudget(Long.MAX_VALUE);
   private final PartBudgets parts;
@@ -23,7 +24,22 @@ public final class BlockMemory {
   /** Creates an instance in which only the per-channel limit applies to stored blocks. */
   public BlockMemory(BlockSettings.Checks limits) {
     this.parts = PartBudgets.of(limits.maxBlockBytes(), limits.maxBytes());
-    this.offers = Math.max(limits.maxBlockBytes(), limits.maxBytes()) / OFFER_BYTES;
+    this.offers = forOffers(limits) / OFFER_BYTES;
+  }
+
+  /** Returns the bytes of blocks under verification that the peers share fairly. */
+  public static long forBlockChecks(BlockSettings.Checks limits) {
+    return Math.ceilDiv(limits.maxBytes(), 4) * 3;
+  }
+
+  /** Returns the bytes of other messages under verification that the peers share fairly. */
+  public static long forMessageChecks(BlockSettings.Checks limits) {
+    return Math.max(Math.min(limits.maxBytes(), MIN_MESSAGE_CHECK_BYTES), limits.maxBytes() / 16);
+  }
+
+  /** Returns the bytes for tracking the blocks that peers have offered. */
+  public static long forOffers(BlockSettings.Checks limits) {
+    return Math.max(limits.maxBlockBytes(), limits.maxBytes()) / 32;
   }
 
   /** Returns the budget for the blocks that the node stores for other peers. */

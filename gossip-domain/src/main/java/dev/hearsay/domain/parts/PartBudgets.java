@@ -20,16 +20,15 @@ public record PartBudgets(MemoryBudget parts, MemoryBudget announcements, Memory
   /**
    * Creates the budgets for a node. There is room for the parts of two blocks of the maximum size,
    * so a source with one such block never gives way to a source that tries to fill the budget.
-   * There is room for three deals of that size: one queued, one in flight, and one kept for
-   * repairs.
+   * Deals use the same budget, because a node rarely deals and assembles blocks of that size
+   * simultaneously. One such block can be in flight while the next one is queued behind some
+   * smaller ones.
    *
    * @param maxBufferedBytes the size of the parts that a source expects a member to buffer
    */
   public static PartBudgets of(long maxBlockBytes, long maxBufferedBytes) {
     long parts = Math.max(maxBufferedBytes, 2 * maxBlockBytes);
-    return new PartBudgets(
-        new MemoryBudget(parts),
-        new MemoryBudget(parts / 16),
-        new MemoryBudget(Math.max(4 * maxBufferedBytes, 3 * maxBlockBytes)));
+    MemoryBudget shared = new MemoryBudget(parts + parts / 6);
+    return new PartBudgets(shared, new MemoryBudget(parts / 16), shared);
   }
 }

@@ -397,7 +397,7 @@ class BlockPullTest {
     Node small =
         fixture.node(
             "small",
-            BlockFixture.settings(new BlockSettings.Checks(1_000, 1_000, 3, 20 * 1_024), 0, 100));
+            BlockFixture.settings(new BlockSettings.Checks(1_000, 1_000, 3, 640 * 1_024), 0, 100));
     small.knows(b).started();
     fixture.lost = message -> true;
     fixture.advance(INTERVAL);

@@ -115,7 +115,7 @@ final class PartBudgetsTest {
   @Test
   void busyPublisherGivesWayToAQuietOne() {
     Channel busy = channels.getFirst();
-    LongStream.rangeClosed(1, 3)
+    LongStream.rangeClosed(1, 2)
         .forEach(number -> busy.node.publish(busy.fixture.block(number, MAX_BYTES)));
 
     quiet.node.publish(quiet.fixture.block(1, MAX_BYTES));
@@ -123,7 +123,7 @@ final class PartBudgetsTest {
 
     assertThat(quiet.source.delivered).containsExactly(1L);
     assertThat(busy.node.blamed(Rejection.LANE_FULL)).hasSize(1);
-    assertThat(busy.node.parts.isSending(busy.source.self(), 2)).isTrue();
+    assertThat(busy.node.parts.isSending(busy.source.self(), 1)).isTrue();
   }
 
   @Test
@@ -136,8 +136,8 @@ final class PartBudgetsTest {
 
     assertThat(channels)
         .filteredOn(each -> each.node.parts.isSending(each.source.self(), 1))
-        .hasSize(6);
-    assertThat(channels).flatMap(each -> each.node.blamed(Rejection.LANE_FULL)).hasSize(6);
+        .hasSize(4);
+    assertThat(channels).flatMap(each -> each.node.blamed(Rejection.LANE_FULL)).hasSize(8);
   }
 
   @Test
