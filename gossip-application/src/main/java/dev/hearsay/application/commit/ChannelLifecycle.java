@@ -368,7 +368,7 @@ public final class ChannelLifecycle {
   // ---- State
 
   /**
-   * Publishes a block through the node, and then stores it.
+   * Publishes a block through the node, and stores it without waiting for any peer.
    *
    * @return a stage that fails if the block could not be published or stored
    */

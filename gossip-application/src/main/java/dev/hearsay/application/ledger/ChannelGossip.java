@@ -4,6 +4,7 @@ package dev.hearsay.application.ledger;
 
 import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.application.node.NodeView;
+import dev.hearsay.application.node.Reply;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.channel.ChannelPeer;
@@ -21,6 +22,7 @@ import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -65,6 +67,12 @@ public interface ChannelGossip {
 
   /** Publishes a block to the local organization. Thread-safe. */
   CompletionStage<Void> publish(long number, Bytes block);
+
+  /** Publishes a block, and may complete {@code accepted} before waiting for the network. */
+  default CompletionStage<Void> publish(
+      long number, Bytes block, CompletableFuture<Reply> accepted) {
+    return publish(number, block);
+  }
 
   /** Requests unverified blocks from a peer. The stage has no timeout. Thread-safe. */
   CompletionStage<List<Payload>> fetch(PeerAddress peer, RemoteStateRequest range);

@@ -7,6 +7,7 @@ import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import dev.hearsay.application.ledger.ReorderBuffer.Item;
 import dev.hearsay.application.loop.EventLoop;
 import dev.hearsay.application.loop.LoopScope;
+import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.event.GossipEvent;
@@ -221,12 +222,21 @@ public final class Follower {
     return result;
   }
 
-  /** Publishes a block through the node, and then stores it. Thread-safe. */
+  /**
+   * Publishes a block, and stores it as soon as the node has checked that it is not from a fork.
+   * Only the returned stage waits for the network. Thread-safe.
+   */
   public CompletionStage<Void> publish(long number, Bytes block) {
+    CompletableFuture<Reply> accepted = new CompletableFuture<>();
+    CompletionStage<Void> stored =
+        accepted.thenComposeAsync(
+            reply -> request(() -> store(number, block)), Thread::startVirtualThread);
     return gossip
-        .publish(number, block)
-        .thenComposeAsync(
-            published -> request(() -> store(number, block)), Thread::startVirtualThread);
+        .publish(number, block, accepted)
+        .thenCompose(sent -> {
+          accepted.complete(new Reply.Done());
+          return stored;
+        });
   }
 
   /** Adds a block that the node does not deliver, and makes it durable. */

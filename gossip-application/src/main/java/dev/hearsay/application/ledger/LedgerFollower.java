@@ -119,12 +119,12 @@ public final class LedgerFollower implements AutoCloseable {
   }
 
   /**
-   * Publishes a block through the node, and adds it to this follower once the network is ready for
-   * the next block.
+   * Publishes a block through the node, and adds it to this follower unless the node rejects it.
    *
    * @param number the block number, unsigned
-   * @return a stage that completes when the block is stored; it fails like {@link
-   *     GossipService#gossip} if the block could not be published, and like {@link #add} otherwise
+   * @return a stage that completes when the block is stored and the network is ready for the next
+   *     one; it fails like {@link GossipService#gossip} if the block could not be published, and
+   *     like {@link #add} otherwise
    */
   public CompletionStage<Void> publish(long number, Bytes block) {
     return follower.publish(number, block).thenRunAsync(() -> {}, Thread::startVirtualThread);

@@ -7,6 +7,7 @@ import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.NodeView;
+import dev.hearsay.application.node.Reply;
 import dev.hearsay.application.service.BlockDelivery;
 import dev.hearsay.application.service.BlockNews;
 import dev.hearsay.application.service.ChainNews;
@@ -21,6 +22,7 @@ import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.LeadershipMessage;
 import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
@@ -30,6 +32,7 @@ import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -85,6 +88,15 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
   @Override
   public CompletionStage<Void> publish(long number, Bytes block) {
     return service.gossipBlock(channel, number, block);
+  }
+
+  @Override
+  public CompletionStage<Void> publish(
+      long number, Bytes block, CompletableFuture<Reply> accepted) {
+    Content content = new Content.DataMessage(new Payload(number, block, List.of()));
+    return service instanceof RunningNode node
+        ? node.gossip(new GossipMessage(0, channel, Tag.CHAN_AND_ORG, content), accepted)
+        : publish(number, block);
   }
 
   @Override

@@ -9,7 +9,6 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.time.Now;
 import java.util.Collection;
 import java.util.HashSet;
@@ -83,7 +82,7 @@ final class CommandHandler {
         components.channels.listInServiceDiscovery(listed, now);
         done(ticket);
       }
-      case Command.Gossip(var message, var link) -> gossip(ticket, message, link, now);
+      case Command.Gossip gossip -> gossip(ticket, gossip, now);
       case Command.SendByCriteria criteria ->
           components.acknowledgedSends.begin(ticket, criteria, now);
       case Command.Send(var envelope, var lane, var targets) -> {
@@ -229,13 +228,15 @@ final class CommandHandler {
    * Pushes a message. If the message is a block, it is also stored so that other peers can pull it.
    * A block that does not belong to the chain is rejected.
    */
-  private void gossip(long ticket, SignedMessage message, BlockLink link, Now now) {
+  private void gossip(long ticket, Command.Gossip command, Now now) {
+    SignedMessage message = command.message();
     ChannelId channel = message.message().channel();
     if (!isJoined(channel)) {
       doneIf(false, ticket, channel);
     } else if (components.backpressure.admits(ticket)) {
       if (message.content() instanceof Content.DataMessage(Content.Payload block)) {
-        Optional<String> problem = components.channels.publishBlock(channel, message, link, now);
+        Optional<String> problem =
+            components.channels.publishBlock(channel, message, command.link(), now);
         if (problem.isPresent()) {
           components.outputs.reply(
               ticket, new Reply.ForkedBlock(channel, block.number(), problem.get()));
@@ -244,6 +245,9 @@ final class CommandHandler {
       }
       components.push.add(message, PkiId.NONE, now);
       components.backpressure.published(channel, ticket);
+      if (command.acceptedTicket() != 0) {
+        done(command.acceptedTicket());
+      }
     }
   }
 

@@ -249,8 +249,15 @@ public sealed interface Input {
      * requires a signature.
      *
      * @param link if the message is a block, its hash and the hash of the previous block, if known
+     * @param acceptedTicket a second ticket, which is answered as soon as the node has accepted the
+     *     message, or 0
      */
-    record Gossip(SignedMessage message, BlockLink link) implements Command {
+    record Gossip(SignedMessage message, BlockLink link, long acceptedTicket) implements Command {
+      /** Creates the command with a single reply. */
+      public Gossip(SignedMessage message, BlockLink link) {
+        this(message, link, 0);
+      }
+
       /**
        * Creates the command for a message that is not a block, or for a block whose hashes are
        * unknown.

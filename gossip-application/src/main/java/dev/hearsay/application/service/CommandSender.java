@@ -16,6 +16,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 
 /**
  * Sends commands from the application's threads to the node loop, and matches them with their
@@ -70,6 +71,13 @@ public final class CommandSender {
   /** Sends a command and returns a stage that completes when it has been executed. */
   CompletionStage<Void> execute(Command command) {
     return request(command).thenAccept(reply -> {});
+  }
+
+  /** Executes a command that may answer a second ticket before it completes. */
+  CompletionStage<Void> execute(LongFunction<Command> command, CompletableFuture<Reply> interim) {
+    long ticket = nextId();
+    waiting.put(ticket, interim);
+    return execute(command.apply(ticket)).whenComplete((done, failure) -> waiting.remove(ticket));
   }
 
   /** Sends a command without waiting for the reply. */

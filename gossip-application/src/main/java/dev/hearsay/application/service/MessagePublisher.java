@@ -3,6 +3,7 @@ package dev.hearsay.application.service;
 
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.NodePorts;
+import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes the application's messages. Each message is checked, encoded and signed on the caller's
@@ -49,18 +51,25 @@ final class MessagePublisher {
     this.maxInFlightBytes = Math.multiplyExact(OPEN_BYTES_FACTOR, maxUnpushedBytes);
   }
 
-  CompletionStage<Void> gossip(GossipMessage message) {
+  /**
+   * Publishes a message. If {@code accepted} is given, it completes before the backpressure
+   * applies.
+   */
+  CompletionStage<Void> gossip(GossipMessage message, @Nullable CompletableFuture<Reply> accepted) {
     requireGossiped(message);
     SignedMessage encoded = encode(message);
+    BlockLink link = linkOf(message.content());
     int bytes = encoded.envelope().weight();
     try {
       reserve(message.channel(), bytes);
     } catch (RejectedExecutionException full) {
       return CompletableFuture.failedStage(full);
     }
-    return commands
-        .execute(new Command.Gossip(encoded, linkOf(message.content())))
-        .whenComplete((done, failure) -> release(message.channel(), bytes));
+    CompletionStage<Void> sent =
+        accepted == null
+            ? commands.execute(new Command.Gossip(encoded, link))
+            : commands.execute(ticket -> new Command.Gossip(encoded, link, ticket), accepted);
+    return sent.whenComplete((done, failure) -> release(message.channel(), bytes));
   }
 
   /** A channel with little in flight is never rejected because of the backlog of other channels. */

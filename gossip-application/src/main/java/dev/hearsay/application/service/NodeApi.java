@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
@@ -234,7 +235,13 @@ abstract class NodeApi implements GossipService {
 
   @Override
   public CompletionStage<Void> gossip(GossipMessage message) {
-    return publishing.gossip(message);
+    return publishing.gossip(message, null);
+  }
+
+  /** Gossips a message, and completes {@code accepted} before waiting for the network. */
+  @InternalApi
+  public CompletionStage<Void> gossip(GossipMessage message, CompletableFuture<Reply> accepted) {
+    return publishing.gossip(message, accepted);
   }
 
   @Override

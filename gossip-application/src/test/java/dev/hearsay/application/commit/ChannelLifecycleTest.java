@@ -14,6 +14,7 @@ import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -191,5 +192,23 @@ class ChannelLifecycleTest extends ChannelFixture {
 
     assertThat(detached).isCompleted();
     assertThat(ledger.height()).isBetween(2L, 4L);
+  }
+
+  @Test
+  void publishedBlockIsStoredWhileThePublisherStillWaitsForTheNetwork() {
+    CompletableFuture<Long> stored = new CompletableFuture<>();
+    listeners.add(
+        new CommitListener() {
+          @Override
+          public void committed(BlockSummary block, Bytes hash, int bytes) {
+            stored.complete(block.number());
+          }
+        });
+    gossip.network = new CompletableFuture<>();
+
+    var published = join(CHAIN, 0).publish(1, CHAIN.block(1));
+
+    assertThat(stored).succeedsWithin(Duration.ofSeconds(50)).isEqualTo(1L);
+    assertThat(published).isNotDone();
   }
 }

@@ -6,6 +6,7 @@ import dev.hearsay.application.ledger.Follower;
 import dev.hearsay.application.ledger.ReorderBuffer;
 import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.application.node.NodeView;
+import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.channel.ChannelViews;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -182,6 +183,13 @@ public final class FakeGossip implements ChannelGossip {
   @Override
   public CompletionStage<Void> publish(long number, Bytes block) {
     return unless(publishFailure, () -> published.add(number)).thenCompose(sent -> network);
+  }
+
+  @Override
+  public CompletionStage<Void> publish(
+      long number, Bytes block, CompletableFuture<Reply> accepted) {
+    accepted.complete(new Reply.Done());
+    return publish(number, block);
   }
 
   @Override

@@ -12,12 +12,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Load;
+import dev.hearsay.application.node.Reply;
 import dev.hearsay.application.node.ServiceSettings;
 import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.application.service.Subscription;
 import dev.hearsay.application.service.SubscriptionCutOffException;
+import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Rejection;
@@ -25,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.LongStream;
@@ -144,6 +147,21 @@ class ServiceBackpressureTest {
         .isInstanceOf(RejectedExecutionException.class);
     done(alice.updateLedgerHeight(1, CHANNEL));
     assertThat(bob.peersOfChannel(CHANNEL)).hasSize(1);
+  }
+
+  @Test
+  void acceptanceIsReportedOnlyForABlockThatTheNodePublishes() {
+    RunningNode alice = nodes.start("alice");
+    CompletableFuture<Reply> rejected = new CompletableFuture<>();
+    CompletableFuture<Reply> accepted = new CompletableFuture<>();
+
+    assertThatThrownBy(() -> done(alice.gossip(nodes.block(1), rejected)))
+        .isInstanceOf(UnknownChannelException.class);
+    nodes.joinChannel();
+    done(alice.gossip(nodes.block(1), accepted));
+
+    assertThat(accepted).succeedsWithin(TIMEOUT);
+    assertThat(rejected).isNotDone();
   }
 
   @Test
