@@ -142,9 +142,7 @@ public final class LeaderElection {
     if (message.declaration() && message.time().sequence() == RESIGNATION) {
       seekSuccessor();
     } else if (message.declaration()) {
-      BlockProgress progress = peers.blocks();
-      silent.recordDeclaration(message.pkiId(), progress);
-      if (!silent.contains(message.pkiId(), progress)) {
+      if (!silent.recordDeclaration(message.pkiId(), peers.blocks())) {
         declared(precedes);
       }
     } else {
@@ -156,8 +154,7 @@ public final class LeaderElection {
     if (!leading && !yielding) {
       leaderExists = false;
       outbid = false;
-      gossip(false);
-      enter(State.PROPOSED, settings.leaderElectionDuration().dividedBy(SUCCESSION_FRACTION));
+      propose(settings.leaderElectionDuration().dividedBy(SUCCESSION_FRACTION));
     }
   }
 
@@ -216,9 +213,14 @@ public final class LeaderElection {
     if (leaderExists || yielding) {
       continueAsDecided();
     } else {
-      gossip(false);
-      enter(State.PROPOSED, settings.leaderElectionDuration());
+      propose(settings.leaderElectionDuration());
     }
+  }
+
+  private void propose(Duration wait) {
+    silent.onProposal();
+    gossip(false);
+    enter(State.PROPOSED, wait);
   }
 
   private void conclude() {
@@ -245,6 +247,7 @@ public final class LeaderElection {
   private void follow() {
     outbid = false;
     leaderExists = false;
+    silent.onWaitStarted();
     enter(State.FOLLOWER, settings.leaderAliveThreshold());
   }
 

@@ -5,7 +5,9 @@ import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
 import dev.hearsay.domain.id.PkiId;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * A detector for leaders that do not forward the blocks they fetch. For example, a Fabric peer
@@ -29,24 +31,36 @@ final class SilentLeaderDetector {
    */
   private final Map<PkiId, Long> heard = new HashMap<>();
 
+  /** The leaders that have been found silent since this node last began to wait as a follower. */
+  private final Set<PkiId> ignored = new HashSet<>();
+
   private long pushed;
   private long newest;
 
-  /** Records a leadership declaration. */
-  void recordDeclaration(PkiId leader, BlockProgress now) {
+  /** Records a leadership declaration, and returns whether the leader is silent. */
+  boolean recordDeclaration(PkiId leader, BlockProgress now) {
     if (now.pushed() != pushed) {
       pushed = now.pushed();
       heard.clear();
     }
-    heard.putIfAbsent(leader, now.newest());
+    if (now.newest() - heard.computeIfAbsent(leader, first -> now.newest()) < BLOCKS) {
+      return false;
+    }
+    ignored.add(leader);
+    return true;
   }
 
   /**
-   * Returns whether too many blocks have appeared since the leader's declaration without any being
-   * pushed to this node.
+   * Records that this node proposes itself, and forgets the leaders that have stopped declaring. If
+   * such a leader returns, the blocks that appeared in its absence do not count against it.
    */
-  boolean contains(PkiId leader, BlockProgress now) {
-    return now.newest() - heard.getOrDefault(leader, now.newest()) >= BLOCKS;
+  void onProposal() {
+    heard.keySet().retainAll(ignored);
+  }
+
+  /** Records that this node, as a follower, begins to wait for a leadership declaration. */
+  void onWaitStarted() {
+    ignored.clear();
   }
 
   /**

@@ -291,6 +291,31 @@ final class LeaderElectionTest {
     assertThat(changes).containsExactly(false);
   }
 
+  @Test
+  void standInStepsDownWhenAFrozenLeaderResumes() {
+    startAndPropose();
+    declare(SMALLER);
+    time.advance(ALIVE.plus(ELECTION));
+    blocks = new BlockProgress(200, 200, 0);
+
+    declare(SMALLER);
+
+    assertThat(changes).containsExactly(true, false);
+  }
+
+  @Test
+  void successorStepsDownWhenTheLeaderThatResignedLeadsAgain() {
+    startAndPropose();
+    declare(SMALLER);
+    resign(SMALLER);
+    time.advance(ELECTION);
+    blocks = new BlockProgress(200, 200, 0);
+
+    declare(SMALLER);
+
+    assertThat(changes).containsExactly(true, false);
+  }
+
   // ---- resigning
 
   private void resign(PkiId author) {
