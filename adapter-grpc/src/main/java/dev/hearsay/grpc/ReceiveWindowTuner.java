@@ -48,8 +48,12 @@ final class ReceiveWindowTuner {
    */
   private static final long MIN_FILL_NANOS = 20_000_000;
 
-  /** The frame size for a fast connection. Frames of the default 16 KiB cost more CPU time. */
-  private static final int LARGE_FRAME_BYTES = 128 * 1024;
+  /**
+   * The frame size for a fast connection. Frames of the default 16 KiB cost more CPU time. A frame
+   * counts as progress only when it is complete, so a larger frame would make the connection look
+   * stalled if it later slows down to the minimum rate.
+   */
+  static final int LARGE_FRAME_BYTES = 64 * 1024;
 
   private final long limit;
   private final LongSupplier nanoTime;
