@@ -12,6 +12,7 @@ import dev.hearsay.domain.message.TagRules;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +79,17 @@ final class BlockFetches {
     }
     complete(nonce, response.payloads());
     return true;
+  }
+
+  /** Fails the requests to a peer whose link has closed or could not be opened. */
+  void disconnected(PkiId peer) {
+    for (Iterator<Waiting> all = waiting.values().iterator(); all.hasNext(); ) {
+      Waiting request = all.next();
+      if (request.peer().equals(peer)) {
+        all.remove();
+        outputs.reply(request.ticket(), new Reply.Disconnected(peer));
+      }
+    }
   }
 
   private void complete(long nonce, List<Content.Payload> blocks) {

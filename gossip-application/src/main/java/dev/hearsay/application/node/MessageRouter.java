@@ -132,6 +132,12 @@ final class MessageRouter implements ConnectionListener {
   }
 
   @Override
+  public void disconnected(PkiId peer, Now now) {
+    components.blockFetches.disconnected(peer);
+    components.channels.disconnected(peer, now);
+  }
+
+  @Override
   public void presumedDead(PkiId peer, Now now) {
     components.discovery.presumedDead(peer, now);
   }

@@ -61,4 +61,7 @@ public sealed interface Reply {
    * @param waiting the number of waiting publishers
    */
   record TooManyWaiting(int waiting) implements Refused {}
+
+  /** The link to the peer closed before the peer responded, or could not be opened. */
+  record Disconnected(PkiId peer) implements Refused {}
 }

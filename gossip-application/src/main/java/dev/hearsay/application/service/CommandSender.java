@@ -112,6 +112,8 @@ public final class CommandSender {
               "the configuration of channel '" + channel + "' cannot be used: " + detail);
       case Reply.ForkedBlock(var channel, long number, String detail) ->
           throw new ForkedBlockException(channel, number, detail);
+      case Reply.Disconnected(var peer) ->
+          throw new IllegalStateException("no link to peer " + peer);
       case Reply.TooManyWaiting(int waiting) ->
           throw new RejectedExecutionException(
               waiting

@@ -156,7 +156,8 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
    * Requests a range of blocks from a peer, outside of the channel's own state transfer. The node
    * does not have to be in the channel, and neither verifies nor delivers the blocks.
    *
-   * @return a stage with the blocks that the peer returned; it has no timeout, and fails with
+   * @return a stage with the blocks that the peer returned; it has no timeout, but fails with
+   *     {@link IllegalStateException} if the link to the peer closes or cannot be opened, and with
    *     {@link UnsupportedOperationException} if this implementation cannot fetch blocks
    */
   @InternalApi

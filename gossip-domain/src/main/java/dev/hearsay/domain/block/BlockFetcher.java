@@ -279,6 +279,21 @@ public final class BlockFetcher {
     }
   }
 
+  /** Asks other peers for the blocks that were expected from a peer that is no longer connected. */
+  void disconnected(PkiId peer, Now now) {
+    boolean wasExpected = requests.disconnected(peer);
+    if (wasExpected) {
+      gate.lookAhead().interrupted();
+    }
+    wasExpected |= largePushes.disconnected(peer);
+    stateTransfer.disconnected(peer, now);
+    pull.disconnected(peer, now);
+    if (wasExpected) {
+      lazyPush.disconnected(peer, now);
+      resume(now);
+    }
+  }
+
   // ---- messages
 
   /**

@@ -130,6 +130,16 @@ final class BlockRequests {
     }
   }
 
+  /** Ends the recent requests to a peer, and returns whether any of them was outstanding. */
+  boolean disconnected(PkiId peer) {
+    boolean wasWaiting = false;
+    for (Request request : recentByPeer.getOrDefault(peer, Collections.emptySet())) {
+      wasWaiting |= !request.isAnswered;
+      request.isAnswered = true;
+    }
+    return wasWaiting;
+  }
+
   /**
    * Returns whether the block was requested from the peer and has not been received from it yet.
    */

@@ -350,6 +350,14 @@ public final class ChannelBlocks {
     return messenger.isSending(peer, new BlockId(number, channel)) || parts.isSending(peer, number);
   }
 
+  /** Stops waiting for a peer whose link has closed or could not be opened. */
+  public void disconnected(PkiId peer, Now now) {
+    if (!stopped) {
+      fetcher.disconnected(peer, now);
+      parts.disconnected(peer, now);
+    }
+  }
+
   // ---- verification
 
   /**

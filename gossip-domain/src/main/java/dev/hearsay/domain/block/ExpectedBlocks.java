@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -56,7 +57,7 @@ final class ExpectedBlocks {
     /** The peers that advertised the block and have not been asked for it yet. */
     private final Set<PkiId> owners = new LinkedHashSet<>();
 
-    private final Set<PkiId> asked = new LinkedHashSet<>();
+    private final SequencedSet<PkiId> asked = new LinkedHashSet<>();
 
     /** Whether the block is known to exist, in which case any peer may have it. */
     private boolean proven;
@@ -182,6 +183,13 @@ final class ExpectedBlocks {
       block.owners.remove(from);
       wait(block, Duration.ZERO, now);
     }
+  }
+
+  /** Makes the blocks due that were last requested from a disconnected peer. */
+  void disconnected(PkiId peer, Now now) {
+    byNumber.values().stream()
+        .filter(block -> !block.asked.isEmpty() && block.asked.getLast().equals(peer))
+        .forEach(block -> wait(block, Duration.ZERO, now));
   }
 
   // ---- requests

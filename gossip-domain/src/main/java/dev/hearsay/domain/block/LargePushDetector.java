@@ -38,13 +38,15 @@ final class LargePushDetector {
   private final BlockPeers peers;
   private final BlockRequests requests;
   private final Messenger messenger;
-  private final BlockSizeEstimate size = new BlockSizeEstimate();
+  private BlockSizeEstimate size = new BlockSizeEstimate();
   private final TransferTimeEstimate delay = new TransferTimeEstimate();
   private final Map<Long, Long> awaitedSinceNanos = BoundedCollections.map(REMEMBERED);
   private final Set<Long> measured = BoundedCollections.set(REMEMBERED);
 
   /** When this node began to wait for each peer that has not pushed a valid block since. */
   private final Map<PkiId, Long> senderSinceNanos = BoundedCollections.map(REMEMBERED);
+
+  private PkiId lastPusher = PkiId.NONE;
 
   LargePushDetector(
       DeliveredBlocks delivered, BlockPeers peers, BlockRequests requests, Messenger messenger) {
@@ -90,10 +92,21 @@ final class LargePushDetector {
   /** Records the first push of a valid block, even if the block was already fetched. */
   void pushed(long number, int bytes, PkiId from, Now now) {
     if (bytes >= SlowLink.LARGE_BYTES && measured.add(number)) {
+      lastPusher = from;
       senderSinceNanos.remove(from);
       Long since = awaitedSinceNanos.get(number);
       size.add(bytes);
       delay.learn(bytes, since == null ? Duration.ZERO : now.since(since));
     }
+  }
+
+  /** Stops expecting large pushes if this peer sent the last one, and returns whether it did. */
+  boolean disconnected(PkiId peer) {
+    if (!peer.equals(lastPusher)) {
+      return false;
+    }
+    lastPusher = PkiId.NONE;
+    size = new BlockSizeEstimate();
+    return true;
   }
 }

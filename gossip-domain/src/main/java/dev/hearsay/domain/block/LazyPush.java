@@ -186,6 +186,12 @@ final class LazyPush {
     ask(now);
   }
 
+  /** Asks the next peer for the blocks that were requested from a disconnected peer. */
+  void disconnected(PkiId peer, Now now) {
+    expected.disconnected(peer, now);
+    ask(now);
+  }
+
   // ---- advertising
 
   /**

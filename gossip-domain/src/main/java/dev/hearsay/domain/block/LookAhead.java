@@ -20,6 +20,7 @@ public final class LookAhead {
   private final BlockSizeEstimate size = new BlockSizeEstimate();
   private final BlockMemory memory;
   private boolean isOneBlock;
+  private boolean isInterrupted;
 
   LookAhead(BlockMemory memory) {
     this.memory = memory;
@@ -30,6 +31,14 @@ public final class LookAhead {
     isOneBlock = isRestricted;
   }
 
+  /**
+   * Records that a link closed while blocks were expected on it. The response may have been too
+   * large, so blocks are fetched one at a time until the next block is delivered.
+   */
+  void interrupted() {
+    isInterrupted = true;
+  }
+
   /** Returns how many of the blocks that a peer offers may be tracked. */
   long offers() {
     return memory.offersPerChannel();
@@ -37,6 +46,7 @@ public final class LookAhead {
 
   /** Records the size of a delivered block. */
   void delivered(int bytes) {
+    isInterrupted = false;
     size.add(bytes);
   }
 
@@ -62,6 +72,8 @@ public final class LookAhead {
    * Returns how many blocks fit in {@link #MAX_BYTES}, but at least 1 and at most {@code limit}.
    */
   int blocksUpTo(int limit) {
-    return isOneBlock ? 1 : Math.clamp(MAX_BYTES / Math.max(size.bytes(), 1), 1, limit);
+    return isOneBlock || isInterrupted
+        ? 1
+        : Math.clamp(MAX_BYTES / Math.max(size.bytes(), 1), 1, limit);
   }
 }

@@ -45,9 +45,9 @@ final class RangeRequests {
     return requests.isEmpty();
   }
 
-  /** Returns whether a request to the peer is outstanding. */
-  boolean isAsked(PkiId peer) {
-    return requests.stream().anyMatch(request -> request.peer().equals(peer));
+  /** Returns the outstanding request to the peer, if any. */
+  Optional<Request> sentTo(PkiId peer) {
+    return requests.stream().filter(request -> request.peer().equals(peer)).findFirst();
   }
 
   /** Returns the outstanding request with the given nonce, if any. */

@@ -236,11 +236,26 @@ final class StateTransfer {
     if (left.isPositive()) {
       timers.schedule(left, new BlockTimer.StateResponseOverdue(nonce));
     } else {
-      requests.expire(request);
-      isServed &= !requests.isEmpty();
-      peers.silent(request.peer(), request.range(), now);
+      expire(request, now);
       request(now);
     }
+  }
+
+  /**
+   * Ends the request to a disconnected peer and pauses further requests to it. The next range is
+   * shorter, as after a timeout, because an oversized response also closes the link.
+   */
+  void disconnected(PkiId peer, Now now) {
+    requests.sentTo(peer).ifPresent(request -> {
+      expire(request, now);
+      rejected(peer, now);
+    });
+  }
+
+  private void expire(Request request, Now now) {
+    requests.expire(request);
+    isServed &= !requests.isEmpty();
+    peers.silent(request.peer(), request.range(), now);
   }
 
   // ---- responses

@@ -60,7 +60,7 @@ final class TransferPeers {
     if (suitable.isEmpty() && inFlight.isEmpty()) {
       return search(missing, now);
     }
-    return anyOf(suitable, peer -> !inFlight.isAsked(peer.pkiId()))
+    return anyOf(suitable, peer -> inFlight.sentTo(peer.pkiId()).isEmpty())
         .map(peer -> {
           long span = lower(of(peer).span(), lower(limit, missing.to() - missing.from()) - 1);
           return new Target(peer, new RemoteStateRequest(missing.from(), missing.from() + span));
@@ -225,8 +225,8 @@ final class TransferPeers {
   }
 
   /**
-   * Pauses requests to a peer because a block that it returned was rejected. Further rejected
-   * blocks in the same response do not extend the pause.
+   * Pauses requests to a peer because a block that it returned was rejected, or its link has
+   * closed. Further rejected blocks in the same response do not extend the pause.
    */
   void rejected(PkiId peer, Now now) {
     if (stored(peer).pauseLeft(now).isZero()) {

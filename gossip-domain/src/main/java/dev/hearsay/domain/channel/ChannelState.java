@@ -377,6 +377,13 @@ public final class ChannelState implements ChannelAudience.Lookup {
     }
   }
 
+  /** Stops waiting for blocks from a peer whose link has closed or could not be opened. */
+  public void disconnected(PkiId peer, Now now) {
+    if (!stopped) {
+      directory.all().forEach(channel -> channel.blocks().disconnected(peer, now));
+    }
+  }
+
   /** Notifies the channels that a member became alive, was declared dead, or was forgotten. */
   public void membersChanged(Now now) {
     if (!stopped) {

@@ -56,4 +56,9 @@ record ConnectionContext(
   void schedule(Duration delay, ConnectionTimer timer) {
     ports.timers().schedule(delay, timer);
   }
+
+  /** Notifies the listener in a later step, because the listener may be sending a request now. */
+  void reportDisconnected(PkiId peer) {
+    schedule(Duration.ZERO, new ConnectionTimer.Disconnected(peer));
+  }
 }

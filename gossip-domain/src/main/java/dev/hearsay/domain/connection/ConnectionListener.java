@@ -25,6 +25,14 @@ public interface ConnectionListener {
   /** Reports that a peer has proven its identity in a handshake. */
   void proved(ValidatedIdentity identity, Now now);
 
+  /**
+   * Reports that the last link to a peer has closed, or that the peer could not be dialed. Requests
+   * to the peer should no longer wait for a response, although a request that is still queued may
+   * get one. A new request can cause another report immediately, so callers must pace their
+   * retries.
+   */
+  void disconnected(PkiId peer, Now now);
+
   /** Reports that a peer did not answer several consecutive dials. */
   void presumedDead(PkiId peer, Now now);
 

@@ -35,4 +35,7 @@ public sealed interface ConnectionTimer {
 
   /** The deadline for a message to be acknowledged. */
   record AckTimeout(long nonce, PkiId peer) implements ConnectionTimer {}
+
+  /** The time to call {@link ConnectionListener#disconnected}. */
+  record Disconnected(PkiId peer) implements ConnectionTimer {}
 }

@@ -455,6 +455,7 @@ public final class Connections {
       case ConnectionTimer.CloseTimeout(var id) ->
           links.find(id).ifPresent(link -> closing.closeTimeout(link, now));
       case ConnectionTimer.DuplicateLinkTimeout(var peer) -> opening.closeDuplicate(peer, now);
+      case ConnectionTimer.Disconnected(var peer) -> context.listener().disconnected(peer, now);
       case ConnectionTimer.RedialDue due -> dialer.redialDue(due, now);
       case ConnectionTimer.AckTimeout(long nonce, var peer) ->
           acks.complete(nonce, peer, "timed out", now);

@@ -82,7 +82,14 @@ final class Dialer {
   }
 
   private void ensureDialedOrClear(Peer peer, Now now) {
-    ensureDialed(peer, now).ifPresent(failure -> peer.sendQueues().clear(failure));
+    ensureDialed(peer, now).ifPresent(failure -> failRequests(peer, failure, now));
+  }
+
+  /** Drops the messages that are queued for a peer, and ends every wait for its responses. */
+  private void failRequests(Peer peer, String detail, Now now) {
+    peer.sendQueues().clear(detail);
+    acks.completeAll(peer.id(), "unreachable: " + detail, now);
+    context.reportDisconnected(peer.id());
   }
 
   private boolean hasExhaustedAttempts(Peer peer) {
@@ -162,8 +169,7 @@ final class Dialer {
   }
 
   private void giveUp(Peer peer, String detail, Now now) {
-    peer.sendQueues().clear(detail);
-    acks.completeAll(peer.id(), "unreachable: " + detail, now);
+    failRequests(peer, detail, now);
     if (peer.unansweredDials() == attemptsBeforeDead) {
       context.listener().presumedDead(peer.id(), now);
     }
@@ -224,6 +230,11 @@ final class Dialer {
     if (!peer.sendQueues().isEmpty() || (lost && peer.flaps() <= attemptsBeforeDead)) {
       ensureDialedOrClear(peer, now);
     }
+    // A message that is still queued may be acknowledged on the next link.
+    if (peer.sendQueues().isEmpty()) {
+      acks.completeAll(peer.id(), "the link has closed", now);
+    }
+    context.reportDisconnected(peer.id());
   }
 
   /** Starts any dial that was waiting for this node's previous outbound link to close. */
@@ -253,6 +264,7 @@ final class Dialer {
     }
     context.links().removeIfIdle(peer);
     acks.completeAll(peer.id(), reason, now);
+    context.reportDisconnected(peer.id());
   }
 
   /** Prevents any more dials from starting. */

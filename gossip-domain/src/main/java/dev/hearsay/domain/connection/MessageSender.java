@@ -93,6 +93,7 @@ final class MessageSender {
     if (failure.isPresent()) {
       context.links().removeIfIdle(peer);
       drop(peer.id(), message.lane(), failure.get());
+      context.reportDisconnected(peer.id());
       return Optional.of(Rejection.UNREACHABLE);
     }
     return enqueue(peer, message, false) ? Optional.empty() : Optional.of(Rejection.LANE_FULL);

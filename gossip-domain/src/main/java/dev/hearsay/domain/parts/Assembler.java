@@ -222,6 +222,19 @@ final class Assembler {
     }
   }
 
+  /**
+   * Stops relying on a source's open blocks, although relays may still complete them. The blocks
+   * count against the source, which could otherwise disconnect to get away with false
+   * announcements.
+   */
+  void disconnected(PkiId source, Now now) {
+    if (of(source).values().stream().anyMatch(PartialBlock::isPromised)) {
+      of(source).values().forEach(PartialBlock::withdrawPromise);
+      reputation.leftIncomplete(source, now);
+      owner.abandoned(now);
+    }
+  }
+
   private boolean isInStream(Manifest manifest) {
     Map.Entry<Long, PartialBlock> next = of(manifest.source()).higherEntry(manifest.number());
     return next != null && next.getValue().hasStarted();

@@ -184,6 +184,12 @@ public final class BlockParts {
     reputation.sentInvalidBlock(source, now);
   }
 
+  /** Stops waiting for the parts and acknowledgments of a member that is no longer connected. */
+  public void disconnected(PkiId member, Now now) {
+    assembler.disconnected(member, now);
+    dealer.disconnected(member);
+  }
+
   /** Handles the timer by checking deadlines and send queues. */
   public void tick(Now now) {
     isTicking = false;

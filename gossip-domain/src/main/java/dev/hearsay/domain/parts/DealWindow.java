@@ -116,6 +116,11 @@ final class DealWindow {
     }
   }
 
+  /** Stops waiting for a member's acknowledgments. If it is alive, it fetches what it lacks. */
+  void disconnected(PkiId member) {
+    started.forEach(each -> each.deal.acknowledge(member));
+  }
+
   private void relayFailed(PkiId relay, Started block) {
     relaySelector.failed(relay, block.turn, inFlight().size());
     services.rejections().add(Rejection.PARTS_NOT_RELAYED, relay, block.deal.manifest().block());

@@ -171,6 +171,10 @@ final class Dealer implements MemoryBudget.Holder {
     window.receive(status, member, now);
   }
 
+  void disconnected(PkiId member) {
+    window.disconnected(member);
+  }
+
   void stop() {
     queue.clear();
     window.clear();

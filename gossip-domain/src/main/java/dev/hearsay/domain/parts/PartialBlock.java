@@ -97,6 +97,10 @@ final class PartialBlock {
     isPromised |= member.equals(source.pkiId());
   }
 
+  void withdrawPromise() {
+    isPromised = false;
+  }
+
   boolean isPromised() {
     return isPromised;
   }

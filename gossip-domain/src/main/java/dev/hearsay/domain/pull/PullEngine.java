@@ -199,6 +199,19 @@ public final class PullEngine {
       digest.digests().forEach(name -> consider(active, asked.get(), name, from, now));
       mediator.onDigest(from, digest.digests(), now);
     }
+    proceed(active, now);
+  }
+
+  /** Continues the round without a peer whose link has closed or could not be opened. */
+  public void disconnected(PkiId peer, Now now) {
+    PullRound active = round;
+    if (active != null && active.giveUpOn(peer)) {
+      proceed(active, now);
+      endIfDone(active, now);
+    }
+  }
+
+  private void proceed(PullRound active, Now now) {
     if (active.isFetching()) {
       requestMissing(active, now);
     } else if (active.allAnswered() || (mediator.isBehind() && !active.wantsNothing())) {

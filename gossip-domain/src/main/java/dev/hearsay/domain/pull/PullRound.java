@@ -324,6 +324,18 @@ final class PullRound {
     });
   }
 
+  /** Expects nothing more from a peer, and returns whether it was asked in this round. */
+  boolean giveUpOn(PkiId peer) {
+    Optional<Asked> found =
+        byNonce.values().stream().filter(asked -> asked.address.peer().equals(peer)).findFirst();
+    found.ifPresent(owner -> {
+      owner.markAnswered();
+      wanted.values().forEach(item -> item.untried.remove(owner));
+      answered(owner, /* wasUseful= */ false);
+    });
+    return found.isPresent();
+  }
+
   private void makeMissing(Bytes digest, Wanted item) {
     inFlight -= item.isMissing() ? 0 : 1;
     verifying -= item.arrived ? 1 : 0;

@@ -18,6 +18,7 @@ import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.Tag;
+import dev.hearsay.domain.testing.TestIdentities;
 import dev.hearsay.domain.time.Progress;
 import java.time.Duration;
 import java.util.List;
@@ -170,6 +171,98 @@ final class SlowTransfersTest {
 
     assertThat(asked()).startsWith("lacks", "has");
     assertThat(node.delivered).contains(1L);
+  }
+
+  // ---- closed links
+
+  private void disconnect(String peer) {
+    node.blocks.disconnected(TestIdentities.pki(peer), fixture.time.now());
+  }
+
+  private void assertThatAnotherPeerDeliversOnceTheFirstIsDisconnected() {
+    responsesTake(Duration.ZERO);
+    fixture.lost =
+        fixture.lost.or(sent -> carriesBlocks(sent) && sent.from().equals(asked().getFirst()));
+    for (int millis = 0; asked().isEmpty() && millis < 20_000; millis++) {
+      fixture.advanceMillis(1);
+    }
+
+    disconnect(asked().getFirst());
+    fixture.advanceMillis(30);
+
+    assertThat(node.delivered).containsExactly(0L, 1L);
+    assertThat(asked()).hasSize(2).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void pullDoesNotWaitForADisconnectedPeer() {
+    fetchFirstBlockOf(4 * MIB, Duration.ofSeconds(8));
+    owners(2, fixture.block(1));
+
+    assertThatAnotherPeerDeliversOnceTheFirstIsDisconnected();
+  }
+
+  @Test
+  void stateTransferDoesNotWaitForADisconnectedPeer() {
+    fetchFirstBlockOf(4 * MIB, Duration.ofSeconds(8));
+    fixture.lost = sent -> sent.content() instanceof DataDigest;
+    owners(2, fixture.block(1));
+
+    assertThatAnotherPeerDeliversOnceTheFirstIsDisconnected();
+  }
+
+  @Test
+  void lazyPushDoesNotWaitForADisconnectedPeer() {
+    fetchFirstBlockOf(4 * MIB, Duration.ofSeconds(8));
+    for (Node member : List.of(fixture.node("first").has(1), fixture.node("second").has(1))) {
+      member.tree.add(node);
+      node.tree.add(member);
+      node.receive(member, new DataDigest(0, List.of(BlockName.of(1)), PullType.BLOCK));
+    }
+
+    assertThatAnotherPeerDeliversOnceTheFirstIsDisconnected();
+  }
+
+  @Test
+  void largePushIsNotAwaitedFromADisconnectedPeer() {
+    node.pushFrom("leader", fixture.block(0, 4 * MIB));
+    publish(source, fixture.block(1, 4 * MIB));
+    fixture.advance(Duration.ofSeconds(2));
+
+    disconnect("leader");
+    fixture.advanceMillis(300);
+
+    assertThat(node.delivered).containsExactly(0L, 1L);
+  }
+
+  @Test
+  void pullWhoseResponseClosedTheLinkIsRepeatedWithOneBlock() {
+    fetchFirstBlockOf(100, Duration.ZERO);
+    fixture.lost = sent -> sent.content() instanceof DataUpdate update && update.data().size() > 1;
+    publish(source.has(1, 2), fixture.block(3));
+    fixture.advanceMillis(500);
+
+    disconnect("source");
+    fixture.advanceMillis(500);
+
+    assertThat(fixture.sent(DataRequest.class))
+        .map(request -> request.digests().size())
+        .startsWith(3, 1);
+  }
+
+  @Test
+  void requestsToAPeerThatCannotBeDialedBackOff() {
+    fixture.lost =
+        sent -> {
+          fixture.time.after(Duration.ofMillis(1), now -> disconnect(sent.to()));
+          return true;
+        };
+    publish(source, fixture.block(500));
+
+    fixture.advance(Duration.ofMinutes(1));
+
+    assertThat(asked()).hasSizeBetween(3, 10);
+    assertThat(fixture.sent).hasSizeLessThan(60);
   }
 
   // ---- pushes

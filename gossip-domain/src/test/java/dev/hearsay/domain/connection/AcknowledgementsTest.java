@@ -176,4 +176,14 @@ class AcknowledgementsTest {
             new GossipMessage(
                 99, ChannelId.NONE, Tag.UNDEFINED, new Content.Acknowledgement("no")));
   }
+
+  @Test
+  void closedLinkFailsTheMessageImmediately() {
+    LinkId link = node.openInbound(ANN);
+    ask(ANN, 5);
+
+    node.linkDown(link, LinkEnd.COMPLETED);
+
+    assertThat(node.listener.reports).contains("acknowledged 5 ann 'the link has closed'");
+  }
 }

@@ -185,4 +185,33 @@ class LostLinksTest {
 
     assertThat(node.rejections()).hasSize(counted);
   }
+
+  @Test
+  void peerIsReportedAsDisconnectedOnlyWhenItsLastLinkCloses() {
+    LinkId first = node.openOutbound(ANN);
+    LinkId second = node.openInbound(ANN);
+
+    node.linkDown(first, LinkEnd.COMPLETED);
+    node.advance(Duration.ZERO);
+    assertThat(node.listener.disconnected).isEmpty();
+
+    node.linkDown(second, LinkEnd.COMPLETED);
+    node.advance(Duration.ZERO);
+    assertThat(node.listener.disconnected).containsExactly(ANN.pkiId());
+  }
+
+  @Test
+  void peerIsReportedAsDisconnectedWheneverMessagesAreDroppedAfterFailedDials() {
+    node.send(ANN, Lane.BLOCKS, "queued");
+    node.failDial();
+    node.advance(ConnectionsFixture.MAX_FIRST_BACK_OFF);
+    assertThat(node.listener.disconnected).isEmpty();
+    node.failDial();
+    node.advance(Duration.ZERO);
+
+    node.send(ANN, Lane.BLOCKS, "dropped");
+    assertThat(node.listener.disconnected).hasSize(1);
+    node.advance(Duration.ZERO);
+    assertThat(node.listener.disconnected).hasSize(2);
+  }
 }

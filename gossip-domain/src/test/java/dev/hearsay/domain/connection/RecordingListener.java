@@ -16,6 +16,7 @@ final class RecordingListener implements ConnectionListener {
 
   final List<ReceivedMessage> received = new ArrayList<>();
   final List<String> reports = new ArrayList<>();
+  final List<PkiId> disconnected = new ArrayList<>();
   Consumer<PkiId> onPresumedDead = peer -> {};
 
   @Override
@@ -26,6 +27,11 @@ final class RecordingListener implements ConnectionListener {
   @Override
   public void proved(ValidatedIdentity identity, Now now) {
     reports.add("proved " + name(identity));
+  }
+
+  @Override
+  public void disconnected(PkiId peer, Now now) {
+    disconnected.add(peer);
   }
 
   @Override

@@ -355,4 +355,30 @@ final class SpreadingTest {
     source.publish(block);
     fixture.advanceMillis(millis);
   }
+
+  @Test
+  void blockIsNotAwaitedFromADisconnectedSourceButItsPartsStillCount() {
+    publishAndWait(fixture.block(1), 10);
+
+    a.parts.disconnected(b.self(), fixture.time.now());
+    assertThat(a.parts.isInTransit(1)).isTrue();
+    a.parts.disconnected(source.self(), fixture.time.now());
+    assertThat(a.parts.isInTransit(1)).isFalse();
+    assertThat(a.abandoned).isOne();
+
+    fixture.advanceMillis(200);
+    assertAllHave(1L);
+  }
+
+  @Test
+  void sourceDoesNotWaitForTheAcknowledgmentsOfDisconnectedMembers() {
+    fixture.lost = sent -> !sent.to().equals(a);
+    publishAndWait(fixture.block(1), 200);
+    assertThat(source.parts.isSending(a.self(), 1)).isTrue();
+
+    List.of(b, c, d).forEach(gone -> source.parts.disconnected(gone.self(), fixture.time.now()));
+    fixture.advanceMillis(25);
+
+    assertThat(source.parts.isSending(a.self(), 1)).isFalse();
+  }
 }

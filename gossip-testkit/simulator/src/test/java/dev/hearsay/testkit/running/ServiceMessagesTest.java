@@ -282,4 +282,23 @@ class ServiceMessagesTest {
   private long failures(RunningNode node) {
     return nodes.eventsOf(node).count(GossipEvent.SubscriberFailed.class);
   }
+
+  @Test
+  void fetchFailsWhenThePeerStopsWithoutResponding() throws InterruptedException {
+    try (var requests =
+        bob.acceptPassThrough(
+            MessageFilter.<IncomingMessage>everything().saying(Content.RemoteStateRequest.class))) {
+      var fetch =
+          alice.fetchBlocks(
+              CHANNEL, bob.selfMembershipInfo().address(), new Content.RemoteStateRequest(1, 1));
+      assertThat(requests.poll(TIMEOUT)).isPresent();
+
+      bob.close();
+
+      assertThat(fetch)
+          .failsWithin(TIMEOUT)
+          .withThrowableThat()
+          .withMessageContaining("no link to peer");
+    }
+  }
 }
