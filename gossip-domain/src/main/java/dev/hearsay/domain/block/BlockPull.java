@@ -236,7 +236,8 @@ final class BlockPull implements PullMediator {
       rejections.add(Rejection.OVERSIZED_MESSAGE, from, envelope.weight() + " bytes");
       return Optional.empty();
     }
-    return switch (codec.decode(envelope)) {
+    // A block that waits for the ledger must not retain the whole update.
+    return switch (codec.decode(envelope.compact())) {
       case Decoded.Value<SignedMessage>(SignedMessage message) -> asItem(message, from);
       case Decoded.Failed<SignedMessage> failed -> {
         rejections.add(Rejection.of(failed.reason()), from, failed.explanation());

@@ -11,6 +11,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.DataMessage;
 import dev.hearsay.domain.message.Content.Payload;
+import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Rejection;
@@ -246,10 +247,12 @@ final class StateTransfer {
    * shorter, as after a timeout, because an oversized response also closes the link.
    */
   void disconnected(PkiId peer, Now now) {
-    requests.sentTo(peer).ifPresent(request -> {
-      expire(request, now);
-      rejected(peer, now);
-    });
+    requests
+        .sentTo(peer)
+        .ifPresent(request -> {
+          expire(request, now);
+          rejected(peer, now);
+        });
   }
 
   private void expire(Request request, Now now) {
@@ -322,7 +325,11 @@ final class StateTransfer {
   private SignedMessage asMessage(Payload payload) {
     GossipMessage message =
         message(0, new DataMessage(new Payload(payload.number(), payload.block(), List.of())));
-    return new SignedMessage(Envelope.unsigned(codec.encode(message)), message);
+    Envelope envelope = Envelope.unsigned(codec.encode(message));
+    // The decoded block refers to the envelope, whereas the original retains the whole response.
+    return codec.decode(envelope) instanceof Decoded.Value<SignedMessage>(var decoded)
+        ? decoded
+        : new SignedMessage(envelope, message);
   }
 
   private GossipMessage message(long correlation, Content content) {

@@ -401,6 +401,7 @@ public final class Connections {
    */
   public void receiving(LinkId id, int bytes, Now now) {
     context.links().find(id).ifPresent(link -> context.links().advance(link, bytes, now));
+    closing.limitIncompleteResponses(now);
   }
 
   /** Resumes sending on a link that has become writable again. */

@@ -12,7 +12,13 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /**
  * The component that closes links. It also cleans up when the peer or the transport has closed a
@@ -23,6 +29,8 @@ import java.util.Optional;
  * period.
  */
 final class LinkCloser {
+  /** The limit on incomplete responses, as a multiple of {@code readAheadBytes}. */
+  private static final long RESPONSE_BYTES_FACTOR = 4;
 
   private final ConnectionContext context;
   private final Dialer dialer;
@@ -89,6 +97,31 @@ final class LinkCloser {
       context.countRejection(reason, open.peerId().toString(), detail);
       context.comm().abort(link.id(), reason.name());
       closed(link, open.connection(), false, reason.name(), now);
+    }
+  }
+
+  /**
+   * Aborts the largest of several incomplete responses if they use too much memory together. A
+   * Fabric peer does not limit the size of a response, and a transport cannot skip a message. The
+   * next request asks for fewer blocks, and the peer is exempt until it is asked for several again.
+   */
+  void limitIncompleteResponses(Now now) {
+    ToLongFunction<Link> size = link -> link.progress().incompleteBytes();
+    Map<Link, Peer> responses = new LinkedHashMap<>();
+    for (Transfer transfer : context.links().transfers()) {
+      context
+          .links()
+          .findPeer(transfer.peer())
+          .filter(Peer::wasAskedForSeveralBlocks)
+          .ifPresent(peer -> peer.openLinks().forEach(link -> responses.put(link, peer)));
+    }
+    responses.keySet().removeIf(link -> size.applyAsLong(link) == 0);
+    long bytes = responses.keySet().stream().mapToLong(size).sum();
+    if (responses.size() > 1
+        && bytes > RESPONSE_BYTES_FACTOR * context.settings().links().readAheadBytes()) {
+      Link largest = Collections.max(responses.keySet(), Comparator.comparingLong(size));
+      Objects.requireNonNull(responses.get(largest)).pollAskedForSeveralBlocks();
+      rejectOpenLink(largest, Rejection.OVERLOADED, "too many bytes of incomplete responses", now);
     }
   }
 

@@ -83,6 +83,11 @@ final class Peer {
     wasAskedForSeveralBlocks = true;
   }
 
+  /** Returns whether a message from this peer may be a response with several blocks. */
+  boolean wasAskedForSeveralBlocks() {
+    return wasAskedForSeveralBlocks;
+  }
+
   /** Returns whether several blocks have been requested in one message since the last call. */
   boolean pollAskedForSeveralBlocks() {
     boolean wasAsked = wasAskedForSeveralBlocks;

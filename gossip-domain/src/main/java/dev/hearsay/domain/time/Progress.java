@@ -42,6 +42,7 @@ public final class Progress {
 
   private boolean isIncomplete;
   private long reports;
+  private long incompleteBytes;
   private long startNanos;
   private long provenNanos;
   private long completed;
@@ -60,16 +61,23 @@ public final class Progress {
       provenNanos = now.elapsedNanos();
     }
     reports++;
+    incompleteBytes += bytes;
   }
 
   /** Records that a message is complete. Has no effect if no progress was reported for it. */
   public void complete(Now now) {
     if (isIncomplete) {
       isIncomplete = false;
+      incompleteBytes = 0;
       completed++;
       previousEndNanos = lastEndNanos;
       lastEndNanos = now.elapsedNanos();
     }
+  }
+
+  /** Returns the number of bytes that have been reported for the incomplete message, if any. */
+  public long incompleteBytes() {
+    return incompleteBytes;
   }
 
   /** Returns whether any progress has been reported. */

@@ -2,6 +2,7 @@
 package dev.hearsay.domain.connection;
 
 import static dev.hearsay.domain.connection.ConnectionsFixture.ANN;
+import static dev.hearsay.domain.connection.ConnectionsFixture.ZOE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -9,6 +10,7 @@ import dev.hearsay.domain.event.GossipEvent.LinkClosed;
 import dev.hearsay.domain.event.GossipEvent.Rejected;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.LinkId;
+import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Lane;
@@ -213,5 +215,41 @@ class LostLinksTest {
     assertThat(node.listener.disconnected).hasSize(1);
     node.advance(Duration.ZERO);
     assertThat(node.listener.disconnected).hasSize(2);
+  }
+
+  private LinkId receiveResponse(ValidatedIdentity peer, int blocks, int mebibytes) {
+    LinkId link = node.openInbound(peer);
+    GossipMessage request = GossipMessage.of(new Content.RemoteStateRequest(1, blocks));
+    node.connections.send(ConnectionsFixture.addressOf(peer), request, node.now());
+    node.connections.receiving(link, mebibytes << 20, node.now());
+    return link;
+  }
+
+  @Test
+  void largestResponseIsAbortedWhenIncompleteResponsesExceedTheirLimit() {
+    LinkId largest = receiveResponse(ANN, 11, 200);
+    LinkId other = receiveResponse(ZOE, 11, 56);
+    assertThat(node.comm.aborted).isEmpty();
+
+    node.connections.receiving(other, 1, node.now());
+
+    assertThat(node.comm.aborted).containsOnlyKeys(largest);
+    assertThat(node.rejections()).containsExactly(Rejection.OVERLOADED);
+  }
+
+  @Test
+  void singleBlockAndOnlyResponseAreNotAborted() {
+    receiveResponse(ANN, 1, 300);
+    receiveResponse(ZOE, 11, 300);
+
+    assertThat(node.comm.aborted).isEmpty();
+  }
+
+  @Test
+  void completeResponseDoesNotCountTowardTheLimit() {
+    node.receive(receiveResponse(ANN, 11, 200), 0, new Content.RemoteStateResponse(List.of()));
+    receiveResponse(ZOE, 11, 200);
+
+    assertThat(node.comm.aborted).isEmpty();
   }
 }
