@@ -93,6 +93,9 @@ public final class Committer implements ChannelLedger, AutoCloseable {
 
   private long nextCommitted;
 
+  /** The number of a block that every source lacks, or 0 if there is none. */
+  private volatile long unavailable;
+
   private volatile Position position;
 
   /**
@@ -203,7 +206,9 @@ public final class Committer implements ChannelLedger, AutoCloseable {
     @Override
     public boolean maySkipTo(long number, Bytes block) {
       if (isStored()) {
-        return number == joinNumber && crypto.linkOf(block).equals(joinLink);
+        return height() == unavailable
+            && number == joinNumber
+            && crypto.linkOf(block).equals(joinLink);
       }
       return !isBelow(position.lastConfig(), blocks.summary(block).lastConfiguration())
           || format.configSequence(block).equals(Optional.of(config().sequence() + 1));
@@ -529,6 +534,11 @@ public final class Committer implements ChannelLedger, AutoCloseable {
     } catch (SetupException unreadable) {
       return Optional.empty();
     }
+  }
+
+  @Override
+  public void allowSkip() {
+    unavailable = height();
   }
 
   /** Returns the commit progress of the channel. */

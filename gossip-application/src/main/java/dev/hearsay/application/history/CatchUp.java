@@ -20,11 +20,11 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SigningException;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * <p><b>The ledger has stalled</b> although later blocks exist and no large block is arriving. The
  * node asks the sources that gossip is not asking. If that does not help, the channel waits. Only a
  * join block that is ahead of the ledger moves the ledger past the gap, because only an operator
- * can supply such a block.
+ * can supply such a block, and only once every source has answered that it lacks the next block.
  *
  * <p>Confined to the follower's loop, except where noted.
  */
@@ -52,11 +52,11 @@ public final class CatchUp implements FetchTarget {
 
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
   private static final Duration UNTIL_FETCH = Duration.ofSeconds(8);
-  private static final Duration UNTIL_JOIN_BLOCK = Duration.ofSeconds(16);
+
   private static final Duration UNTIL_WARNING = Duration.ofSeconds(30);
 
-  /** How long to wait for the blocks before the join block if no peer denies having them. */
-  private static final Duration LONGEST_WAIT = Duration.ofSeconds(400);
+  /** How long to look for more sources before skipping to the join block. */
+  private static final Duration UNTIL_JOIN_BLOCK = Duration.ofSeconds(16);
 
   private final ChannelLedger ledger;
   private final Follower follower;
@@ -79,12 +79,10 @@ public final class CatchUp implements FetchTarget {
   private long progressNanos;
 
   /**
-   * The sources that have not responded to their last request, and may be sending a large block.
+   * For each source of a block before the join block, whether it has answered that it lacks the
+   * next block. A source that disappears stays listed, because it may still have the block.
    */
-  private final Set<String> silent = new HashSet<>();
-
-  /** Whether a source has responded that it does not have the next block. */
-  private boolean wasDenied;
+  private final Map<String, Boolean> denials = new TreeMap<>();
 
   private boolean hasFetched;
   private volatile String problem = "";
@@ -125,8 +123,7 @@ public final class CatchUp implements FetchTarget {
       height = ledger.height();
       stalledNanos = now.elapsedNanos();
       progressNanos = now.elapsedNanos();
-      wasDenied = false;
-      silent.clear();
+      denials.clear();
       problem = "";
     } else {
       checkStalled(now);
@@ -141,18 +138,42 @@ public final class CatchUp implements FetchTarget {
             ports.gossip().respondingPeers(now.since(stalledNanos)),
             this::responding,
             failure -> {});
+    if (isBeforeJoinBlock()) {
+      sources
+          .names(peers(height), usesOrderers())
+          .forEach(name -> denials.putIfAbsent(name, false));
+    }
     if (follower.pollArriving()) {
       progressNanos = now.elapsedNanos();
       problem = "";
     } else if (isBeforeJoinBlock() && isGapPermanent(now)) {
+      ledger.allowSkip();
       ledger.joinBlock().ifPresent(block -> follower.skipTo(ledger.joinNumber(), block));
-    } else if (problem.isEmpty() && now.hasPassed(UNTIL_WARNING, progressNanos)) {
+    } else if (now.hasPassed(UNTIL_WARNING, progressNanos)) {
+      boolean isNew = problem.isEmpty();
       problem =
-          ("block %s has not arrived, although later blocks exist; if no peer or orderer has it,"
-                  + " run 'hearsay channel join' with a newer configuration block")
-              .formatted(Long.toUnsignedString(height));
-      LOG.warn("channel '{}' is waiting: {}", ports.gossip().channel(), problem);
+          "block %s has not arrived, although later blocks exist; %s"
+              .formatted(Long.toUnsignedString(height), advice());
+      if (isNew) {
+        LOG.warn("channel '{}' is waiting: {}", ports.gossip().channel(), problem);
+      }
     }
+  }
+
+  private String advice() {
+    if (!isBeforeJoinBlock()) {
+      return "if no peer or orderer has it, run 'hearsay channel join' with a newer configuration"
+                 + " block";
+    }
+    String awaited =
+        denials.entrySet().stream()
+            .filter(denial -> !denial.getValue())
+            .map(Map.Entry::getKey)
+            .findFirst()
+            .orElse("a peer or orderer that is ahead");
+    return "waiting for an answer from "
+        + awaited
+        + "; to start at the join block instead, stop the node and move the block log aside";
   }
 
   /** Gossip's own request for the next block may be what these peers are answering. */
@@ -177,10 +198,10 @@ public final class CatchUp implements FetchTarget {
     return !isBelow(ledger.joinNumber(), ledger.height());
   }
 
-  /** Returns whether the peers have had enough time to supply the next block. */
   private boolean isGapPermanent(Now now) {
-    boolean isCertain = (wasDenied || !ports.gossip().peers().isEmpty()) && silent.isEmpty();
-    return now.hasPassed(isCertain ? UNTIL_JOIN_BLOCK : LONGEST_WAIT, progressNanos);
+    return !denials.isEmpty()
+        && !denials.containsValue(false)
+        && now.hasPassed(UNTIL_JOIN_BLOCK, progressNanos);
   }
 
   /** Gossip asks the peers itself, unless it has given up. Asking twice would double the load. */
@@ -259,12 +280,7 @@ public final class CatchUp implements FetchTarget {
 
   @Override
   public Duration finished(BatchResult result) {
-    if (result.outcome() == Outcome.SILENT) {
-      silent.add(result.source());
-    } else {
-      silent.remove(result.source());
-    }
-    wasDenied |= result.outcome() == Outcome.LACKING;
+    denials.replace(result.source(), result.outcome() == Outcome.LACKING);
     return Duration.ZERO;
   }
 }

@@ -27,4 +27,7 @@ public interface ChannelLedger {
 
   /** Returns the join block, or empty if it can no longer be read. */
   Optional<Bytes> joinBlock();
+
+  /** Lets the ledger skip from its current height, because every source lacks the next block. */
+  void allowSkip();
 }

@@ -59,6 +59,10 @@ final class OrdererSource implements BlockSource {
     return chosen.isPresent();
   }
 
+  static String nameOf(Orderer orderer) {
+    return "orderer " + orderer.endpoint();
+  }
+
   private OrdererClient client() {
     if (client == null) {
       client = ports.orderers().get();
@@ -113,12 +117,7 @@ final class OrdererSource implements BlockSource {
     Fetch(Orderer orderer, FetchTarget target, Consumer<BatchResult> done) {
       this.orderer = orderer;
       this.target = target;
-      this.batch =
-          new Batch(
-              target,
-              target.range(size.blocks()),
-              "orderer " + orderer.endpoint(),
-              ports.metrics());
+      this.batch = new Batch(target, target.range(size.blocks()), nameOf(orderer), ports.metrics());
       this.done = done;
       this.next = batch.range().from();
     }

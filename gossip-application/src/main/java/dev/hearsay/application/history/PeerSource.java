@@ -67,6 +67,10 @@ final class PeerSource implements BlockSource {
     return chosen.isPresent();
   }
 
+  static String nameOf(NetworkMember peer) {
+    return "peer " + peer.preferredEndpoint();
+  }
+
   private Optional<NetworkMember> choose(List<NetworkMember> peers) {
     known.keySet().retainAll(peers.stream().map(NetworkMember::pkiId).collect(Collectors.toSet()));
     List<NetworkMember> ready =
@@ -105,7 +109,7 @@ final class PeerSource implements BlockSource {
       this.done = done;
       long perRequest = state.span() + 1;
       BlockRange range = target.range(Math.min(size.blocks(), MAX_REQUESTS * perRequest));
-      this.batch = new Batch(target, range, "peer " + peer.preferredEndpoint(), ports.metrics());
+      this.batch = new Batch(target, range, nameOf(peer), ports.metrics());
       long count = range.to() - range.from();
       for (long offset = 0; offset < count; offset += perRequest) {
         long last = Math.min(offset + perRequest, count) - 1;

@@ -17,6 +17,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides where blocks are fetched from: the peers of the local organization first, then the
@@ -32,13 +33,19 @@ record Sources(ChannelLedger ledger, HistoryPorts ports) {
   List<BlockSource> inOrder(LongFunction<List<NetworkMember>> peers, BooleanSupplier usesOrderers) {
     return List.of(
         new PeerSource(ports, number -> inOrgs(peers.apply(number), this::isLocal)),
-        new OrdererSource(
-            ports,
-            () ->
-                usesOrderers.getAsBoolean()
-                    ? ports.delivery().overridden(ledger.orderers())
-                    : OrderingService.NONE),
+        new OrdererSource(ports, () -> orderers(usesOrderers.getAsBoolean())),
         new PeerSource(ports, number -> inOrgs(peers.apply(number), org -> !isLocal(org))));
+  }
+
+  private OrderingService orderers(boolean usesOrderers) {
+    return usesOrderers ? ports.delivery().overridden(ledger.orderers()) : OrderingService.NONE;
+  }
+
+  /** Returns the {@linkplain BatchResult#source names} of all sources that can be asked. */
+  Stream<String> names(List<NetworkMember> peers, boolean usesOrderers) {
+    return Stream.concat(
+        inOrgs(peers, org -> true).stream().map(PeerSource::nameOf),
+        orderers(usesOrderers).orderers().stream().map(OrdererSource::nameOf));
   }
 
   /** Returns the channel's peers that claim to have a block. */

@@ -16,23 +16,79 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CatchUpTest extends ChannelFixture {
   private static final Chain CHAIN = Chain.of("C.C..C.");
 
-  @ParameterizedTest
-  @CsvSource({"peer denies having the blocks, 16", "peer is silent, 400", "no peer, 400"})
-  void storedLedgerSkipsToTheJoinBlockOnlyAfterWaitingForPeers(String situation, long seconds) {
+  @Test
+  void storedLedgerSkipsToTheJoinBlockOnceItsPeersDenyHavingTheNextBlock() {
     ledger.store(CHAIN, 0, 1);
-    gossip.isSilent = situation.equals("peer is silent");
-    if (!situation.equals("no peer")) {
-      gossip.peer("peer", 5, 7, CHAIN::block);
-    }
+    gossip.peer("peer", 5, 7, CHAIN::block);
     join(CHAIN, 5);
 
-    loop.advance(seconds - 1);
+    loop.advance(15);
     assertThat(ledger.height()).isEqualTo(2);
 
     loop.advance(1);
     deliver(CHAIN, 6);
     assertThat(ledger.blocks).containsOnlyKeys(0L, 1L, 5L, 6L);
     assertThat(ledger.configuration()).contains(CHAIN.block(5));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"no peer, 0, false", "silent peer, 7, true", "peer that is equally behind, 2, false"})
+  void storedLedgerWaitsAsLongAsNoSourceDenies(String peer, long height, boolean isSilent) {
+    ledger.store(CHAIN, 0, 1);
+    gossip.isSilent = isSilent;
+    if (height > 0) {
+      gossip.peer("peer", 0, height, CHAIN::block);
+    }
+    ChannelLifecycle channel = join(CHAIN, 5);
+
+    loop.advance(1_000);
+
+    assertThat(ledger.height()).as(peer).isEqualTo(2);
+    assertThat(channel.waiting()).contains("block 2 ", "move the block log aside");
+  }
+
+  @Test
+  void leaderSkipsOnlyAfterItsOrdererHasDeniedToo() {
+    leadership = Leadership.STATIC;
+    orderer.isUnreachable = true;
+    ledger.store(CHAIN, 0, 1);
+    gossip.peer("peer", 5, 7, CHAIN::block);
+    store = store.withoutBackfill();
+    ChannelLifecycle channel = join(CHAIN, 5);
+
+    loop.advance(1_000);
+    assertThat(ledger.height()).isEqualTo(2);
+    assertThat(channel.waiting()).contains("orderer orderer:7050");
+
+    orderer.isUnreachable = false;
+    orderer.lacksBlocks = true;
+    loop.advance(4_000);
+    assertThat(ledger.blocks).containsKey(5L).doesNotContainKey(2L);
+  }
+
+  @Test
+  void peerThatDisappearsWithoutAnsweringMayStillHaveTheBlock() {
+    ledger.store(CHAIN, 0, 1);
+    gossip.peer("complete", 0, 7, CHAIN::block);
+    gossip.peer("partial", 5, 7, CHAIN::block);
+    join(CHAIN, 5);
+    loop.advance(4);
+
+    gossip.removePeer("complete");
+    loop.advance(1_000);
+
+    assertThat(ledger.height()).isEqualTo(2);
+  }
+
+  @Test
+  void blocksThatGossipGivesUpDoNotMoveAStoredLedgerToTheJoinBlock() {
+    ledger.store(CHAIN, 0, 1);
+    join(CHAIN, 5);
+
+    gossip.follower().giveUp(2, 5);
+    deliver(CHAIN, 5);
+
+    assertThat(ledger.height()).isEqualTo(2);
   }
 
   @Test

@@ -86,6 +86,10 @@ public final class FakeGossip implements ChannelGossip {
     peers.put(name, new Peer(from, height, blocks));
   }
 
+  public void removePeer(String name) {
+    peers.remove(name);
+  }
+
   /** Delivers blocks that the node has verified, as one batch. */
   public void deliver(Bytes... blocks) {
     for (Bytes block : blocks) {

@@ -26,6 +26,7 @@ public final class FakeOrderer implements OrdererClient {
 
   /** The total number of blocks that the node has allowed. */
   public long permitted;
+  public boolean lacksBlocks;
 
   private @Nullable OrdererListener listener;
   private long current;
@@ -57,6 +58,8 @@ public final class FakeOrderer implements OrdererClient {
     requests.add(request.first());
     if (isUnreachable) {
       end(DeliveryEnd.UNREACHABLE);
+    } else if (lacksBlocks) {
+      end(DeliveryEnd.NOT_FOUND);
     } else if (answer != null) {
       send(answer);
     }
