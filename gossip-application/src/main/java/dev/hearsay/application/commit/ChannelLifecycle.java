@@ -264,13 +264,15 @@ public final class ChannelLifecycle {
                     this::resign)
                 .start();
       }
-      LoopScope own =
-          follower
-              .scope()
-              .child("channel '" + start.channel() + "': stopped fetching missing blocks");
-      CatchUp started = new CatchUp(committer, follower, ports(own));
-      catchUp = started;
-      own.run(started::start);
+      follower
+          .scope()
+          .keepRunning(
+              "channel '" + start.channel() + "': stopped fetching missing blocks, and will retry",
+              own -> {
+                CatchUp started = new CatchUp(committer, follower, ports(own));
+                catchUp = started;
+                started.start();
+              });
     }
 
     private void lead(boolean isStatic, Runnable gaveUp) {
@@ -302,16 +304,20 @@ public final class ChannelLifecycle {
     private void startBackfill(BackfillableLedger ledger) {
       LoopScope root =
           new LoopScope(historyLoop, fatal -> loop.execute(() -> follower.abort(fatal)));
-      LoopScope history =
-          root.child("channel '" + start.channel() + "': stopped fetching old blocks");
       follower.scope().onClose(() -> historyLoop.execute(root::close));
+      String error =
+          "channel '" + start.channel() + "': stopped fetching old blocks, and will retry";
+      root.execute(() -> root.keepRunning(error, history -> startBackfill(ledger, history)));
+    }
+
+    private void startBackfill(BackfillableLedger ledger, LoopScope history) {
       Backfill started =
           new Backfill(
               ledger, committer, committer.verified(), by.ports().format(), ports(history));
       backfill = started;
       Optional<Semaphore> turns =
           Optional.of(by.backfillTurns()).filter(permits -> by.ports().ledgers().backfills());
-      history.execute(() -> started.start(turns, this::areConfigurationsProven));
+      started.start(turns, this::areConfigurationsProven);
     }
 
     /**

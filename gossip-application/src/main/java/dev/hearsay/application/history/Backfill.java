@@ -273,10 +273,9 @@ public final class Backfill implements FetchTarget {
     return isComplete() ? OptionalLong.empty() : OptionalLong.of(first - 1);
   }
 
-  /** Only two channels backfill at the same time. */
   @Override
   public long maxBatchBytes() {
-    return ports.gossip().maxFetchedBytes() / 2;
+    return Math.min(ports.gossip().maxFetchedBytes() / 2, ports.gossip().fetchShareBytes());
   }
 
   @Override

@@ -32,6 +32,7 @@ final class Batch {
   private final Map<Long, Bytes> waiting = new HashMap<>();
   private long waitingBytes;
   private long largestBytes;
+  private volatile long room;
   private long stored;
   private long storedBytes;
   private boolean isAbandoned;
@@ -42,6 +43,7 @@ final class Batch {
     this.range = range;
     this.source = source;
     this.metrics = metrics;
+    this.room = maxBytes();
   }
 
   BlockRange range() {
@@ -67,7 +69,22 @@ final class Batch {
         drain();
       }
     }
-    isAbandoned |= waitingBytes - largestBytes > maxBytes();
+    room = maxBytes() - Math.max(0, waitingBytes - largestBytes);
+    if (room < 0) {
+      abandon();
+    }
+  }
+
+  /** Returns how many more bytes this batch can hold. Thread-safe. */
+  long room() {
+    return room;
+  }
+
+  /** Discards the waiting blocks and all later blocks, through no fault of the source. */
+  void abandon() {
+    isAbandoned = true;
+    waiting.clear();
+    waitingBytes = 0;
   }
 
   /** Returns the number of the missing block that other blocks in this batch are waiting for. */
@@ -85,7 +102,7 @@ final class Batch {
           stored++;
           storedBytes += block.length();
         }
-        case FetchTarget.Verdict.Dropped() -> isAbandoned = true;
+        case FetchTarget.Verdict.Dropped() -> abandon();
         case FetchTarget.Verdict.Rejected(Rejection reason, String detail) ->
             reject(reason, number, detail);
       }

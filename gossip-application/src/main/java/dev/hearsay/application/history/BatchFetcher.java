@@ -33,7 +33,8 @@ final class BatchFetcher {
    * Creates an idle fetcher.
    *
    * @param sources the sources, in order of preference
-   * @param turns the permits that limit how many fetchers have a batch in memory
+   * @param turns the permits that limit how many fetchers receive a batch at a time. A fetcher
+   *     gives up its turn when its source falls silent
    */
   BatchFetcher(FetchTarget target, List<BlockSource> sources, Semaphore turns, HistoryPorts ports) {
     this.target = target;
@@ -67,7 +68,7 @@ final class BatchFetcher {
       sources.sort(Comparator.comparingInt(preferred::indexOf));
     }
     for (BlockSource source : sources) {
-      if (source.fetch(target, result -> finished(source, result))) {
+      if (source.fetch(target, this::endTurn, result -> finished(source, result))) {
         return;
       }
     }

@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.history;
 
+import java.time.Duration;
 import java.util.function.Consumer;
 
 /** A group of peers or orderers from which batches of blocks can be fetched. */
 interface BlockSource {
+  /** How long a source may send nothing before it counts as silent. */
+  Duration SILENCE = Duration.ofSeconds(3);
 
   /**
    * Starts to fetch one batch from one member of the group.
    *
+   * @param onSilence called if the source falls silent before the batch is finished
    * @param done receives the result
    * @return false if no member can be asked right now
    */
-  boolean fetch(FetchTarget target, Consumer<BatchResult> done);
+  boolean fetch(FetchTarget target, Runnable onSilence, Consumer<BatchResult> done);
 }

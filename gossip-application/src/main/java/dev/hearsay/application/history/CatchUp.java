@@ -7,9 +7,11 @@ import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.delivery.FetchedBlockVerifier;
 import dev.hearsay.application.history.BatchResult.Outcome;
+import dev.hearsay.application.ledger.ChannelGossip;
 import dev.hearsay.application.ledger.Follower;
 import dev.hearsay.application.ledger.ReorderBuffer.Item;
 import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.Bytes;
@@ -19,6 +21,7 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SigningException;
 import dev.hearsay.domain.time.Now;
+import dev.hearsay.domain.time.Progress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +61,9 @@ public final class CatchUp implements FetchTarget {
   /** How long to look for more sources before skipping to the join block. */
   private static final Duration UNTIL_JOIN_BLOCK = Duration.ofSeconds(16);
 
+  /** The blocks that arrive within this time share the cost of being made durable. */
+  private static final Duration FORCE_DELAY = Duration.ofMillis(20);
+
   private final ChannelLedger ledger;
   private final Follower follower;
   private final HistoryPorts ports;
@@ -85,6 +91,7 @@ public final class CatchUp implements FetchTarget {
   private final Map<String, Boolean> denials = new TreeMap<>();
 
   private boolean hasFetched;
+  private boolean isForceDue;
   private volatile String problem = "";
 
   /** Creates an instance that does nothing until {@link #start} is called. */
@@ -163,7 +170,7 @@ public final class CatchUp implements FetchTarget {
   private String advice() {
     if (!isBeforeJoinBlock()) {
       return "if no peer or orderer has it, run 'hearsay channel join' with a newer configuration"
-                 + " block";
+          + " block";
     }
     String awaited =
         denials.entrySet().stream()
@@ -190,8 +197,28 @@ public final class CatchUp implements FetchTarget {
 
   private boolean hasLaterBlocks() {
     return follower.hasGap()
+        || isProven()
         || isBeforeJoinBlock()
         || isBelow(ledger.height(), ports.gossip().advertisedHeight());
+  }
+
+  /** Returns whether the node has verified the next block or a later one. */
+  private boolean isProven() {
+    ChannelGossip node = ports.gossip();
+    return isBelow(
+        ledger.height(),
+        node.view().channel(node.channel()).map(ChannelView::provenHeight).orElse(0L));
+  }
+
+  /**
+   * Returns whether gossip cannot be relied on for the next block. The node never delivers a block
+   * twice, so a verified block that is neither stored nor waiting is lost. Below a waiting block,
+   * the next block may instead be arriving in parts, which report no progress.
+   */
+  private boolean isBeyondGossip() {
+    boolean mayBeArriving =
+        follower.hasGap() && !ports.now().hasPassed(Progress.MAX_WAIT_FOR_PUSH, progressNanos);
+    return isBeforeJoinBlock() || follower.isNextGivenUp() || (isProven() && !mayBeArriving);
   }
 
   private boolean isBeforeJoinBlock() {
@@ -204,19 +231,19 @@ public final class CatchUp implements FetchTarget {
         && now.hasPassed(UNTIL_JOIN_BLOCK, progressNanos);
   }
 
-  /** Gossip asks the peers itself, unless it has given up. Asking twice would double the load. */
+  /** Gossip normally asks the peers itself. Asking twice would double the load. */
   private List<NetworkMember> peers(long number) {
     if (!isAdmitted()) {
       return sources.possibleMembers();
     }
-    return follower.isNextGivenUp() || isBeforeJoinBlock() ? sources.peersAbove(number) : List.of();
+    return isBeyondGossip() ? sources.peersAbove(number) : List.of();
   }
 
   /** A static leader's own stream asks the orderers too, but does not reveal their response. */
   private boolean usesOrderers() {
     Leadership leadership = ports.delivery().leadership();
     return leadership == Leadership.ELECTED
-        || (leadership == Leadership.STATIC && isBeforeJoinBlock());
+        || (leadership == Leadership.STATIC && isBeyondGossip());
   }
 
   @Override
@@ -274,8 +301,16 @@ public final class CatchUp implements FetchTarget {
     }
     hasFetched = true;
     follower.add(new Item(number, block));
-    ports.loop().execute(follower::force); // Runs after the rest of the batch.
+    if (!isForceDue) {
+      isForceDue = true;
+      follower.scope().after(FORCE_DELAY, this::force);
+    }
     return new Verdict.Stored();
+  }
+
+  private void force() {
+    isForceDue = false;
+    follower.force();
   }
 
   @Override

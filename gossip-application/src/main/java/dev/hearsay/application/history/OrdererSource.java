@@ -5,7 +5,6 @@ import dev.hearsay.application.history.BatchResult.Outcome;
 import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
-import dev.hearsay.domain.delivery.DeliveryWindow;
 import dev.hearsay.domain.delivery.OrdererSelector;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content.Payload;
@@ -24,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Fetches batches from orderers. Each batch is a delivery of its own, because an orderer sends
  * blocks only in ascending order. Batches are large, so that connecting takes little of the time.
+ *
+ * <p>The next block may have any size, so the client may report only one block at a time. The
+ * transport's receive window keeps the link busy in the meantime.
  */
 final class OrdererSource implements BlockSource {
 
@@ -52,10 +54,10 @@ final class OrdererSource implements BlockSource {
   }
 
   @Override
-  public boolean fetch(FetchTarget target, Consumer<BatchResult> done) {
+  public boolean fetch(FetchTarget target, Runnable onSilence, Consumer<BatchResult> done) {
     selector.replace(orderers.get().orderers());
     Optional<Orderer> chosen = selector.next(ports.now());
-    chosen.ifPresent(orderer -> new Fetch(orderer, target, done).start());
+    chosen.ifPresent(orderer -> new Fetch(orderer, target, onSilence, done).start());
     return chosen.isPresent();
   }
 
@@ -104,20 +106,21 @@ final class OrdererSource implements BlockSource {
   /** The delivery of one batch. */
   private final class Fetch {
     private final long delivery = ++lastDelivery;
-    private final DeliveryWindow window = new DeliveryWindow();
     private final Progress progress = new Progress();
     private final Orderer orderer;
     private final FetchTarget target;
     private final Batch batch;
+    private final Runnable onSilence;
     private final Consumer<BatchResult> done;
 
     /** The number of the next block that the orderer will send. */
     private long next;
 
-    Fetch(Orderer orderer, FetchTarget target, Consumer<BatchResult> done) {
+    Fetch(Orderer orderer, FetchTarget target, Runnable onSilence, Consumer<BatchResult> done) {
       this.orderer = orderer;
       this.target = target;
       this.batch = new Batch(target, target.range(size.blocks()), nameOf(orderer), ports.metrics());
+      this.onSilence = onSilence;
       this.done = done;
       this.next = batch.range().from();
     }
@@ -127,8 +130,27 @@ final class OrdererSource implements BlockSource {
       DeliverRequest request =
           new DeliverRequest(ports.gossip().channel(), next, OrdererClient.Content.BLOCKS);
       client().deliverThrough(delivery, orderer, request, batch.range().to() - 1);
-      client().request(delivery, window.take());
+      client().request(delivery, 1);
       expectProgress();
+      watchForSilence();
+    }
+
+    private void watchForSilence() {
+      long awaited = next;
+      during(
+          delivery,
+          SILENCE,
+          fetch -> {
+            if (isStuckAt(awaited)) {
+              onSilence.run();
+            } else {
+              watchForSilence();
+            }
+          });
+    }
+
+    private boolean isStuckAt(long awaited) {
+      return next == awaited && !progress.isArriving(ports.now());
     }
 
     private void expectProgress() {
@@ -144,7 +166,7 @@ final class OrdererSource implements BlockSource {
     }
 
     private void checkProgress(long awaited) {
-      if (next == awaited && !progress.isArriving(ports.now())) {
+      if (isStuckAt(awaited)) {
         timeouts = Math.min(timeouts + 1, MAX_DOUBLINGS);
         finish(DeliveryEnd.LAGGING, "it does not respond");
       } else {
@@ -162,15 +184,11 @@ final class OrdererSource implements BlockSource {
     void receive(Bytes block) {
       progress.complete(ports.now());
       timeouts = 0;
-      window.received(block.length());
       batch.add(List.of(new Payload(next++, block, List.of())));
       if (next == batch.range().to() || batch.isOver()) {
         finish(DeliveryEnd.SUCCESS, "it did not send the blocks");
-        return;
-      }
-      int more = window.take();
-      if (more > 0) {
-        client().request(delivery, more);
+      } else {
+        client().request(delivery, 1);
       }
     }
 

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
@@ -37,7 +38,6 @@ final class PeerSource implements BlockSource {
   private static final long MAX_BYTES = 1 << 20;
 
   private static final int MAX_REQUESTS = 8;
-  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   /** How often to check whether a response is still arriving. */
   private static final Duration RECHECK = Duration.ofSeconds(1);
@@ -48,6 +48,9 @@ final class PeerSource implements BlockSource {
   private final BatchSize size = new BatchSize(MAX_BYTES);
   private final Map<PkiId, TransferPeer> known = new HashMap<>();
   private PkiId preferred = PkiId.NONE;
+
+  /** The size of the responses that are waiting for the loop. */
+  private final AtomicLong queuedBytes = new AtomicLong();
 
   /**
    * Creates a source that has not asked any peer yet.
@@ -61,9 +64,9 @@ final class PeerSource implements BlockSource {
   }
 
   @Override
-  public boolean fetch(FetchTarget target, Consumer<BatchResult> done) {
+  public boolean fetch(FetchTarget target, Runnable onSilence, Consumer<BatchResult> done) {
     Optional<NetworkMember> chosen = choose(candidates.apply(target.range(1).from()));
-    chosen.ifPresent(peer -> new Fetch(peer, target, done).start());
+    chosen.ifPresent(peer -> new Fetch(peer, target, onSilence, done).start());
     return chosen.isPresent();
   }
 
@@ -91,6 +94,7 @@ final class PeerSource implements BlockSource {
     private final TransferPeer state;
     private final FetchTarget target;
     private final Batch batch;
+    private final Runnable onSilence;
     private final Consumer<BatchResult> done;
     private final List<RemoteStateRequest> requests = new ArrayList<>();
     private final List<RemoteStateRequest> unanswered = new ArrayList<>();
@@ -99,13 +103,19 @@ final class PeerSource implements BlockSource {
     /** The time of the last request or response. */
     private long activeNanos;
 
+    /** When the last requests were sent, and how long a slow link needs for their responses. */
+    private long sentNanos;
+
+    private Duration timeout = SILENCE;
+
     /** The number of timers that have been set. Only the latest timer has any effect. */
     private long timers;
 
-    Fetch(NetworkMember peer, FetchTarget target, Consumer<BatchResult> done) {
+    Fetch(NetworkMember peer, FetchTarget target, Runnable onSilence, Consumer<BatchResult> done) {
       this.peer = peer;
       this.state = stateOf(peer);
       this.target = target;
+      this.onSilence = onSilence;
       this.done = done;
       long perRequest = state.span() + 1;
       BlockRange range = target.range(Math.min(size.blocks(), MAX_REQUESTS * perRequest));
@@ -124,12 +134,30 @@ final class PeerSource implements BlockSource {
     private void send(List<RemoteStateRequest> ranges, long count) {
       activeNanos = ports.now().elapsedNanos();
       unanswered.addAll(ranges);
-      checkAfter(TIMEOUT.plus(size.timeFor(count)), ++timers);
+      sentNanos = activeNanos;
+      timeout = SILENCE.plus(size.timeFor(count));
+      checkAfter(SILENCE, ++timers);
       ranges.forEach(range ->
           loop.when(
-              ports.gossip().fetch(peer.address(), range),
-              blocks -> receive(range, blocks),
-              failure -> {}));
+              ports.gossip().fetch(peer.address(), range).thenApply(this::admit),
+              response -> receive(range, response),
+              failure -> finish(Outcome.UNAVAILABLE, "it cannot be reached")));
+    }
+
+    /**
+     * Returns a response, or empty if there is no room for it. The size of a response is unknown
+     * when it is requested. Runs on the node's thread, because the loop may be busy for long.
+     */
+    private Optional<List<Payload>> admit(List<Payload> blocks) {
+      if (queuedBytes.get() > batch.room()) {
+        return Optional.empty();
+      }
+      queuedBytes.addAndGet(bytesOf(blocks));
+      return Optional.of(blocks);
+    }
+
+    private static long bytesOf(List<Payload> blocks) {
+      return blocks.stream().mapToLong(each -> each.block().length()).sum();
     }
 
     private void checkAfter(Duration delay, long timer) {
@@ -140,28 +168,34 @@ final class PeerSource implements BlockSource {
               loop.when(
                   ports.gossip().respondingPeers(ports.now().since(activeNanos)),
                   responding -> check(responding, timer),
-                  failure -> finish());
+                  failure -> check(List.of(), timer));
             }
           });
     }
 
     private void check(List<PkiId> responding, long timer) {
+      if (isFinished || timer != timers) {
+        return;
+      }
       if (responding.contains(peer.pkiId())) {
         target.arriving();
-        checkAfter(RECHECK, timer);
-      } else if (timer == timers) {
-        finish();
+      } else if (ports.now().hasPassed(timeout, sentNanos)) {
+        finish(Outcome.SILENT, "it does not respond");
+      } else if (ports.now().hasPassed(SILENCE, activeNanos)) {
+        onSilence.run();
       }
+      checkAfter(RECHECK, timer);
     }
 
     /**
      * Handles a response, even after the timeout. Otherwise, a block that is much larger than
      * expected could never be fetched over a slow link.
      */
-    private void receive(RemoteStateRequest range, List<Payload> blocks) {
+    private void receive(RemoteStateRequest range, Optional<List<Payload>> response) {
       unanswered.remove(range);
       activeNanos = ports.now().elapsedNanos();
-      batch.add(blocks);
+      response.ifPresentOrElse(batch::add, batch::abandon);
+      response.ifPresent(blocks -> queuedBytes.addAndGet(-bytesOf(blocks)));
       if (isFinished) {
         size.learn(batch);
         batch.finish(Outcome.SILENT, "");
@@ -180,23 +214,24 @@ final class PeerSource implements BlockSource {
     }
 
     private void finish() {
+      finish(Outcome.LACKING, "it does not have the blocks");
+    }
+
+    private void finish(Outcome failure, String reason) {
       if (isFinished) {
         return;
       }
       isFinished = true;
       size.learn(batch);
       preferred = batch.isComplete() ? peer.pkiId() : PkiId.NONE;
-      if (!unanswered.isEmpty()) {
+      if (failure == Outcome.SILENT) {
         state.silent(unanswered.getFirst(), ports.now());
-      } else if (batch.isUseful()) {
+      } else if (unanswered.isEmpty() && batch.isUseful()) {
         requests.forEach(state::answered);
       } else {
         state.pause(ports.now());
       }
-      done.accept(
-          unanswered.isEmpty()
-              ? batch.finish(Outcome.LACKING, "it does not have the blocks")
-              : batch.finish(Outcome.SILENT, "it does not respond"));
+      done.accept(batch.finish(failure, reason));
     }
   }
 }

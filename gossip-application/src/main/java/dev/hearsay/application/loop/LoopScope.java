@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
 public final class LoopScope implements EventLoop {
 
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+  private static final Duration RESTART_PAUSE = Duration.ofSeconds(5);
 
   private final EventLoop loop;
   private final BiConsumer<LoopScope, RuntimeException> onException;
@@ -67,6 +68,22 @@ public final class LoopScope implements EventLoop {
       LOG.error(errorMessage, exception);
       failed.close();
     });
+  }
+
+  /**
+   * Starts a state machine in a child scope. If one of its actions throws, logs an error, closes
+   * the child scope, and starts over after a pause.
+   */
+  public void keepRunning(String errorMessage, Consumer<LoopScope> start) {
+    LoopScope child =
+        child((failed, exception) -> {
+          LOG.error(errorMessage, exception);
+          if (failed.isOpen()) {
+            after(RESTART_PAUSE, () -> keepRunning(errorMessage, start));
+            failed.close();
+          }
+        });
+    child.run(() -> start.accept(child));
   }
 
   @Override

@@ -144,9 +144,7 @@ class ChannelDeliveryTest extends ChannelFixture {
 
   /** Sends as many of the 30 blocks as the node allows. */
   private void sendPermitted(ChannelLifecycle channel) {
-    for (long next = channel.committer().height();
-        next <= Math.min(30, orderer.permitted);
-        next++) {
+    for (long next = channel.committer().height(); next <= 30 && orderer.permitted > 0; next++) {
       orderer.send(CHAIN.block(next));
       loop.advance(0);
     }

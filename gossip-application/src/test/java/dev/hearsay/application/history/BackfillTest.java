@@ -9,6 +9,7 @@ import dev.hearsay.application.testing.Chain;
 import dev.hearsay.application.testing.ChannelFixture;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,5 +119,64 @@ class BackfillTest extends ChannelFixture {
     orderer.send(CHAIN.block(5));
     loop.advance(0);
     assertThat(ledger.first()).isEqualTo(5);
+  }
+
+  @Test
+  void nextSourceIsAskedAsSoonAsALinkCloses() {
+    leadership = Leadership.STATIC;
+    gossip.peer("peer", 0, 7, CHAIN::block);
+    gossip.fetchFailure = new IllegalStateException("the link has closed");
+
+    join(CHAIN, 6);
+
+    assertThat(orderer.requests).contains(5L);
+  }
+
+  @Test
+  void frozenPeerDoesNotKeepOtherChannelsFromBackfilling() {
+    gossip.peer(
+        "peer",
+        0,
+        7,
+        number -> {
+          gossip.isSilent = number < 5;
+          return Bytes.utf8(CHAIN.block(number).toUtf8() + " " + "x".repeat(2_000_000));
+        });
+    join(CHAIN, 6);
+    gossip.responding.add(new PkiId(Bytes.utf8("peer")));
+    loop.advance(5);
+    assertThat(backfillTurns.availablePermits()).isZero();
+
+    gossip.responding.clear();
+    loop.advance(1);
+
+    assertThat(backfillTurns.availablePermits()).isOne();
+  }
+
+  @Test
+  void frozenOrdererDoesNotKeepOtherChannelsFromBackfilling() {
+    leadership = Leadership.STATIC;
+    join(CHAIN, 6);
+
+    loop.advance(3);
+
+    assertThat(backfillTurns.availablePermits()).isOne();
+  }
+
+  @Test
+  void smallBlocksDoNotLetAnOrdererSendFurtherAhead() {
+    Chain chain = Chain.of("C" + ".".repeat(340) + "C");
+    leadership = Leadership.STATIC;
+    join(chain, 341);
+
+    while (ledger.first() > 0) {
+      long end = ledger.first();
+      for (long number = orderer.requests.getLast(); number < end; number++) {
+        assertThat(orderer.permitted).isOne();
+        orderer.send(chain.block(number));
+        loop.advance(0);
+      }
+      assertThat(ledger.first()).isLessThan(end);
+    }
   }
 }

@@ -163,4 +163,89 @@ class CatchUpTest extends ChannelFixture {
     assertThat(orderer.requests).containsExactly(2L);
     assertThat(ledger.height()).isEqualTo(2);
   }
+
+  @ParameterizedTest
+  @CsvSource({"false, 10", "true, 182"})
+  void blockThatTheNodeHasSeenButTheLedgerLacksIsFetchedAgain(boolean hasGap, long seconds) {
+    join(CHAIN, 2);
+    gossip.provenHeight = 4;
+    gossip.peer("peer", 0, 4, CHAIN::block);
+    if (hasGap) {
+      deliver(CHAIN, 4);
+    }
+
+    loop.advance(seconds);
+
+    assertThat(ledger.read(3)).contains(CHAIN.block(3));
+  }
+
+  @Test
+  void leaderWithoutPeersFetchesALostBlockFromItsOrderer() {
+    leadership = Leadership.STATIC;
+    join(CHAIN, 0);
+    gossip.provenHeight = 2;
+    orderer.answer = CHAIN.block(1);
+
+    loop.advance(10);
+
+    assertThat(ledger.height()).isEqualTo(2);
+  }
+
+  @Test
+  void closedLinkIsNoDenial() {
+    ledger.store(CHAIN, 0, 1);
+    gossip.peer("peer", 5, 7, CHAIN::block);
+    gossip.fetchFailure = new IllegalStateException("the link has closed");
+    join(CHAIN, 5);
+
+    loop.advance(1_000);
+
+    assertThat(ledger.height()).isEqualTo(2);
+  }
+
+  @Test
+  void catchingUpAndBackfillingResumeAfterAnUnexpectedException() {
+    ledger.store(CHAIN, 2);
+    gossip.peer(
+        "peer",
+        0,
+        6,
+        number -> {
+          throw new IllegalStateException("a bug");
+        });
+    join(CHAIN, 5);
+    loop.advance(10);
+
+    gossip.peer("peer", 0, 6, CHAIN::block);
+    loop.advance(30);
+
+    assertThat(gossip.served()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L);
+  }
+
+  @Test
+  void responsesBeyondTheBudgetDoNotWaitForABusyLoop() {
+    Chain chain = Chain.of("C" + ".".repeat(299));
+    String padding = " " + "x".repeat(10_000);
+    gossip.maxFetchedBytes = 10_000;
+    gossip.peer(
+        "peer",
+        0,
+        300,
+        number -> {
+          gossip.isSilent = number > 85;
+          return Bytes.utf8(chain.block(number).toUtf8() + (number > 85 ? padding : ""));
+        });
+    join(chain, 0);
+    gossip.follower().giveUp(1, 300);
+    loop.advance(8);
+    assertThat(gossip.lateResponses).hasSize(8);
+
+    gossip.lateResponses.forEach(Runnable::run);
+    loop.advance(0);
+    assertThat(ledger.height()).as("only the first response is kept").isEqualTo(86 + 11);
+
+    gossip.lateResponses.getLast().run();
+    loop.advance(0);
+    assertThat(ledger.height()).as("the peer is asked again").isEqualTo(86 + 12);
+  }
 }

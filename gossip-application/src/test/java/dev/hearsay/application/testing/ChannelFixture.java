@@ -29,6 +29,7 @@ public abstract class ChannelFixture {
   protected final FakeOrderer orderer = new FakeOrderer();
   protected final List<Throwable> fatal = new ArrayList<>();
   protected final List<CommitListener> listeners = new ArrayList<>();
+  protected final Semaphore backfillTurns = new Semaphore(1);
   protected FakeGossip gossip = newNode();
   protected Leadership leadership = Leadership.NONE;
   protected boolean isLedgerOptional = true;
@@ -75,7 +76,7 @@ public abstract class ChannelFixture {
                 listeners,
                 DeliveryClientSettings.defaults(leadership),
                 () -> orderer,
-                new Semaphore(1))));
+                backfillTurns)));
   }
 
   protected void await(CompletionStage<Void> transition) {

@@ -60,10 +60,12 @@ public final class FakeGossip implements ChannelGossip {
   /** Completes when the network is ready for more blocks. */
   public CompletableFuture<Void> network = CompletableFuture.completedFuture(null);
 
-  public long maxFetchedBytes = Long.MAX_VALUE;
   public long offeredHeight;
   public boolean isSilent;
   public long reportedHeight;
+  public long provenHeight;
+  public long maxFetchedBytes = Long.MAX_VALUE;
+  public @Nullable RuntimeException fetchFailure;
   public @Nullable RuntimeException joinFailure;
   public @Nullable RuntimeException publishFailure;
   public Consumer<LeadershipMessage> candidate = message -> {};
@@ -73,7 +75,6 @@ public final class FakeGossip implements ChannelGossip {
   private BlockReader served = number -> Optional.empty();
   private @Nullable ChannelConfig config;
   private @Nullable Follower follower;
-  private long provenHeight;
 
   private record Peer(long from, long height, LongFunction<Bytes> blocks) {}
 
@@ -160,7 +161,9 @@ public final class FakeGossip implements ChannelGossip {
             .mapToObj(number -> new Payload(number, peer.blocks().apply(number), List.of()))
             .toList();
     CompletableFuture<List<Payload>> response = new CompletableFuture<>();
-    if (isSilent) {
+    if (fetchFailure != null) {
+      response.completeExceptionally(fetchFailure);
+    } else if (isSilent) {
       lateResponses.add(() -> response.complete(blocks));
     } else {
       response.complete(blocks);
@@ -197,11 +200,6 @@ public final class FakeGossip implements ChannelGossip {
   }
 
   @Override
-  public long maxFetchedBytes() {
-    return maxFetchedBytes;
-  }
-
-  @Override
   public CompletionStage<Void> updateHeight(long height, Bytes lastHash) {
     return unless(null, () -> ledgerGrew(height, lastHash, height));
   }
@@ -216,6 +214,11 @@ public final class FakeGossip implements ChannelGossip {
   public void ledgerGrew(long height, Bytes lastHash, long advertised) {
     reportedHeight = height;
     offeredHeight = advertised;
+  }
+
+  @Override
+  public long maxFetchedBytes() {
+    return maxFetchedBytes;
   }
 
   @Override

@@ -18,14 +18,15 @@ public final class FakeOrderer implements OrdererClient {
 
   public boolean isOpen;
 
+  /** The number of blocks that the last request may still report. */
+  public int permitted;
+
   /** The block with which the orderer answers every request immediately, if any. */
   public @Nullable Bytes answer;
 
   public boolean isUnreachable;
   public @Nullable RuntimeException failure;
 
-  /** The total number of blocks that the node has allowed. */
-  public long permitted;
   public boolean lacksBlocks;
 
   private @Nullable OrdererListener listener;
@@ -33,6 +34,7 @@ public final class FakeOrderer implements OrdererClient {
 
   /** Sends a block in response to the last request. */
   public void send(Bytes block) {
+    permitted--;
     Objects.requireNonNull(listener).received(current, block);
   }
 
@@ -55,6 +57,7 @@ public final class FakeOrderer implements OrdererClient {
   @Override
   public void deliver(long delivery, OrderingService.Orderer orderer, DeliverRequest request) {
     current = delivery;
+    permitted = 0;
     requests.add(request.first());
     if (isUnreachable) {
       end(DeliveryEnd.UNREACHABLE);
@@ -67,10 +70,12 @@ public final class FakeOrderer implements OrdererClient {
 
   @Override
   public void request(long delivery, int blocks) {
+
     if (failure != null) {
       throw failure;
     }
-    permitted += blocks;
+
+    permitted += delivery == current ? blocks : 0;
   }
 
   @Override
