@@ -96,7 +96,7 @@ final class GaplessLedger implements Ledger {
     } catch (IOException noSpace) {
       BlockLog.delete(unfinished);
       throw new UncheckedIOException(
-          "cannot copy the blocks in " + file + ": " + noSpace.getMessage(), damaged);
+          "cannot copy the blocks in " + file + ": " + noSpace.getMessage(), noSpace);
     }
     BlockLog.delete(copy);
     move(unfinished, copy);

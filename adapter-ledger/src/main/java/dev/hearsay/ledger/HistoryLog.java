@@ -3,11 +3,13 @@ package dev.hearsay.ledger;
 
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.ledger.FileNames;
+import dev.hearsay.application.ledger.UnusableBlockLogException;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
@@ -31,7 +33,8 @@ import org.slf4j.LoggerFactory;
  * verified from newest to oldest, so the last record tells how far verification has come.
  *
  * <p>The blocks can be fetched again, so a file that is damaged or does not fit the ledger is moved
- * aside, and the history starts over. Thread-safe.
+ * aside, and the history starts over. After any other I/O error, the file is kept, and the next
+ * block tries to open it again. Thread-safe.
  */
 final class HistoryLog implements AutoCloseable {
 
@@ -50,6 +53,9 @@ final class HistoryLog implements AutoCloseable {
 
   /** The open file, or null if there are no blocks yet. */
   private volatile @Nullable Run run;
+
+  /** Opens the existing file. Null if there is no such file, or it has been examined. */
+  private @Nullable Runnable unopened;
 
   private long unflushedBytes;
   private boolean closed;
@@ -72,8 +78,13 @@ final class HistoryLog implements AutoCloseable {
     this.file = fileOf(blockLog);
     this.auditFile = auditFileOf(blockLog);
     this.reserve = reserve;
-    if (Files.exists(file)) {
-      resume(end, precedesLog);
+    if (!Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
+      unopened = () -> resume(end, precedesLog);
+      try {
+        unopened.run();
+      } catch (UncheckedIOException failure) {
+        warnUnusable(failure);
+      }
     }
   }
 
@@ -95,12 +106,21 @@ final class HistoryLog implements AutoCloseable {
         startOver(MISFIT);
       }
     } catch (UncheckedIOException unreadable) {
+      if (!isDamage(unreadable)) {
+        closeFile();
+        throw unreadable;
+      }
       startOver(String.valueOf(unreadable.getMessage()));
     }
+    unopened = null;
+  }
+
+  private static boolean isDamage(UncheckedIOException failure) {
+    return failure.getCause() instanceof UnusableBlockLogException;
   }
 
   private Run open(long end) {
-    if (Files.notExists(file)) {
+    if (Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
       BlockLog.delete(auditFile);
     }
     BlockLog log = openLog(file, end);
@@ -123,9 +143,12 @@ final class HistoryLog implements AutoCloseable {
         return audit;
       }
       audit.close();
-    } catch (UncheckedIOException damaged) {
+    } catch (UncheckedIOException failure) {
+      if (!isDamage(failure)) {
+        throw failure;
+      }
       LOG.warn(
-          "the backfilled blocks in {} will be verified again: {}", file, damaged.getMessage());
+          "the backfilled blocks in {} will be verified again: {}", file, failure.getMessage());
     }
     BlockLog.delete(auditFile);
     return openLog(auditFile, end);
@@ -150,8 +173,12 @@ final class HistoryLog implements AutoCloseable {
           moveAside(),
           reason);
     } catch (UncheckedIOException failure) {
-      LOG.warn("the backfilled blocks in {} cannot be used: {}", file, failure.getMessage());
+      warnUnusable(failure);
     }
+  }
+
+  private void warnUnusable(UncheckedIOException failure) {
+    LOG.warn("the backfilled blocks in {} cannot be used: {}", file, failure.getMessage());
   }
 
   private Path moveAside() {
@@ -224,6 +251,9 @@ final class HistoryLog implements AutoCloseable {
   boolean prepend(long end, long number, Bytes block) {
     writing.lock();
     try {
+      if (unopened != null && !closed) {
+        unopened.run();
+      }
       long first = firstBelow(end);
       if (closed || first == 0 || number != first - 1) {
         return false;

@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * File names do not matter, except that hidden files and subdirectories are ignored. Symbolic links
  * are followed on every scan, because Kubernetes updates a volume by replacing a link.
  *
- * <p>A file is read only when it has changed. Because a file may still be incomplete, it is not
- * reported as a problem until it is the same in two consecutive scans. The first scan reports all
- * problems immediately.
+ * <p>A file is read only when it has changed, or after an I/O error. Because a file may still be
+ * incomplete, it is not reported as a problem until it is the same in two consecutive scans. The
+ * first scan reports all problems immediately.
  *
  * <p>The blocks are not kept in memory, so a file costs less than 1 KB whatever its size. A block's
  * file is read again when the node joins with it. Not thread-safe.
@@ -141,6 +141,9 @@ public final class JoinBlockDirectory implements JoinBlockSource {
       }
       return files;
     } catch (NoSuchFileException notYet) {
+      Stream.iterate(directory, Objects::nonNull, Path::getParent)
+          .filter(path -> Files.isSymbolicLink(path) && Files.notExists(path))
+          .forEach(link -> problems.add(link + ": a broken link; mount its volume, or remove it"));
       return List.of();
     } catch (IOException | UncheckedIOException e) {
       problems.add(
@@ -162,8 +165,9 @@ public final class JoinBlockDirectory implements JoinBlockSource {
       }
       return new Entry(stamp, StoredBlock.of(ChannelFile.read(file)), null, true);
     } catch (SetupException unusable) {
+      boolean isSettled = isUnchanged && !(unusable.getCause() instanceof IOException);
       return isUnchanged || isFirstScan
-          ? new Entry(stamp, null, unusable.getMessage(), isUnchanged)
+          ? new Entry(stamp, null, unusable.getMessage(), isSettled)
           : new Entry(stamp, null, before == null ? null : before.problem(), false);
     }
   }

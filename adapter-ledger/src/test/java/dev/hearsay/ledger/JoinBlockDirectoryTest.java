@@ -184,4 +184,15 @@ class JoinBlockDirectoryTest {
       }
     }
   }
+
+  @Test
+  @EnabledOnOs({OS.LINUX, OS.MAC})
+  void directoryOnAVolumeThatIsNotMountedIsAProblem() throws IOException {
+    Path link = Files.createSymbolicLink(temporary.resolve("data"), temporary.resolve("volume"));
+
+    assertThat(new JoinBlockDirectory(link.resolve("channels")).scan().problems())
+        .singleElement()
+        .asString()
+        .contains("mount");
+  }
 }

@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the backfilled blocks of a block log, and what happens to them at the next start. */
 final class LedgerWithHistoryTest extends BackfillableLedgerContract {
@@ -180,5 +182,25 @@ final class LedgerWithHistoryTest extends BackfillableLedgerContract {
 
     assertThat(history.prepend(1, 0, BLOCK)).isFalse();
     assertThat(history()).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"blocks.history.index", "blocks.history.audit.index"})
+  void historyThatCannotBeOpenedIsKeptAndUsedLater(String index) throws IOException {
+    backfillHalfway();
+    try (BackfillableLedger ledger = open()) {
+      ledger.markVerified(6);
+    }
+    Files.delete(directory.resolve(index));
+    Path obstacle = Files.createDirectory(directory.resolve(index));
+
+    try (BackfillableLedger ledger = open()) {
+      assertThatThrownBy(() -> ledger.prepend(9, BLOCK)).isInstanceOf(UncheckedIOException.class);
+      Files.delete(obstacle);
+
+      assertThat(ledger.prepend(9, BLOCK)).isFalse();
+      assertThat(ledger.first()).isEqualTo(5);
+      assertThat(ledger.firstVerified()).isEqualTo(6);
+    }
   }
 }
