@@ -4,6 +4,7 @@ package dev.hearsay.ledger;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.LedgerStore;
+import dev.hearsay.application.commit.NoLedger;
 import dev.hearsay.application.ledger.BlockLogInUseException;
 import dev.hearsay.application.ledger.DurableFiles;
 import dev.hearsay.application.ledger.FileNames;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * The default ledger store. It uses one directory, which holds a gapless block log for each
  * channel. Because the operator did not explicitly ask for these ledgers, a damaged or unreadable
  * log never prevents the node from starting. Instead, the log is renamed and replaced with a new
- * one, or the channel runs without a ledger. Not thread-safe.
+ * one, or the channel runs without a ledger and the node is not ready. Not thread-safe.
  */
 @InternalApi
 public final class BlockLogDirectory implements LedgerStore {
@@ -35,7 +36,7 @@ public final class BlockLogDirectory implements LedgerStore {
   private final Path directory;
   private final CryptoAdapter crypto;
   private final BlockFormat format;
-  private boolean isUnwritable;
+  private boolean hasWarned;
 
   /**
    * Creates a store. The directory is created when the first ledger is opened.
@@ -50,9 +51,8 @@ public final class BlockLogDirectory implements LedgerStore {
 
   @Override
   public Ledger open(JoinBlock channel) {
-    isUnwritable = isUnwritable || !createDirectory();
-    if (isUnwritable) {
-      return LedgerStore.none().open(channel);
+    if (!createDirectory()) {
+      return new NoLedger("cannot write to " + directory);
     }
     Path file = fileOf(channel);
     return new BlockLogOrigin("hearsay.ledger", file, channel, crypto, format)
@@ -88,6 +88,10 @@ public final class BlockLogDirectory implements LedgerStore {
   }
 
   private void warnUnwritable(String reason) {
+    if (hasWarned) {
+      return;
+    }
+    hasWarned = true;
     LOG.warn(
         "cannot write to {} ({}), so blocks are not stored and must be fetched again after a"
             + " restart: set peer.fileSystemPath to another directory, or hearsay.ledger to off",
@@ -107,7 +111,7 @@ public final class BlockLogDirectory implements LedgerStore {
               + " give each node its own peer.fileSystemPath ({})",
           channel.channel(),
           failure.getMessage());
-      return LedgerStore.none().open(channel);
+      return new NoLedger(String.valueOf(failure.getMessage()));
     }
     if (isCausedBy(IOException.class, failure)
         && !isCausedBy(UnusableBlockLogException.class, failure)) {
@@ -133,7 +137,7 @@ public final class BlockLogDirectory implements LedgerStore {
         "blocks of channel '{}' are not stored until the node is restarted: {}",
         channel.channel(),
         reason.getMessage());
-    return LedgerStore.none().open(channel);
+    return new NoLedger(String.valueOf(reason.getMessage()));
   }
 
   private static boolean isCausedBy(Class<? extends IOException> type, Throwable failure) {

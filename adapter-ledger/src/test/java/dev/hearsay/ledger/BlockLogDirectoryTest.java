@@ -115,4 +115,25 @@ class BlockLogDirectoryTest {
     assertThat(log).hasBinaryContent(bytes);
     assertThat(aside()).doesNotExist();
   }
+
+  @Test
+  void ledgerThatCannotBeOpenedIsKeptAndReported() throws IOException {
+    Path index = log.resolveSibling("mychannel.blocks.index");
+    Files.delete(index);
+    Files.createDirectory(index);
+
+    try (Committer ledger = open()) {
+      assertThat(ledger.storageProblem()).contains("cannot open");
+    }
+    assertThat(aside()).doesNotExist();
+  }
+
+  @Test
+  void directoryThatCannotBeCreatedIsReported() {
+    folder = log.resolve("ledgers");
+
+    try (Committer ledger = open()) {
+      assertThat(ledger.storageProblem()).contains("cannot write to");
+    }
+  }
 }

@@ -9,7 +9,7 @@ import dev.hearsay.application.admin.HttpAddress;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.domain.delivery.Stall;
+import dev.hearsay.application.startup.StallDetector;
 import dev.hearsay.wire.http.OperationsServer;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -54,7 +54,7 @@ public final class OperationsEndpoint implements AutoCloseable {
    * @param metrics the handler for {@code /metrics}, which is used only if metrics are enabled
    * @param node supplies the current node, or empty if no node is running
    * @param signingProblem supplies the reason why the node cannot sign, or empty if it can
-   * @param stalls supplies the channels that make no progress
+   * @param stalls finds the channels that make no progress
    * @return the endpoint, or empty if none is configured or its address cannot be used
    * @throws SetupException if metrics cannot be served
    * @throws dev.hearsay.domain.port.CommException if the TLS files cannot be used
@@ -65,7 +65,7 @@ public final class OperationsEndpoint implements AutoCloseable {
       HttpHandler metrics,
       Supplier<Optional<GossipService>> node,
       Supplier<Optional<String>> signingProblem,
-      Supplier<List<Stall>> stalls) {
+      StallDetector stalls) {
     if (!(settings.address() instanceof HttpAddress.On(ListenAddress listen, String key))) {
       return Optional.empty();
     }

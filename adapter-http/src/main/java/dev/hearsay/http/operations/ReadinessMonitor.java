@@ -5,6 +5,7 @@ package dev.hearsay.http.operations;
 import dev.hearsay.application.loop.SystemTime;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.startup.Readiness;
+import dev.hearsay.application.startup.StallDetector;
 import dev.hearsay.domain.delivery.Stall;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,7 @@ final class ReadinessMonitor implements AutoCloseable {
   private final Readiness readiness = new Readiness();
   private final SystemTime time = new SystemTime();
   private final Supplier<Optional<GossipService>> node;
-  private final Supplier<List<Stall>> stalls;
+  private final StallDetector detector;
   private volatile List<String> problems = List.of("the node is starting");
 
   /**
@@ -32,9 +33,9 @@ final class ReadinessMonitor implements AutoCloseable {
    *
    * @param node supplies the current node, or empty until a node has joined its channels
    */
-  ReadinessMonitor(Supplier<Optional<GossipService>> node, Supplier<List<Stall>> stalls) {
+  ReadinessMonitor(Supplier<Optional<GossipService>> node, StallDetector detector) {
     this.node = node;
-    this.stalls = stalls;
+    this.detector = detector;
   }
 
   void start() {
@@ -44,14 +45,21 @@ final class ReadinessMonitor implements AutoCloseable {
   }
 
   private void observe() {
+    List<String> obstacles = withStalls(detector.awaitedSources());
     node.get()
         .map(service -> Readiness.Heights.of(service.view()))
-        .ifPresent(heights -> problems = readiness.observe(heights, time.get()));
+        .ifPresent(heights -> problems = readiness.observe(heights, obstacles, time.get()));
   }
 
   /** Returns the reasons why the node is not ready, or an empty list if it is. */
   List<String> problems() {
-    return Stream.concat(stalls.get().stream().map(Stall::describe), problems.stream()).toList();
+    return withStalls(problems);
+  }
+
+  private List<String> withStalls(List<String> others) {
+    return Stream.concat(detector.stalls().stream().map(Stall::describe), others.stream())
+        .distinct()
+        .toList();
   }
 
   @Override

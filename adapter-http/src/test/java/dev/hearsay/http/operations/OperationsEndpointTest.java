@@ -10,6 +10,7 @@ import dev.hearsay.application.admin.HttpSecurity;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.startup.StallDetector;
 import dev.hearsay.fixtures.StubbedNode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,7 +21,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.util.List;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -57,7 +58,7 @@ class OperationsEndpointTest {
         exchange -> exchange.sendResponseHeaders(204, -1),
         () -> node,
         Optional::empty,
-        List::of);
+        new StallDetector(Duration.ZERO, true));
   }
 
   private HttpResponse<String> send(String method, String path, String body) throws Exception {

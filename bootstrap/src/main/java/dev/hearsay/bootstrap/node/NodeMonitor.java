@@ -61,7 +61,7 @@ final class NodeMonitor implements AutoCloseable {
   private final EventFeed events = new EventFeed(MAX_EVENTS);
   private final NodeObserver observer = new NodeObserver(events, Clock.systemUTC());
   private final SigningHealth signing = new SigningHealth(Duration.ofSeconds(1));
-  private final StallDetector stallDetector = new StallDetector();
+  private final StallDetector stallDetector;
   private final SystemTime time = new SystemTime();
   private final ProcessInfo process =
       new ProcessInfo(
@@ -71,6 +71,9 @@ final class NodeMonitor implements AutoCloseable {
   NodeMonitor(PeerSettings settings, CurrentNode current) {
     this.settings = settings;
     this.current = current;
+    this.stallDetector =
+        new StallDetector(
+            settings.delivery().patience().connectTimeout(), settings.endpoints().mayStartFirst());
   }
 
   // ---- Observing
@@ -114,7 +117,7 @@ final class NodeMonitor implements AutoCloseable {
         MetricsEndpoint.handler(metrics),
         () -> current.find().map(ActiveNode::service),
         signing::problem,
-        stallDetector::stalls);
+        stallDetector);
   }
 
   /**

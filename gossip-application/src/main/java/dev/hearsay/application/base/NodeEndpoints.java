@@ -3,7 +3,9 @@ package dev.hearsay.application.base;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Endpoint;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The node's own endpoints and those of its bootstrap peers.
@@ -27,5 +29,25 @@ public record NodeEndpoints(
   public NodeEndpoints {
     alternatives = List.copyOf(alternatives);
     bootstrap = List.copyOf(bootstrap);
+  }
+
+  /**
+   * Returns whether the node may be the first of its organization to start, because it has no
+   * bootstrap peers or is one of them. A part of the node's host name also counts, such as an
+   * unqualified name or the name of a headless Service.
+   */
+  public boolean mayStartFirst() {
+    List<Endpoint> own = new ArrayList<>(alternatives);
+    own.addAll(List.of(internal, external));
+    Stream.of("127.0.0.1", "localhost", "::1")
+        .forEach(host -> own.add(Endpoint.of(host, internal.port())));
+    return bootstrap.isEmpty()
+        || bootstrap.stream().anyMatch(seed -> own.stream().anyMatch(each -> refersTo(seed, each)));
+  }
+
+  private static boolean refersTo(Endpoint seed, Endpoint own) {
+    return own.isDialable()
+        && seed.port() == own.port()
+        && ("." + own.host() + ".").contains("." + seed.host() + ".");
   }
 }

@@ -551,6 +551,11 @@ public final class Committer implements ChannelLedger, AutoCloseable {
     return !(ledger instanceof NoLedger);
   }
 
+  /** Returns why blocks are not stored although they should be, or an empty string. */
+  public String storageProblem() {
+    return ledger instanceof NoLedger none ? none.problem() : "";
+  }
+
   /** Returns the ledger if it can be backfilled, or empty otherwise. */
   Optional<BackfillableLedger> backfillable() {
     return ledger instanceof BackfillableLedger older ? Optional.of(older) : Optional.empty();

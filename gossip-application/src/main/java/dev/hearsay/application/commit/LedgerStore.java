@@ -92,6 +92,6 @@ public interface LedgerStore {
    * at the block after the join block.
    */
   static LedgerStore none() {
-    return channel -> new NoLedger();
+    return channel -> new NoLedger("");
   }
 }

@@ -1,12 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.commit;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.Ledger;
 import java.util.Optional;
 
-/** A ledger that discards every block. */
-final class NoLedger implements Ledger {
+/**
+ * A ledger that discards every block.
+ *
+ * @param problem why the configured ledger cannot be used, or empty if no ledger was configured
+ */
+@InternalApi
+public record NoLedger(String problem) implements Ledger {
   @Override
   public long first() {
     return 0;

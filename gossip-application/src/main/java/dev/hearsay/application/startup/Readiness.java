@@ -32,7 +32,8 @@ import java.util.Optional;
  *       #MAJORITY_TIMEOUT}.
  * </ul>
  *
- * <p>A node that finds no peers in a channel stops waiting for them after {@link #TIMEOUT}.
+ * <p>A node that finds no peers in a channel stops waiting for their heights after {@link
+ * #TIMEOUT}. It must still {@linkplain StallDetector#awaitedSources hear from its source}.
  *
  * <p>Once the node has been ready, claims and the absence of peers no longer matter. The heights
  * make the node unready only while a ledger has been far below the proven height for {@link
@@ -96,12 +97,13 @@ public final class Readiness {
    * Records the current heights.
    *
    * @param current the heights of all channels of the node
+   * @param obstacles other reasons that keep a starting node from becoming ready
    * @return one reason for each channel that keeps the node from being ready, or an empty list if
    *     the node is ready
    */
-  public List<String> observe(List<Heights> current, Now now) {
+  public List<String> observe(List<Heights> current, List<String> obstacles, Now now) {
     Map<ChannelId, Progress> joined = new LinkedHashMap<>();
-    List<String> problems = new ArrayList<>();
+    List<String> problems = new ArrayList<>(hasBeenReady ? List.of() : obstacles);
     for (Heights heights : current) {
       Progress progress =
           channels.computeIfAbsent(heights.channel(), ignored -> new Progress(heights, now));

@@ -53,12 +53,29 @@ public final class StallDetector implements GossipMetrics {
    */
   static final Duration GRACE_PERIOD = Readiness.TIMEOUT.minusSeconds(5);
 
+  /** How much later than the previous observation a connection attempt may have begun. */
+  private static final Duration OBSERVATION_LAG = Duration.ofSeconds(1);
+
   private static final String SIZE_ADVICE =
       "; increase the heap or peer.maxRecvMsgSize, as 'hearsay doctor' recommends";
 
   private final AtomicLong oversizedMessages = new AtomicLong();
   private final Map<ChannelLifecycle, Watch> watches = new HashMap<>();
+  private final Duration connectTimeout;
+  private final boolean mayStartFirst;
   private volatile List<Stall> stalls = List.of();
+  private volatile List<String> awaitedSources = List.of("the node is starting");
+
+  /**
+   * Creates a detector that has not observed anything yet.
+   *
+   * @param connectTimeout the time after which a delivery fails unless its orderer has responded
+   * @param mayStartFirst whether other nodes may be waiting for this node to become ready
+   */
+  public StallDetector(Duration connectTimeout, boolean mayStartFirst) {
+    this.connectTimeout = connectTimeout;
+    this.mayStartFirst = mayStartFirst;
+  }
 
   @Override
   public void on(GossipEvent event) {
@@ -71,6 +88,11 @@ public final class StallDetector implements GossipMetrics {
   /** Returns the result of the last observation, with at most one entry per channel. */
   public List<Stall> stalls() {
     return stalls;
+  }
+
+  /** Returns one line for each channel that has not heard from the source of its blocks. */
+  public List<String> awaitedSources() {
+    return awaitedSources;
   }
 
   /**
@@ -99,6 +121,11 @@ public final class StallDetector implements GossipMetrics {
     current.sort(Comparator.comparing(Stall::channelName));
     logChanges(current);
     stalls = List.copyOf(current);
+    awaitedSources =
+        watches.values().stream()
+            .flatMap(watch -> watch.awaitedSource(node, now).stream())
+            .sorted()
+            .toList();
   }
 
   private void logChanges(List<Stall> current) {
@@ -118,7 +145,11 @@ public final class StallDetector implements GossipMetrics {
   private final class Watch {
     private final ChannelLifecycle channel;
     private CompletableFuture<Void> ping = CompletableFuture.completedFuture(null);
+    private final long firstHeight;
     private long height;
+
+    /** The last time that the node was not connected, or connecting, to an orderer. */
+    private long disconnectedNanos;
 
     /** The last time that the ledger grew or had no {@linkplain #obstacle obstacle}. */
     private long healthyNanos;
@@ -129,6 +160,8 @@ public final class StallDetector implements GossipMetrics {
     Watch(ChannelLifecycle channel, Now now) {
       this.channel = channel;
       this.healthyNanos = now.elapsedNanos();
+      this.disconnectedNanos = now.elapsedNanos();
+      this.firstHeight = channel.committer().height();
     }
 
     Optional<Stall> observe(Heights heights, NodeView node, Now now) {
@@ -142,12 +175,38 @@ public final class StallDetector implements GossipMetrics {
       if (height != before || obstacle.isEmpty()) {
         healthyNanos = now.elapsedNanos();
       }
+      if (channel.delivery().filter(DeliveryView::isConnected).isEmpty()) {
+        disconnectedNanos = now.elapsedNanos();
+      }
       if (ping.isDone()) {
         ping = channel.ping().toCompletableFuture();
       }
       return failure()
           .or(() -> missingBlock(heights))
           .or(() -> obstacle.filter(lasting -> now.hasPassed(GRACE_PERIOD, healthyNanos)));
+    }
+
+    /**
+     * A leader depends on an orderer, and any other node on a peer. An orderer sends nothing on an
+     * idle channel, so a connection that has outlasted the connect timeout is enough.
+     */
+    Optional<String> awaitedSource(NodeView node, Now now) {
+      ChannelId name = channel.joinBlock().channel();
+      if (channel.committer().orderers().orderers().isEmpty()
+          || channel.committer().height() != firstHeight) {
+        return Optional.empty();
+      }
+      DeliveryView delivery = channel.delivery().orElse(null);
+      boolean hasHeard =
+          delivery == null
+              ? mayStartFirst
+                  || node.channel(name).filter(view -> !view.peers().isEmpty()).isPresent()
+              : delivery.blocks() > 0
+                  || now.hasPassed(connectTimeout.plus(OBSERVATION_LAG), disconnectedNanos);
+      String source = delivery == null ? "a peer" : "an orderer";
+      return hasHeard
+          ? Optional.empty()
+          : Optional.of("channel '" + name + "' has not heard from " + source + " yet");
     }
 
     /** Returns a condition that stops the channel at once. */
@@ -157,6 +216,12 @@ public final class StallDetector implements GossipMetrics {
         return stall(
             failure instanceof RefusedBlockException ? Cause.BLOCK_REJECTED : Cause.CANNOT_STORE,
             String.valueOf(failure.getMessage()));
+      }
+      String unstored = channel.committer().storageProblem();
+      if (!unstored.isEmpty()) {
+        return stall(
+            Cause.CANNOT_STORE,
+            unstored + "; fix this and restart the node, or set hearsay.ledger to off");
       }
       if (!channel.isAdmitted()) {
         return stall(

@@ -26,6 +26,7 @@ class ReadinessTest {
   private static final Duration NEVER = Duration.ofHours(1);
 
   private final Readiness readiness = new Readiness();
+  private List<String> obstacles = List.of();
   private long elapsedNanos = -INTERVAL.toNanos();
 
   @Test
@@ -148,6 +149,18 @@ class ReadinessTest {
         .isEmpty();
   }
 
+  @Test
+  void obstacleHoldsUpOnlyAStartingNode() {
+    obstacles = List.of("no source");
+    assertThat(timeUntilReady(_ -> heights(100, 100, 100))).isEqualTo(NEVER);
+
+    obstacles = List.of();
+    becomeReady();
+
+    obstacles = List.of("no source");
+    assertThat(observe(heights(100, 100, 100))).isEmpty();
+  }
+
   private void becomeReady() {
     assertThat(timeUntilReady(_ -> heights(100, 100, 100))).isLessThan(NEVER);
   }
@@ -163,7 +176,7 @@ class ReadinessTest {
 
   private List<String> observe(Heights... channels) {
     elapsedNanos += INTERVAL.toNanos();
-    return readiness.observe(List.of(channels), new Now(elapsedNanos, Instant.EPOCH));
+    return readiness.observe(List.of(channels), obstacles, new Now(elapsedNanos, Instant.EPOCH));
   }
 
   private static Heights heights(long ledger, long proven, long... claims) {

@@ -5,6 +5,8 @@ package dev.hearsay.application.startup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.commit.ChannelLifecycle;
+import dev.hearsay.application.commit.LedgerStore;
+import dev.hearsay.application.commit.NoLedger;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.testing.Chain;
 import dev.hearsay.application.testing.ChannelFixture;
@@ -26,7 +28,7 @@ class StallDetectorTest extends ChannelFixture {
   private static final Chain CHAIN = Chain.of("C.......");
   private static final long GRACE = StallDetector.GRACE_PERIOD.toSeconds();
 
-  private final StallDetector detector = new StallDetector();
+  private StallDetector detector = new StallDetector(Duration.ofSeconds(3), true);
 
   private List<Cause> observe(ChannelLifecycle channel) {
     detector.observe(List.of(), List.of(channel), gossip.view(), loop.now());
@@ -68,6 +70,7 @@ class StallDetectorTest extends ChannelFixture {
   @Test
   void firstNodeOfANetworkIsNotStalled() {
     assertThat(after(600, join(CHAIN, 0))).isEmpty();
+    assertThat(detector.awaitedSources()).isEmpty();
   }
 
   @Test
@@ -196,5 +199,45 @@ class StallDetectorTest extends ChannelFixture {
     detector.observe(List.of(), List.of(), gossip.view(), loop.now());
 
     assertThat(detector.stalls()).isEmpty();
+  }
+
+  @Test
+  void leaderAwaitsAnOrdererEvenIfItIsLevelWithItsPeers() {
+    leadership = Leadership.STATIC;
+    claim("peer", 1);
+    ChannelLifecycle channel = join(CHAIN, 0);
+    after(3, channel);
+    assertThat(detector.awaitedSources()).singleElement().asString().contains("an orderer");
+
+    orderer.isUnreachable = true;
+    orderer.end(DeliveryEnd.UNREACHABLE);
+    after(10, channel);
+    assertThat(detector.awaitedSources()).hasSize(1);
+
+    orderer.isUnreachable = false;
+    after(30, channel);
+    assertThat(detector.awaitedSources()).isEmpty();
+  }
+
+  @Test
+  void followerThatIsNotTheFirstNodeAwaitsAPeer() {
+    detector = new StallDetector(Duration.ZERO, false);
+    ChannelLifecycle channel = join(CHAIN, 0);
+    after(600, channel);
+    assertThat(detector.awaitedSources()).singleElement().asString().contains("a peer");
+
+    claim("peer", 1);
+    observe(channel);
+
+    assertThat(detector.awaitedSources()).isEmpty();
+  }
+
+  @Test
+  void channelWithoutALedgerIsStalledOnlyIfItShouldHaveOne() {
+    store = LedgerStore.none();
+    assertThat(observe(join(CHAIN, 0))).isEmpty();
+
+    store = channel -> new NoLedger("not mounted");
+    assertThat(observe(join(CHAIN, 0))).containsExactly(Cause.CANNOT_STORE);
   }
 }
