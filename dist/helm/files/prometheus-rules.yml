@@ -126,6 +126,19 @@ groups:
           summary: "{{ $labels.instance }} is not receiving blocks from any orderer on channel {{ $labels.channel }}"
           runbook: docs/howto/operate.md#hearsaynoorderer
 
+      - alert: HearsayNoLeader
+        # Considers only channels that a Hearsay node has led within the last day, because blocks may also come from a
+        # Fabric peer or an application.
+        expr: >-
+          max by (namespace, channel) (max_over_time(gossip_orderer_connected[1d])) == 1
+          and max by (namespace, channel) (changes(gossip_state_height[5m])) == 0
+          unless max by (namespace, channel) (gossip_orderer_connected) == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "No node is fetching the blocks of channel {{ $labels.channel }} from an orderer"
+          runbook: docs/howto/operate.md#hearsaynoleader
+
       - alert: HearsayOrderedBlocksRejected
         expr: sum by (job, instance, channel) (increase(gossip_orderer_failures_total{cause="INVALID_BLOCK"}[5m])) > 0
         for: 5m

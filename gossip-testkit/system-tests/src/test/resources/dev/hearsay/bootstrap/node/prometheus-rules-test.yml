@@ -96,6 +96,25 @@ tests:
               summary: n2 is not receiving blocks from any orderer on channel c
               runbook: docs/howto/operate.md#hearsaynoorderer
 
+  - name: one channel loses its leader, and the others are idle or have other sources
+    interval: 1m
+    input_series:
+      - {series: 'gossip_orderer_connected{job="a", instance="n1", channel="lost"}', values: '1x10'}
+      - {series: 'gossip_state_height{job="a", instance="n2", channel="lost"}', values: '5x30'}
+      - {series: 'gossip_orderer_connected{job="b", instance="n3", channel="idle"}', values: '1x30'}
+      - {series: 'gossip_state_height{job="a", instance="n2", channel="idle"}', values: '5x30'}
+      - {series: 'gossip_orderer_connected{job="a", instance="n2", channel="fabric"}', values: '1x10 0x20'}
+      - {series: 'gossip_state_height{job="a", instance="n2", channel="fabric"}', values: '5+1x30'}
+      - {series: 'gossip_state_height{job="a", instance="n2", channel="published"}', values: '5x30'}
+    alert_rule_test:
+      - alertname: HearsayNoLeader
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: critical, channel: lost}
+            exp_annotations:
+              summary: No node is fetching the blocks of channel lost from an orderer
+              runbook: docs/howto/operate.md#hearsaynoleader
+
   - name: one node rejects a single block from an orderer, and another rejects every block
     interval: 1m
     input_series:
