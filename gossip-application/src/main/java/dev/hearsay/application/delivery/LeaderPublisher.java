@@ -33,6 +33,8 @@ final class LeaderPublisher {
   /** How many small blocks the node is given before it has reported room for more. */
   private static final int MAX_IN_FLIGHT = 16;
 
+  private static final long MAX_KEPT_BYTES = 16 << 20;
+
   private final Follower ledger;
   private final ChannelGossip gossip;
   private final LoopScope scope;
@@ -90,7 +92,7 @@ final class LeaderPublisher {
 
   /** Drops blocks that the ledger has if memory is scarce, and returns the number of free bytes. */
   long makeRoom() {
-    long share = gossip.fetchShareBytes();
+    long share = Math.min(gossip.fetchShareBytes(), MAX_KEPT_BYTES);
     while (keptBytes > share / 2 && ledger.read(kept.firstEntry().getKey()).isPresent()) {
       keptBytes -= kept.pollFirstEntry().getValue().length();
     }

@@ -115,11 +115,11 @@ class SharedUnreadLimitTest {
   }
 
   @Test
-  void otherMessagesShareHalfOfTheLimit() {
+  void otherMessagesShareOneEighthOfTheLimit() {
     Content other = new Content.LeadershipMessage(PkiId.NONE, new PeerTime(1, 1), false);
 
     IntStream.range(0, CHANNELS).forEach(id -> subscribers.delivered(message(id, other), NOW));
 
-    assertThat(outputs.delivered()).hasSize(4);
+    assertThat(outputs.delivered()).hasSize(1);
   }
 }

@@ -29,8 +29,13 @@ import java.util.function.ToLongFunction;
  * period.
  */
 final class LinkCloser {
-  /** The limit on incomplete responses, as a multiple of {@code readAheadBytes}. */
-  private static final long RESPONSE_BYTES_FACTOR = 4;
+  /**
+   * The limit on incomplete responses, as a multiple of {@code readAheadBytes}, which follows the
+   * heap size.
+   */
+  private static final long RESPONSE_BYTES_FACTOR = 32;
+
+  private static final long MAX_RESPONSE_BYTES = 256 << 20;
 
   private final ConnectionContext context;
   private final Dialer dialer;
@@ -117,8 +122,8 @@ final class LinkCloser {
     }
     responses.keySet().removeIf(link -> size.applyAsLong(link) == 0);
     long bytes = responses.keySet().stream().mapToLong(size).sum();
-    if (responses.size() > 1
-        && bytes > RESPONSE_BYTES_FACTOR * context.settings().links().readAheadBytes()) {
+    long share = RESPONSE_BYTES_FACTOR * context.settings().links().readAheadBytes();
+    if (responses.size() > 1 && bytes > Math.min(share, MAX_RESPONSE_BYTES)) {
       Link largest = Collections.max(responses.keySet(), Comparator.comparingLong(size));
       Objects.requireNonNull(responses.get(largest)).pollAskedForSeveralBlocks();
       rejectOpenLink(largest, Rejection.OVERLOADED, "too many bytes of incomplete responses", now);
