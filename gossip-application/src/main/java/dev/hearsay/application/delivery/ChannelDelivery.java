@@ -48,8 +48,6 @@ public final class ChannelDelivery {
   /** The minimum time between two forces, so that a burst of blocks shares their cost. */
   private static final Duration FORCE_INTERVAL = Duration.ofMillis(25);
 
-  private static final Duration RESTART_DELAY = Duration.ofSeconds(5);
-
   /**
    * What the deliveries of all of a node's channels have in common.
    *
@@ -86,8 +84,7 @@ public final class ChannelDelivery {
     this.ledger = ledger;
     this.gossip = gossip;
     this.orderers = orderers;
-    this.scope =
-        ledger.scope().child("channel '" + gossip.channel() + "': stopped fetching blocks");
+    this.scope = ledger.scope().child(failureMessage());
     this.verifier = new FetchedBlockVerifier(gossip.channel(), source.crypto(), ledger);
 
     this.log = new DeliveryLog(gossip.channel(), gossip.metrics());
@@ -108,29 +105,15 @@ public final class ChannelDelivery {
         onEnd.run();
       }
     });
-    attempt(isStatic);
+    if (isStatic) {
+      scope.keepRunning(failureMessage(), own -> new Attempt(own).start(isStatic));
+    } else {
+      scope.run(() -> new Attempt(scope).start(isStatic));
+    }
   }
 
-  private void attempt(boolean isStatic) {
-    LoopScope own =
-        scope.child((failed, exception) -> {
-          LOG.error("channel '{}': fetching blocks failed", gossip.channel(), exception);
-          if (isStatic) {
-            scope.after(RESTART_DELAY, () -> attempt(isStatic));
-            failed.close();
-            view =
-                new DeliveryView(
-                    view.channel(),
-                    Endpoint.NONE,
-                    view.lastBlock(),
-                    view.blocks(),
-                    view.ends(),
-                    exception.toString());
-          } else {
-            scope.close();
-          }
-        });
-    own.run(() -> new Attempt(own).start(isStatic));
+  private String failureMessage() {
+    return "channel '" + gossip.channel() + "': stopped fetching blocks";
   }
 
   /** Stops this delivery. Afterward, it adds no more blocks to the ledger. */

@@ -189,7 +189,7 @@ class ChannelDeliveryTest extends ChannelFixture {
     ChannelLifecycle channel = start(Leadership.STATIC);
     orderer.failure = new IllegalStateException("planted");
     sendThrough(1);
-    assertThat(channel.delivery().orElseThrow().problem()).contains("planted");
+    assertThat(channel.delivery().orElseThrow().problem()).contains("stopped");
     loop.advance(20);
 
     orderer.failure = null;

@@ -190,6 +190,7 @@ public final class BlockStream {
   /** Stops the stream permanently. The owner receives no further callbacks. */
   public void stop() {
     stopped = true;
+    problem = problem.isEmpty() ? "fetching has stopped" : problem;
     disconnect();
   }
 
