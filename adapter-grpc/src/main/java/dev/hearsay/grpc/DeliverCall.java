@@ -18,7 +18,9 @@ import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
+import java.util.ArrayDeque;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
@@ -28,15 +30,18 @@ import org.jspecify.annotations.Nullable;
  * A single delivery of blocks from an orderer. The delivery uses a dedicated connection, which is
  * closed when the delivery ends.
  *
- * <p>The call always reads one more response than the number of blocks requested, so that it
- * notices the orderer's final status even when no request is outstanding. If that extra response is
- * a block, the block is held here until it is requested. All state is confined to a {@link
+ * <p>The call reads ahead of the requests until it holds {@value #READ_AHEAD_BYTES} bytes, so a
+ * caller can request one block at a time without waiting for the network. The orderer's final
+ * status is reported after the blocks that precede it. All state is confined to a {@link
  * SynchronizationContext}.
  */
 final class DeliverCall {
 
   private static final MethodDescriptor<byte[], byte[]> DELIVER =
       RawMethods.of("orderer.AtomicBroadcast/Deliver", MethodType.BIDI_STREAMING);
+
+  private static final int READ_AHEAD_BYTES = 256 * 1_024;
+  private static final int OVERHEAD_BYTES = 128;
 
   /** A listener for delivery events. Its methods are never called concurrently. */
   interface Events {
@@ -58,10 +63,20 @@ final class DeliverCall {
   private final Supplier<Bytes> envelope;
   private final Events events;
   private final SynchronizationContext context = GrpcTransports.newSynchronizationContext();
+  private final Queue<Waiting> waiting = new ArrayDeque<>();
+
   private long permitted;
-  private @Nullable Bytes waiting;
+  private long waitingBytes;
+  private boolean isReading;
+
+  /** Ends the delivery once the waiting blocks have been reported. */
+  private @Nullable Runnable finish;
+
   private @Nullable Connection connection;
   private boolean ended;
+
+  /** A block that has not been requested yet, and the memory that its response occupies. */
+  private record Waiting(Bytes block, long bytes) {}
 
   /**
    * Creates a delivery without starting it.
@@ -121,21 +136,30 @@ final class DeliverCall {
   void request(int blocks) {
     context.execute(() -> {
       permitted += blocks;
-      Bytes next = waiting;
-      if (next != null && !ended) {
-        waiting = null;
-        report(next);
-      }
+      proceed();
     });
   }
 
-  private void report(Bytes block) {
-    permitted--;
-    events.received(block);
-    Connection open = connection;
-    if (open != null) {
-      open.call.request(1);
+  private void proceed() {
+    for (; permitted > 0 && !waiting.isEmpty(); permitted--) {
+      Waiting next = waiting.remove();
+      waitingBytes -= next.bytes();
+      events.received(next.block());
     }
+    if (finish != null && waiting.isEmpty()) {
+      finish.run();
+    } else if (finish == null
+        && connection != null
+        && !isReading
+        && waitingBytes < READ_AHEAD_BYTES) {
+      isReading = true;
+      connection.call.request(1);
+    }
+  }
+
+  private void endAfterBlocks(DeliveryEnd cause, String detail) {
+    finish = () -> end(cause, detail);
+    proceed();
   }
 
   /** Ends the delivery without notifying the listener. */
@@ -152,7 +176,7 @@ final class DeliverCall {
 
   private void release() {
     ended = true;
-    waiting = null;
+    waiting.clear();
     disconnect();
   }
 
@@ -165,21 +189,22 @@ final class DeliverCall {
     }
   }
 
-  private void onResponse(Decoded<Response> response) {
+  private void onResponse(byte[] response) {
     if (ended) {
       return;
     }
-    switch (response) {
+    isReading = false;
+    switch (DeliverCodec.decode(response)) {
       case Decoded.Value<Response>(Response.Block(Bytes block)) -> {
-        if (permitted > 0) {
-          report(block);
-        } else {
-          waiting = block;
-        }
+        Waiting next = new Waiting(block, (long) response.length + OVERHEAD_BYTES);
+        waiting.add(next);
+        waitingBytes += next.bytes();
+        proceed();
       }
       case Decoded.Value<Response>(Response.Status(int code)) ->
-          end(OrdererStatus.end(code), OrdererStatus.explain(code, request));
-      case Decoded.Failed<Response> failed -> end(DeliveryEnd.CONNECTION_LOST, failed.detail());
+          endAfterBlocks(OrdererStatus.end(code), OrdererStatus.explain(code, request));
+      case Decoded.Failed<Response> failed ->
+          endAfterBlocks(DeliveryEnd.CONNECTION_LOST, failed.detail());
     }
   }
 
@@ -203,6 +228,7 @@ final class DeliverCall {
 
     void open(Bytes signed) {
       call.start(this, new Metadata());
+      isReading = true;
       call.request(1);
       call.sendMessage(signed.toArray());
     }
@@ -230,7 +256,7 @@ final class DeliverCall {
 
     @Override
     public void onMessage(byte[] response) {
-      context.execute(() -> onResponse(DeliverCodec.decode(response)));
+      context.execute(() -> onResponse(response));
     }
 
     @Override
@@ -239,16 +265,16 @@ final class DeliverCall {
     }
 
     private void onClose(Status status) {
-      if (ended) {
+      if (ended || finish != null) {
         return;
       }
       FailureText.tlsFailure(status.getCause()).ifPresent(events::tlsFailed);
       if (StatusText.isMessageTooLarge(status)) {
-        end(DeliveryEnd.BLOCK_TOO_LARGE, StatusText.of(status));
+        endAfterBlocks(DeliveryEnd.BLOCK_TOO_LARGE, StatusText.of(status));
+      } else if (established && status.isOk()) {
+        endAfterBlocks(DeliveryEnd.CONNECTION_LOST, "the orderer closed the stream");
       } else if (established) {
-        end(
-            DeliveryEnd.CONNECTION_LOST,
-            status.isOk() ? "the orderer closed the stream" : StatusText.of(status));
+        end(DeliveryEnd.CONNECTION_LOST, StatusText.of(status));
       } else if (tls != null && tls.library().onFailure(status.getCause())) {
         disconnect();
         start(); // Retry with the other TLS library.

@@ -46,7 +46,7 @@ public final class ChannelDelivery {
   private static final Logger LOG = LoggerFactory.getLogger(OrdererDelivery.class);
 
   /** The minimum time between two forces, so that a burst of blocks shares their cost. */
-  private static final Duration FORCE_INTERVAL = Duration.ofMillis(25);
+  private static final Duration FORCE_INTERVAL = Duration.ofMillis(50);
 
   /**
    * What the deliveries of all of a node's channels have in common.

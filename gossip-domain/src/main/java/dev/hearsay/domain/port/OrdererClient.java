@@ -44,6 +44,9 @@ public interface OrdererClient extends AutoCloseable {
    * report any blocks until this method is called, and blocks beyond the allowed number wait at the
    * orderer. The end of a delivery is reported even if no more blocks are allowed. The call is
    * ignored if the delivery has ended.
+   *
+   * <p>A node requests one block at a time, so a client should read ahead by a limited number of
+   * bytes.
    */
   void request(long delivery, int blocks);
 
