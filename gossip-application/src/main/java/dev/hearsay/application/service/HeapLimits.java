@@ -32,17 +32,17 @@ public record HeapLimits(long heapBytes) {
    * Returns the maximum total size of the blocks that the node keeps for other peers, across all
    * channels.
    */
-  long storedBlocks() {
+  public long storedBlocks() {
     return heapBytes / 8;
   }
 
   /** Returns the maximum total size of the StateInfos in all joined channels. */
-  long stateInfos() {
+  public long stateInfos() {
     return heapBytes / 32;
   }
 
   /** Returns the maximum total size of the unread blocks in all subscriptions. */
-  long unreadBlocks() {
+  public long unreadBlocks() {
     return heapBytes / 16;
   }
 
@@ -76,7 +76,7 @@ public record HeapLimits(long heapBytes) {
   }
 
   /** Returns the settings with their limits lowered as needed to fit the heap. */
-  NodeSettings applyTo(NodeSettings settings) {
+  public NodeSettings applyTo(NodeSettings settings) {
     return settings
         .with(limited(settings.connections()))
         .with(limited(settings.trust()))

@@ -20,6 +20,18 @@ public interface CommitObserver {
    */
   default void committing(SimulatedCommitter at, long number) {}
 
+  /** Called when the node's listeners are told that a block was appended. */
+  default void committed(SimulatedCommitter at, long number) {}
+
+  /** Called when an orderer or the node's subscription has handed a block to the channel. */
+  default void received(SimulatedCommitter at) {}
+
+  /** Called when the node has published a block. */
+  default void published(SimulatedCommitter at, long number) {}
+
+  /** Called when a peer has answered a request for a block without that block. */
+  default void denied(SimulatedCommitter at, long number) {}
+
   /** Called after a block is appended or the committer recovers from a full disk. */
   default void changed(SimulatedCommitter at) {}
 

@@ -71,6 +71,7 @@ public final class OrderedChain {
   private final Set<Bytes> forgeries = new HashSet<>();
   private KeylessConfig config;
   private long lastConfigurationBlock;
+  private int largestBlockBytes;
   private long firstUnauthorized = Long.MAX_VALUE;
 
   /**
@@ -155,6 +156,7 @@ public final class OrderedChain {
     blocks.add(
         authority.newOrderedBlock(
             channel, blocks.size(), previous, config.orderer(), lastConfigurationBlock, data));
+    largestBlockBytes = Math.max(largestBlockBytes, blocks.getLast().length());
   }
 
   /** Returns a new orderer organization whose name contains the number of the next block. */
@@ -211,6 +213,11 @@ public final class OrderedChain {
   /** Returns the name of the channel. */
   public ChannelId channel() {
     return channel;
+  }
+
+  /** Returns the size of the largest block so far. */
+  public int largestBlockBytes() {
+    return largestBlockBytes;
   }
 
   /** Returns the number of the latest block. */

@@ -13,10 +13,14 @@ import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.delivery.SharedOrdererClient;
 import dev.hearsay.application.ledger.Follower;
 import dev.hearsay.application.ledger.RefusedBlockException;
+import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Output;
+import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.testkit.crypto.KeylessBlockFormat;
@@ -31,9 +35,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +51,7 @@ public final class SimulatedCommitter {
 
   private static final int MAX_STEP_MICROS = 2_000;
   private static final int MAX_HISTORY_STEP_MICROS = 100;
+  private static final Duration SLOW_CONSUMER = Duration.ofSeconds(1);
 
   /** A point during the commit of a block. */
   public enum Step {
@@ -63,12 +68,28 @@ public final class SimulatedCommitter {
     /** Blocks are durable, but the new height has not been reported to the node yet. */
     BEFORE_REPORT,
     /** A block has been backfilled. */
-    AFTER_BACKFILL
+    AFTER_BACKFILL,
+    /** The node has started to publish a block. */
+    PUBLISHING
   }
 
   private record Breakpoint(Step step, Runnable action) {}
 
+  /**
+   * A fault that makes each call take {@code perCall} longer, but not beyond the time {@code end}.
+   */
+  private record Slowdown(Duration perCall, Duration end, Runnable onEffect) {
+    void apply(SimulatedLoop loop) {
+      Duration left = end.minus(loop.freeAt());
+      if (left.isPositive()) {
+        loop.block(left.compareTo(perCall) < 0 ? left : perCall);
+        onEffect.run();
+      }
+    }
+  }
+
   private final Simulation simulation;
+  private final SimulatedHost host;
   private final SimulatedNode node;
   private final OrderedChain chain;
   private final Leadership leadership;
@@ -76,6 +97,8 @@ public final class SimulatedCommitter {
   private final SimulatedDisk disk;
   private final SimulatedOrderers orderers;
   private final List<Breakpoint> breakpoints = new ArrayList<>();
+  private final List<Slowdown> slowForces = new ArrayList<>();
+  private final List<Slowdown> slowConsumers = new ArrayList<>();
   private final Map<CommitEvent, Long> counts = new EnumMap<>(CommitEvent.class);
   private OrderedChain.Join joinBlock;
   private @Nullable NodeProcess process;
@@ -87,19 +110,34 @@ public final class SimulatedCommitter {
    */
   public SimulatedCommitter(
       Simulation simulation,
-      SimulatedNode node,
+      SimulatedHost host,
       OrderedChain chain,
       Leadership leadership,
       CommitObserver observer) {
     this.simulation = simulation;
-    this.node = node;
+    this.host = host;
+    this.node = host.node();
     this.chain = chain;
     this.leadership = leadership;
     this.observer = observer;
     this.joinBlock = chain.joinBlock(0);
     this.disk = new SimulatedDisk(joinBlock.block());
     this.orderers = new SimulatedOrderers(simulation, chain, node.org());
-    disk.watch(this::backfilled, () -> at(Step.BEFORE_FORCE));
+    disk.watch(this::backfilled, this::forcing);
+    host.add(this);
+  }
+
+  private void forcing() {
+    at(Step.BEFORE_FORCE);
+    block(host.speed().force(), slowForces);
+  }
+
+  private void block(Duration usual, List<Slowdown> faults) {
+    if (process != null) {
+      SimulatedLoop loop = process.loop;
+      loop.block(usual);
+      faults.forEach(fault -> fault.apply(loop));
+    }
   }
 
   private void backfilled(long number) {
@@ -114,11 +152,15 @@ public final class SimulatedCommitter {
   public void start() {
     count(CommitEvent.JOINED_AHEAD, joinBlock.number() >= disk.height() ? 1 : 0);
     disk.setPower(true);
-    NodeProcess started =
-        new NodeProcess(new SimulatedLoop(simulation, node, "commits", MAX_STEP_MICROS));
+    host.prepareProcess();
+    NodeProcess started = new NodeProcess(newLoop("commits", MAX_STEP_MICROS));
     process = started;
     observer.opened(this, joinBlock.number());
     started.attach();
+  }
+
+  private SimulatedLoop newLoop(String name, int maxStepMicros) {
+    return new SimulatedLoop(simulation, node, name + " in " + chain.channel(), maxStepMicros);
   }
 
   /** Handles the exit of the node's process. */
@@ -145,6 +187,21 @@ public final class SimulatedCommitter {
   }
 
   // ---- faults
+
+  /** Makes every force hang until the given time has passed. */
+  public void hangDisk(Duration length, Runnable onEffect) {
+    slowForces.add(new Slowdown(length, simulation.elapsed().plus(length), onEffect));
+  }
+
+  /** Makes the application take a second per block until the given time has passed. */
+  public void slowDownConsumer(Duration length, Runnable onEffect) {
+    slowConsumers.add(new Slowdown(SLOW_CONSUMER, simulation.elapsed().plus(length), onEffect));
+  }
+
+  /** Makes the channel's orderers unreachable from this node until the returned action runs. */
+  public Runnable stopOrderers() {
+    return orderers.stop();
+  }
 
   /**
    * Runs an action the next time a commit reaches the given step. The action may kill the node.
@@ -208,6 +265,50 @@ public final class SimulatedCommitter {
 
   // ---- observation
 
+  /** Returns the node's machine. */
+  public SimulatedHost host() {
+    return host;
+  }
+
+  /** Returns whether the node is running and fetches this channel's blocks as a leader. */
+  public boolean isLeader() {
+    return node.isRunning() && channel().flatMap(ChannelLifecycle::delivery).isPresent();
+  }
+
+  /** Returns whether the orderers would serve this node. */
+  public boolean canReachOrderers() {
+    return orderers.areServing();
+  }
+
+  /** Returns whether a failed write or a rejected block has interrupted the channel. */
+  public boolean hasFailed() {
+    return channel().flatMap(ChannelLifecycle::failure).isPresent();
+  }
+
+  /** Returns whether the process, and this channel's disk and consumer, are ready for a block. */
+  public boolean canStore() {
+    return process != null && node.isResponsive() && !process.loop.isBlocked() && !hasFailed();
+  }
+
+  /** Returns whether an orderer has handed over the block that the ledger needs next. */
+  public boolean hasFetchedNext() {
+    return fetched().anyMatch(blocks -> blocks.contains(disk.height()));
+  }
+
+  /** Returns the size of the blocks from orderers that have not been appended yet. */
+  public long fetchedBytes() {
+    return fetched().mapToLong(blocks -> blocks.bytesFrom(disk.height())).sum();
+  }
+
+  private Stream<HandedBlocks> fetched() {
+    return process == null ? Stream.empty() : process.client.handed();
+  }
+
+  /** Returns the size of the blocks from the subscription that have not been appended yet. */
+  public long deliveredBytes() {
+    return process == null || hasFailed() ? 0 : process.delivered.bytesFrom(disk.height());
+  }
+
   /** Returns the chain that the node follows. */
   public OrderedChain chain() {
     return chain;
@@ -258,21 +359,25 @@ public final class SimulatedCommitter {
   /** One process of the node. It watches the calls that the channel makes to its ports. */
   private final class NodeProcess extends SimulatedGossip implements CommitListener, LedgerStore {
     private final SimulatedLoop loop;
-    private final SharedOrdererClient clients = new SharedOrdererClient(orderers.newClient());
+    private final WatchedOrdererClient client;
+    private final SharedOrdererClient clients;
     private final CommitPorts ports =
         new CommitPorts(node.crypto(), new KeylessBlockFormat(), this);
     private final ChannelLifecycle lifecycle;
+    private HandedBlocks delivered = new HandedBlocks();
     private boolean hasStarted;
 
     NodeProcess(SimulatedLoop loop) {
       super(simulation, node, chain.channel(), loop);
       this.loop = loop;
+      this.client = new WatchedOrdererClient(orderers.newClient(), loop, this::received);
+      this.clients = new SharedOrdererClient(client);
       this.lifecycle =
           new ChannelLifecycle(
               joinBlock,
               Committer.open(joinBlock, ports, warning -> count(CommitEvent.WARNED, 1)),
               loop,
-              new SimulatedLoop(simulation, node, "history", MAX_HISTORY_STEP_MICROS),
+              newLoop("history", MAX_HISTORY_STEP_MICROS),
               this::fail);
     }
 
@@ -284,7 +389,7 @@ public final class SimulatedCommitter {
               List.of(this),
               DeliveryClientSettings.defaults(leadership),
               clients::newView,
-              new Semaphore(1));
+              host.backfillTurns());
       loop.when(lifecycle.attach(self), joined -> {});
     }
 
@@ -293,6 +398,49 @@ public final class SimulatedCommitter {
       loop.execute(() -> {
         throw new IllegalStateException(node.name() + " stops", fatal);
       });
+    }
+
+    private void received() {
+      loop.call(() -> observer.received(SimulatedCommitter.this));
+    }
+
+    @Override
+    public void told(Output output) {
+      if (output instanceof Output.Delivered(long id, ChannelMessage message)
+          && message.channel().equals(chain.channel())
+          && message.content() instanceof Content.DataMessage(Content.Payload block)) {
+        delivered.add(block.number(), block.block());
+        received();
+      } else if (output
+              instanceof Output.OfBlocks(long id, ChannelId name, BlockEvent.Withdrawn fork)
+          && name.equals(chain.channel())) {
+        delivered.remove(fork.range());
+      }
+      super.told(output);
+    }
+
+    @Override
+    public long maxFetchedBytes() {
+      return host.heap().fetchedBlocks();
+    }
+
+    @Override
+    public CompletionStage<Void> publish(long number, Bytes block) {
+      CompletionStage<Void> published = super.publish(number, block);
+      loop.emit(() -> at(Step.PUBLISHING));
+      return published.thenRun(() -> observer.published(SimulatedCommitter.this, number));
+    }
+
+    @Override
+    public CompletionStage<List<Content.Payload>> fetch(
+        PeerAddress peer, Content.RemoteStateRequest range) {
+      return super.fetch(peer, range)
+          .thenApply(blocks -> {
+            if (blocks.stream().noneMatch(block -> block.number() == range.first())) {
+              observer.denied(SimulatedCommitter.this, range.first());
+            }
+            return blocks;
+          });
     }
 
     @Override
@@ -307,6 +455,7 @@ public final class SimulatedCommitter {
 
     @Override
     public void subscribe(Follower follower) {
+      delivered = new HandedBlocks();
       super.subscribe(follower);
       if (hasStarted) {
         count(CommitEvent.RECOVERED, 1);
@@ -355,6 +504,7 @@ public final class SimulatedCommitter {
       loop.call(() -> {
         count(CommitEvent.SKIPPED, number == disk.height() ? 0 : 1);
         observer.committing(SimulatedCommitter.this, number);
+        block(host.speed().commit(block), slowConsumers);
       });
     }
 
@@ -362,6 +512,7 @@ public final class SimulatedCommitter {
     public void committed(BlockSummary block, Bytes hash, int bytes) {
       loop.call(() -> {
         count(CommitEvent.COMMITTED, 1);
+        observer.committed(SimulatedCommitter.this, block.number());
         observer.changed(SimulatedCommitter.this);
       });
     }

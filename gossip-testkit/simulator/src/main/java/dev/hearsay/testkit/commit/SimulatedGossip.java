@@ -47,16 +47,13 @@ import java.util.function.Consumer;
  */
 public class SimulatedGossip implements ChannelGossip {
 
-  /** Subscription IDs start here, to avoid collisions with those of other channels. */
-  private static final long FIRST_SUBSCRIPTION = 1_000;
-
   private final Simulation simulation;
   private final SimulatedNode node;
   private final ChannelId channel;
   private final SimulatedLoop loop;
   private final Map<Long, CompletableFuture<Reply>> awaited = new HashMap<>();
   private final Map<Long, Consumer<Output>> subscribers = new HashMap<>();
-  private long subscriptions = FIRST_SUBSCRIPTION;
+
   private NodeView view;
 
   /** Creates a connection. Pass the node's outputs to {@link #told}. */
@@ -75,12 +72,16 @@ public class SimulatedGossip implements ChannelGossip {
   public void told(Output output) {
     switch (output) {
       case Output.Replied(long ticket, Reply reply) when ticket != 0 ->
-          loop.execute(() ->
-              Optional.ofNullable(awaited.remove(ticket)).ifPresent(to -> to.complete(reply)));
+          simulation.plan(Duration.ZERO, () -> loop.call(() -> complete(ticket, reply)));
       case Output.Delivered(long id, var ignored) -> deliver(id, output);
       case Output.OfBlocks(long id, var ignored, var event) -> deliver(id, output);
       default -> {}
     }
+  }
+
+  /** Completes a request off the loop, because a blocked loop must not hold up other callers. */
+  private void complete(long ticket, Reply reply) {
+    Optional.ofNullable(awaited.remove(ticket)).ifPresent(to -> to.complete(reply));
   }
 
   private void deliver(long subscription, Output output) {
@@ -89,7 +90,7 @@ public class SimulatedGossip implements ChannelGossip {
 
   private CompletionStage<Reply> request(Command command) {
     CompletableFuture<Reply> reply = new CompletableFuture<>();
-    loop.call(() -> awaited.put(node.command(command), reply));
+    loop.emit(() -> awaited.put(node.command(command), reply));
     return reply.thenApply(CommandSender::orThrow);
   }
 
@@ -98,7 +99,7 @@ public class SimulatedGossip implements ChannelGossip {
   }
 
   private void send(Command command) {
-    loop.call(() -> node.command(command));
+    loop.emit(() -> node.command(command));
   }
 
   @Override
@@ -205,7 +206,7 @@ public class SimulatedGossip implements ChannelGossip {
   }
 
   private void subscribe(Class<? extends Content> type, LoopScope scope, Consumer<Output> handler) {
-    long id = subscriptions++;
+    long id = node.newSubscriptionId();
     subscribers.put(id, output -> scope.execute(() -> handler.accept(output)));
     send(new Command.Subscribe(id, new Interest(List.of(type), channel)));
     scope.onClose(() -> send(new Command.Unsubscribe(id)));

@@ -11,7 +11,14 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/** An event loop in virtual time that belongs to one process of a node, and ends with it. */
+/**
+ * An event loop in virtual time that belongs to one process of a node. It pauses and ends with that
+ * process.
+ *
+ * <p>The simulation has only one thread, so a blocking call returns immediately and is charged to
+ * the loop with {@link #block}. The loop's next action waits until that time has passed, and so
+ * does everything that the current action passes to {@link #emit} after the call.
+ */
 public final class SimulatedLoop implements EventLoop {
 
   private final Simulation simulation;
@@ -20,6 +27,8 @@ public final class SimulatedLoop implements EventLoop {
   private final Randomness randomness;
   private final int maxStepMicros;
   private final Queue<Runnable> actions = new ArrayDeque<>();
+  private Duration blockedUntil = Duration.ZERO;
+  private boolean isInAction;
 
   /**
    * Creates a loop for the running process of a node.
@@ -40,6 +49,33 @@ public final class SimulatedLoop implements EventLoop {
     return node.isRunning() && node.starts() == process;
   }
 
+  /** Accounts for a blocking call that takes the given time. */
+  void block(Duration time) {
+    blockedUntil = freeAt().plus(time);
+  }
+
+  /** Returns the simulation time at which all blocking calls so far will have returned. */
+  Duration freeAt() {
+    return isBlocked() ? blockedUntil : simulation.elapsed();
+  }
+
+  boolean isBlocked() {
+    return blockedUntil.compareTo(simulation.elapsed()) > 0;
+  }
+
+  /** Runs an effect on the outside world once the caller's blocking calls have returned. */
+  void emit(Runnable effect) {
+    if (isInAction && isBlocked()) {
+      simulation.plan(untilFree(), () -> call(effect));
+    } else {
+      call(effect);
+    }
+  }
+
+  private Duration untilFree() {
+    return freeAt().minus(simulation.elapsed());
+  }
+
   @Override
   public Now now() {
     return node.clock().now();
@@ -53,7 +89,7 @@ public final class SimulatedLoop implements EventLoop {
   @Override
   public void after(Duration delay, Runnable action) {
     if (delay.isPositive()) {
-      simulation.plan(delay, () -> execute(action));
+      emit(() -> simulation.plan(delay, () -> execute(action)));
       return;
     }
     actions.add(action);
@@ -64,14 +100,18 @@ public final class SimulatedLoop implements EventLoop {
 
   private void planNext() {
     simulation.plan(
-        Duration.ofNanos(1_000L * randomness.nextInt(maxStepMicros)),
-        () -> {
-          call(actions.element());
-          actions.remove();
-          if (!actions.isEmpty()) {
-            planNext();
-          }
-        });
+        untilFree().plusNanos(1_000L * randomness.nextInt(maxStepMicros)),
+        () -> call(() -> node.whenAwake(this::runNext)));
+  }
+
+  private void runNext() {
+    isInAction = true;
+    call(actions.element());
+    isInAction = false;
+    actions.remove();
+    if (!actions.isEmpty()) {
+      planNext();
+    }
   }
 
   @Override

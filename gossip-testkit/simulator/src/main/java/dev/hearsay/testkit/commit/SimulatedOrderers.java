@@ -31,6 +31,7 @@ final class SimulatedOrderers {
   private final MemoryOrderers service;
   private final Map<Endpoint, MemoryOrderer> orderers = new LinkedHashMap<>();
   private long height;
+  private int outages;
 
   SimulatedOrderers(Simulation simulation, OrderedChain chain, OrgId org) {
     this.simulation = simulation;
@@ -54,9 +55,25 @@ final class SimulatedOrderers {
     simulation.plan(chain.hasMember(org) ? Duration.ZERO : REMOVAL_DELAY, this::restrictAccess);
   }
 
+  /** Makes all orderers unreachable until the returned action runs. */
+  Runnable stop() {
+    outages++;
+    restrictAccess();
+    return () -> {
+      outages--;
+      restrictAccess();
+    };
+  }
+
+  boolean areServing() {
+    return outages == 0 && chain.hasMember(org);
+  }
+
   private void restrictAccess() {
     for (MemoryOrderer orderer : orderers.values()) {
-      if (chain.hasMember(org)) {
+      if (outages > 0) {
+        orderer.stop();
+      } else if (chain.hasMember(org)) {
         orderer.recover();
       } else {
         orderer.fail(DeliveryEnd.FORBIDDEN);

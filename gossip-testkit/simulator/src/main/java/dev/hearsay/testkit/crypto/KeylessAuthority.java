@@ -48,6 +48,11 @@ public final class KeylessAuthority {
    */
   private final Map<Bytes, PeerIdentity> headers = new ConcurrentHashMap<>();
 
+  /**
+   * The ordered blocks by hash. Comparing a copy with its original is much cheaper than hashing it.
+   */
+  private final Map<Bytes, Bytes> originals = new ConcurrentHashMap<>();
+
   private final Map<OrgId, Integer> cas = new ConcurrentHashMap<>();
 
   /** Creates an authority whose secrets are derived from {@code name}. */
@@ -173,8 +178,11 @@ public final class KeylessAuthority {
     Bytes link = concat(PREVIOUS, hashOf(previous));
     Bytes origin = KeylessBlock.metadataAndOrigin(orderer, lastConfiguration);
     PeerIdentity signer = orderersOf(orderer);
-    return withSignature(
-        signer, signBlock(signer, channel, number, concat(concat(link, origin), data)));
+    Bytes block =
+        withSignature(
+            signer, signBlock(signer, channel, number, concat(concat(link, origin), data)));
+    originals.put(hashOf(block), block);
+    return block;
   }
 
   private Bytes withSignature(PeerIdentity signer, Bytes orderedBlock) {
@@ -223,6 +231,9 @@ public final class KeylessAuthority {
 
   /** Returns whether {@code signer} signed {@code block} for the given channel and block number. */
   boolean isBlock(PeerIdentity signer, ChannelId channel, long number, Bytes block) {
+    if (block.equals(originals.get(hashOf(block)))) {
+      return isHeader(signer, channel, number, headerOf(block));
+    }
     return matchesHash(signer, channel, number, block)
         && (signer.equals(ORDERERS) || block.equals(withSignature(signer, block)));
   }

@@ -10,16 +10,18 @@ import dev.hearsay.testkit.commit.OrderedChain;
 import dev.hearsay.testkit.commit.SimulatedCommitter;
 import dev.hearsay.testkit.commit.SimulatedCommitter.Step;
 import dev.hearsay.testkit.commit.SimulatedDisk.Failure;
+import dev.hearsay.testkit.commit.SimulatedHost;
 import dev.hearsay.testkit.crypto.KeylessBlock;
 import dev.hearsay.testkit.memory.LinkCondition;
 import dev.hearsay.testkit.memory.Passage;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Faults in the commit path. */
 final class CommitFaults {
@@ -32,21 +34,26 @@ final class CommitFaults {
           FaultKind.LOST_DISK,
           FaultKind.LYING_ORDERER,
           FaultKind.LYING_HISTORY,
-          FaultKind.WRONG_JOIN_BLOCK);
+          FaultKind.WRONG_JOIN_BLOCK,
+          FaultKind.HUNG_DISK,
+          FaultKind.SLOW_CONSUMER,
+          FaultKind.ORDERER_OUTAGE,
+          FaultKind.RESTART_IN_OUTAGE,
+          FaultKind.DEPOSED_LEADER);
 
   private static final int MAX_ROOM = 4;
   private static final int MAX_GAP = 10;
   private static final int FAR_GAP = 1_000_000;
   private static final int PADDING_BYTES = 1_024;
 
-  private final Function<SimulatedNode, SimulatedCommitter> committers;
+  private final List<SimulatedHost> hosts;
 
-  private CommitFaults(Function<SimulatedNode, SimulatedCommitter> committers) {
-    this.committers = committers;
+  private CommitFaults(List<SimulatedHost> hosts) {
+    this.hosts = List.copyOf(hosts);
   }
 
-  static Map<FaultKind, FaultAction> all(Function<SimulatedNode, SimulatedCommitter> committers) {
-    CommitFaults faults = new CommitFaults(committers);
+  static Map<FaultKind, FaultAction> all(List<SimulatedHost> hosts) {
+    CommitFaults faults = new CommitFaults(hosts);
     Map<FaultKind, FaultAction> all = new EnumMap<>(FaultKind.class);
     all.put(FaultKind.CRASH_IN_COMMIT, faults::crashInCommit);
     all.put(FaultKind.NEWER_JOIN_BLOCK, faults::newerJoinBlock);
@@ -55,15 +62,81 @@ final class CommitFaults {
     all.put(FaultKind.LYING_ORDERER, faults::lyingOrderer);
     all.put(FaultKind.LYING_HISTORY, CommitFaults::lyingHistory);
     all.put(FaultKind.WRONG_JOIN_BLOCK, faults::wrongJoinBlock);
+    all.put(FaultKind.HUNG_DISK, faults::hungDisk);
+    all.put(FaultKind.SLOW_CONSUMER, faults::slowConsumer);
+    all.put(FaultKind.ORDERER_OUTAGE, faults::ordererOutage);
+    all.put(FaultKind.RESTART_IN_OUTAGE, faults::restartInOutage);
+    all.put(FaultKind.DEPOSED_LEADER, faults::deposedLeader);
     return all;
+  }
+
+  private List<SimulatedCommitter> committers(Predicate<SimulatedCommitter> filter) {
+    return hosts.stream().flatMap(host -> host.channels().stream()).filter(filter).toList();
+  }
+
+  private List<SimulatedCommitter> channelsOf(SimulatedNode node) {
+    return committers(each -> each.node().equals(node));
+  }
+
+  /** Chooses one of the channels of a fault's node. */
+  private SimulatedCommitter oneChannel(FaultContext context, Fault fault) {
+    List<SimulatedCommitter> channels = channelsOf(context.target(fault));
+    return channels.get(context.randomness(fault).fork("channel").nextInt(channels.size()));
+  }
+
+  private Runnable hungDisk(FaultContext context, Fault fault) {
+    oneChannel(context, fault).hangDisk(fault.length(), () -> context.count(fault.kind()));
+    return () -> {};
+  }
+
+  private Runnable slowConsumer(FaultContext context, Fault fault) {
+    oneChannel(context, fault).slowDownConsumer(fault.length(), () -> context.count(fault.kind()));
+    return () -> {};
+  }
+
+  private Runnable ordererOutage(FaultContext context, Fault fault) {
+    context.count(fault.kind());
+    List<Runnable> restarts =
+        committers(each -> true).stream().map(SimulatedCommitter::stopOrderers).toList();
+    return () -> restarts.forEach(Runnable::run);
+  }
+
+  private Runnable restartInOutage(FaultContext context, Fault fault) {
+    context.plan(fault.length().dividedBy(2), newerJoinBlock(context, fault));
+    return ordererOutage(context, fault);
+  }
+
+  /** The fault is counted only if another node takes over. A static leader just stays frozen. */
+  private Runnable deposedLeader(FaultContext context, Fault fault) {
+    SimulatedCommitter target = oneChannel(context, fault);
+    List<SimulatedCommitter> org =
+        committers(each ->
+            each.chain().equals(target.chain()) && each.node().org().equals(target.node().org()));
+    List<Runnable> resumes =
+        org.stream()
+            .filter(SimulatedCommitter::isLeader)
+            .map(leader -> leader.node().pause())
+            .toList();
+    List<Runnable> undo = new ArrayList<>();
+    Runnable depose =
+        () -> {
+          undo.add(ordererOutage(context, fault));
+          context.plan(Duration.ZERO, () -> resumes.forEach(Runnable::run));
+        };
+    org.stream()
+        .filter(each -> !each.isLeader())
+        .forEach(standIn -> undo.add(standIn.breakAt(Step.PUBLISHING, depose)));
+    return () -> {
+      undo.forEach(Runnable::run);
+      resumes.forEach(Runnable::run);
+    };
   }
 
   private Runnable crashInCommit(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     List<Runnable> crashes = new ArrayList<>();
     Runnable cancel =
-        committers
-            .apply(target)
+        oneChannel(context, fault)
             .breakAt(
                 oneOf(Step.values(), context.randomness(fault)),
                 () -> {
@@ -84,7 +157,8 @@ final class CommitFaults {
     SimulatedNode target = context.target(fault);
     Runnable restart = context.downtime().crash(target);
     return () -> {
-      context.count(fault.kind(), committers.apply(target).fetchJoinBlock() ? 1 : 0);
+      channelsOf(target)
+          .forEach(each -> context.count(fault.kind(), each.fetchJoinBlock() ? 1 : 0));
       restart.run();
     };
   }
@@ -95,14 +169,15 @@ final class CommitFaults {
    */
   private Runnable lostDisk(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
-    SimulatedCommitter committer = committers.apply(target);
     Runnable restart = context.downtime().crash(target);
     return () -> {
-      boolean backfills = committer.replaceDisk();
-      context.count(fault.kind(), backfills ? 1 : 0);
-      if (backfills && context.randomness(fault).nextInt(2) == 0) {
-        var ignored =
-            committer.breakAt(Step.AFTER_BACKFILL, () -> context.downtime().crash(target).run());
+      for (SimulatedCommitter committer : channelsOf(target)) {
+        boolean backfills = committer.replaceDisk();
+        context.count(fault.kind(), backfills ? 1 : 0);
+        if (backfills && context.randomness(fault).nextInt(2) == 0) {
+          var ignored =
+              committer.breakAt(Step.AFTER_BACKFILL, () -> context.downtime().crash(target).run());
+        }
       }
       restart.run();
     };
@@ -111,8 +186,7 @@ final class CommitFaults {
   /** Fills the node's disk and counts each failed write. */
   private Runnable fullDisk(FaultContext context, Fault fault) {
     Randomness randomness = context.randomness(fault);
-    return committers
-        .apply(context.target(fault))
+    return oneChannel(context, fault)
         .disk()
         .fill(
             oneOf(Failure.values(), randomness),
@@ -123,7 +197,7 @@ final class CommitFaults {
   private Runnable lyingOrderer(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     if (target.isRunning()) {
-      OrderedChain chain = committers.apply(target).chain();
+      OrderedChain chain = oneChannel(context, fault).chain();
       Randomness randomness = context.randomness(fault);
       boolean configures = randomness.nextInt(2) == 0;
       long gap = configures ? 1 + randomness.nextInt(MAX_GAP) : FAR_GAP;
@@ -168,7 +242,7 @@ final class CommitFaults {
 
   private Runnable wrongJoinBlock(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
-    SimulatedCommitter committer = committers.apply(target);
+    SimulatedCommitter committer = oneChannel(context, fault);
     Runnable restart = context.downtime().crash(target);
     return () -> {
       long first = committer.disk().first();

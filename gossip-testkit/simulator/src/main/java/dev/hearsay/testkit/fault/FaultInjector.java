@@ -2,7 +2,7 @@
 package dev.hearsay.testkit.fault;
 
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.testkit.commit.SimulatedCommitter;
+import dev.hearsay.testkit.commit.SimulatedHost;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.util.ArrayList;
@@ -12,7 +12,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 
 /** Injects a schedule of faults into a simulation and counts their actual effects. */
 @InternalApi
@@ -38,10 +37,10 @@ public final class FaultInjector {
   /**
    * Enables faults in the commit path, which is the code that writes blocks to a node's ledger.
    *
-   * @param committers looks up a node's committer
+   * @param hosts the machines of all nodes
    */
-  public void enableCommitFaults(Function<SimulatedNode, SimulatedCommitter> committers) {
-    actions.putAll(CommitFaults.all(committers));
+  public void enableCommitFaults(List<SimulatedHost> hosts) {
+    actions.putAll(CommitFaults.all(hosts));
   }
 
   private static Map<FaultKind, FaultAction> actions() {

@@ -176,7 +176,22 @@ public enum FaultKind {
    * The process is killed and later restarted, first with a join block from a re-created channel
    * and then with the correct join block.
    */
-  WRONG_JOIN_BLOCK(Reach.ONE);
+  WRONG_JOIN_BLOCK(Reach.ONE),
+  /** In one of the node's channels, forcing the ledger to disk hangs until the fault ends. */
+  HUNG_DISK(Reach.ONE),
+  /** In one of the node's channels, the application takes a second per block. */
+  SLOW_CONSUMER(Reach.ONE),
+  /** No node can reach the orderers, which keep creating blocks. */
+  ORDERER_OUTAGE(Reach.ONE),
+  /**
+   * An orderer outage during which the process is restarted with the latest configuration block.
+   */
+  RESTART_IN_OUTAGE(Reach.ONE),
+  /**
+   * The leader of the node's organization freezes. As soon as another node publishes a block in its
+   * place, the leader resumes and the orderers become unreachable.
+   */
+  DEPOSED_LEADER(Reach.ONE);
 
   /** The number of nodes that a fault affects. */
   public enum Reach {

@@ -3,6 +3,8 @@ package dev.hearsay.testkit.invariant;
 
 import dev.hearsay.application.commit.Committer;
 import dev.hearsay.application.node.Input;
+import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.event.GossipEvent;
@@ -14,6 +16,7 @@ import dev.hearsay.testkit.commit.SimulatedCommitter;
 import dev.hearsay.testkit.crypto.KeylessBlock;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.SimulationListener;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +46,9 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
   public static final Invariant PROVEN_CONFIGURATION =
       () -> "only proven configurations take effect";
 
-  /** The only block that a ledger may append after a gap is the operator's join block. */
+  /**
+   * A ledger skips only to the operator's join block, and only if a source lacks its next block.
+   */
   public static final Invariant NO_SKIP = () -> "only a join block moves a ledger past a gap";
 
   /** A node may store an old block with a damaged signature for a while, but never serves it. */
@@ -55,20 +61,84 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
   /** A node never advertises a block that would be lost in a crash. */
   public static final Invariant DURABLE_HEIGHT = () -> "reported heights are durable";
 
+  /** Listeners are told of consecutive blocks, even if a failed write makes the ledger go back. */
+  public static final Invariant CONSUMED_IN_ORDER =
+      () -> "between crashes, a consumer sees each block once and in order";
+
+  /**
+   * The blocks that were handed to a node's channels and are not stored yet fit their heap shares.
+   */
+  public static final Invariant WITHIN_BUDGET =
+      () -> "the bytes that a node holds stay within its budget";
+
+  /**
+   * A published block becomes durable. After a crash or a failed write, {@link #COMPLETE_LEDGER}
+   * applies instead.
+   */
+  public static final Invariant PUBLISHED_IS_STORED =
+      () -> "a node stores every block that it published";
+
+  /** A ledger waits neither for other channels nor, once it has the next block, for any peer. */
+  public static final Invariant KEEPS_GROWING =
+      () -> "a channel with a reachable source keeps growing";
+
   /** The goal that every member must reach after the last fault. See {@link #gapOf}. */
   public static final String COMPLETE_LEDGER = "every ledger reaches the end of the chain";
 
   /** The goal that a member's ledger has every old block, undamaged, after the last fault. */
   public static final String COMPLETE_HISTORY = "every ledger is backfilled to block 0";
 
+  /** The interval between calls to {@link #checkProgress}. */
+  public static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
+  private static final Duration UNTIL_FETCHED_IS_STORED = Duration.ofSeconds(3);
+  private static final Duration UNTIL_PUBLISHED_IS_STORED = Duration.ofSeconds(20);
+
+  /**
+   * A channel may exceed a share by this many blocks, because their sizes are not known in advance.
+   */
+  private static final int EXTRA_BLOCKS = 3;
+
   private final OrderedChain chain;
+  private final NodeSettings settings;
   private final ViolationReporter reporter;
   private final Map<String, History> histories = new HashMap<>();
+
+  /** Measures how long a ledger has been waiting at one height. */
+  private static final class Wait {
+    private long height;
+    private long checks;
+
+    /** Records a check, and returns true once, when the wait reaches the limit. */
+    boolean reaches(Duration limit, boolean isWaiting, long currentHeight) {
+      checks = isWaiting && currentHeight == height ? checks + 1 : 0;
+      height = currentHeight;
+      return checks == limit.toMillis() / CHECK_INTERVAL.toMillis();
+    }
+  }
 
   /** The recorded history of one node. */
   private static final class History {
     /** The numbers of the blocks that were backfilled with a damaged signature. */
     private final Set<Long> damaged = new TreeSet<>();
+
+    /** The blocks that a peer has told the running process it lacks. The orderers lack none. */
+    private final Set<Long> denied = new TreeSet<>();
+
+    private final Wait forFetched = new Wait();
+    private final Wait forPublished = new Wait();
+    private final Wait forSource = new Wait();
+
+    /** The highest block that the node has published since its last crash or failed write. */
+    private long published;
+
+    /** The block that the consumer must see next. */
+    private long nextConsumed;
+
+    /** The block that listeners must be told of next, once it is appended. */
+    private long nextAnnounced;
+
+    private boolean hasExceededBudget;
 
     /** The number of the running process's join block. */
     private long joinBlock;
@@ -92,7 +162,8 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
   }
 
   /** Creates the invariants for the ledgers of one chain. */
-  public CommitInvariants(OrderedChain chain, ViolationReporter reporter) {
+  public CommitInvariants(OrderedChain chain, NodeSettings settings, ViolationReporter reporter) {
+    this.settings = settings;
     this.chain = chain;
     this.reporter = reporter;
   }
@@ -107,6 +178,10 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
     history.applied = null;
     history.configuration = joinBlock;
     history.joinBlock = joinBlock;
+    history.denied.clear();
+    history.published = 0;
+    history.nextConsumed = at.disk().height();
+    history.nextAnnounced = at.disk().height();
     changed(at);
   }
 
@@ -173,6 +248,16 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
   @Override
   public void committing(SimulatedCommitter at, long number) {
     History history = of(at.node());
+    checkOrder(at, "consumes", number, history.nextConsumed);
+    history.nextConsumed = number + 1;
+    long height = at.disk().height();
+    if (number > height && !history.denied.contains(height)) {
+      report(
+          NO_SKIP,
+          at.node(),
+          "skips to block %s, although no source said that it lacks block %s"
+              .formatted(number, height));
+    }
     if (number == chain.completeHeight()) {
       report(PROVEN_CONFIGURATION, at.node(), "commits the unauthorized update in block " + number);
     }
@@ -186,6 +271,93 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
           at.node(),
           "commits block %s before the node has applied configuration %s"
               .formatted(number, expected.sequence()));
+    }
+  }
+
+  @Override
+  public void committed(SimulatedCommitter at, long number) {
+    History history = of(at.node());
+    checkOrder(at, "announces", number, history.nextAnnounced);
+    history.nextAnnounced = number + 1;
+  }
+
+  private void checkOrder(SimulatedCommitter at, String verb, long number, long expected) {
+    boolean skipsToJoinBlock = number > expected && number == of(at.node()).joinBlock;
+    if (number != expected && !skipsToJoinBlock) {
+      report(
+          CONSUMED_IN_ORDER,
+          at.node(),
+          "%s block %s instead of %s".formatted(verb, number, expected));
+    }
+  }
+
+  @Override
+  public void denied(SimulatedCommitter at, long number) {
+    of(at.node()).denied.add(number);
+  }
+
+  @Override
+  public void published(SimulatedCommitter at, long number) {
+    History history = of(at.node());
+    history.published = Math.max(history.published, number);
+  }
+
+  @Override
+  public void received(SimulatedCommitter at) {
+    HeapLimits heap = at.host().heap();
+    checkBudget(at, "orderers", SimulatedCommitter::fetchedBytes, heap.fetchedBlocks());
+    // Blocks that are being verified when a subscription fills up are still delivered.
+    long inVerification =
+        at.host().channels().size() * settings.channels().blocks().checks().maxBytes();
+    checkBudget(
+        at, "peers", SimulatedCommitter::deliveredBytes, heap.unreadBlocks() + inVerification);
+  }
+
+  private void checkBudget(
+      SimulatedCommitter at, String source, ToLongFunction<SimulatedCommitter> bytes, long share) {
+    List<SimulatedCommitter> channels = at.host().channels();
+    long held = channels.stream().mapToLong(bytes).sum();
+    long budget =
+        share
+            + EXTRA_BLOCKS
+                * channels.stream().mapToLong(each -> each.chain().largestBlockBytes()).sum();
+    History history = of(at.node());
+    if (held > budget && !history.hasExceededBudget) {
+      history.hasExceededBudget = true;
+      report(
+          WITHIN_BUDGET,
+          at.node(),
+          "holds %s bytes from %s, but may hold %s".formatted(held, source, budget));
+    }
+  }
+
+  /**
+   * Checks that a ledger is not waiting without a reason.
+   *
+   * @param hasSource whether nothing obstructs the path from the orderers to this node
+   * @param recovery how long the node may take to find that path
+   */
+  public void checkProgress(SimulatedCommitter at, boolean hasSource, Duration recovery) {
+    History history = of(at.node());
+    if (at.hasFailed()) {
+      history.published = 0;
+    }
+    long durable = at.disk().durableHeight();
+    if (history.forPublished.reaches(
+        UNTIL_PUBLISHED_IS_STORED, at.canStore() && durable <= history.published, durable)) {
+      report(
+          PUBLISHED_IS_STORED,
+          at.node(),
+          "published block %s, but stays at height %s".formatted(history.published, durable));
+    }
+    long height = at.disk().height();
+    boolean canGrow = at.canStore() && height < chain.completeHeight();
+    if (history.forFetched.reaches(
+        UNTIL_FETCHED_IS_STORED, canGrow && at.hasFetchedNext(), height)) {
+      report(KEEPS_GROWING, at.node(), "has fetched block " + height + ", but does not store it");
+    }
+    if (history.forSource.reaches(recovery, canGrow && hasSource, height)) {
+      report(KEEPS_GROWING, at.node(), "stays at height " + height);
     }
   }
 
@@ -275,8 +447,8 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
         .flatMap(number -> gap(COMPLETE_HISTORY, at, "has not replaced damaged block " + number));
   }
 
-  private static Optional<Liveness.Gap> gap(String goal, SimulatedCommitter at, String detail) {
-    return Optional.of(new Liveness.Gap(goal, at.node().name(), detail));
+  private Optional<Liveness.Gap> gap(String goal, SimulatedCommitter at, String detail) {
+    return Optional.of(new Liveness.Gap(goal, at.node().name(), inChannel(detail)));
   }
 
   /** Returns the number of the configuration block that is in effect after the given block. */
@@ -289,6 +461,10 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
   }
 
   private void report(Invariant invariant, SimulatedNode node, String detail) {
-    reporter.report(invariant, node.name() + " " + detail, node.name());
+    reporter.report(invariant, node.name() + " " + inChannel(detail), node.name());
+  }
+
+  private String inChannel(String detail) {
+    return "%s (channel '%s')".formatted(detail, chain.channel());
   }
 }

@@ -19,8 +19,9 @@ import java.util.Optional;
  * pulled blocks and leadership messages may go only to channel members in the sender's
  * organization. State transfer messages may go to channel members in any organization. StateInfo
  * messages and requests may go to channel members in any organization, and to all peers in the
- * sender's organization. An empty private data response does not reveal anything that was not in
- * the request, so it may go to any peer.
+ * sender's organization. So may state transfer requests, because a node that the channel does not
+ * admit cannot tell which peers are members. An empty private data response does not reveal
+ * anything that was not in the request, so it may go to any peer.
  */
 final class NoChannelLeak extends ReportingInvariant {
 
@@ -48,6 +49,7 @@ final class NoChannelLeak extends ReportingInvariant {
       case Content.StateInfoSnapshot snapshot -> checkStateInfos(sent, snapshot.elements());
       case Content.StateInfoPullRequest request ->
           checkMac(sent, sent.sender().pkiId(), request.channelMac());
+      case Content.RemoteStateRequest ignored when sent.isWithinOrg() -> {}
       case Content.RemoteStateRequest ignored -> checkReceiver(sent, channel, false);
       case Content.RemoteStateResponse ignored -> checkReceiver(sent, channel, false);
       case Content.RemotePrivateDataResponse response when response.elements().isEmpty() -> {}

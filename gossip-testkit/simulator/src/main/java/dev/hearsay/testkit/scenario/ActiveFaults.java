@@ -36,7 +36,14 @@ final class ActiveFaults {
               FaultKind.ENDPOINT_PROBING,
               FaultKind.CARELESS_EMBEDDER,
               FaultKind.LYING_ORDERER,
-              FaultKind.LYING_HISTORY));
+              FaultKind.LYING_HISTORY,
+              FaultKind.HUNG_DISK,
+              FaultKind.SLOW_CONSUMER,
+              FaultKind.ORDERER_OUTAGE));
+
+  /** The faults that affect only one of a node's channels. */
+  private static final Set<FaultKind> OF_ONE_CHANNEL =
+      Set.of(FaultKind.FULL_DISK, FaultKind.HUNG_DISK, FaultKind.SLOW_CONSUMER);
 
   private final Simulation simulation;
   private final FaultSchedule schedule;
@@ -69,22 +76,30 @@ final class ActiveFaults {
     Duration now = simulation.elapsed().minus(begin);
     return schedule.faults().stream()
         .filter(fault -> !WITHOUT_EFFECT_ON_MEMBERSHIP.contains(fault.kind()))
-        .anyMatch(fault -> isActive(fault, now) && affects(fault, node));
+        .anyMatch(fault -> isActive(fault, now, aftermath) && affects(fault, node));
   }
 
-  private boolean isActive(Fault fault, Duration now) {
+  /** Returns whether a current fault may keep a node from passing blocks in all of its channels. */
+  boolean obstruct(SimulatedNode node) {
+    Duration now = simulation.elapsed().minus(begin);
+    return schedule.faults().stream()
+        .filter(fault -> !OF_ONE_CHANNEL.contains(fault.kind()))
+        .anyMatch(fault -> isActive(fault, now, Duration.ZERO) && affects(fault, node));
+  }
+
+  private static boolean isActive(Fault fault, Duration now, Duration aftermath) {
     return fault.begin().compareTo(now) <= 0 && now.compareTo(fault.end().plus(aftermath)) <= 0;
   }
 
   /**
    * Returns whether a fault affects a node. A partition affects all nodes, because many heartbeats
    * are forwarded through other nodes, which may be on the far side of the partition. A CA change
-   * affects all nodes in the organization.
+   * affects all nodes in the organization, and any of them may be the leader that is deposed.
    */
   private boolean affects(Fault fault, SimulatedNode node) {
     return fault.concerns(node.name())
         || fault.kind().reach() != FaultKind.Reach.ONE
-        || (fault.kind() == FaultKind.CA_CHANGE
+        || ((fault.kind() == FaultKind.CA_CHANGE || fault.kind() == FaultKind.DEPOSED_LEADER)
             && fault.nodes().stream()
                 .anyMatch(name -> simulation.node(name).org().equals(node.org())));
   }

@@ -14,6 +14,12 @@ final class BlockPlan {
 
   private static final int PERCENT = 100;
 
+  /**
+   * With commits, this many blocks hold one run of each size, so that nodes adapt to a size before
+   * it changes.
+   */
+  private static final int CYCLE = 32;
+
   /** The minimum time allowed for a block to spread, which covers the latency of a few hops. */
   private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
 
@@ -31,8 +37,11 @@ final class BlockPlan {
     this.cost = StrategyCost.of(settings, settings.size().largestOrg(), blocks.bytes());
     this.totals = new long[blocks.count() + 1];
     int small = Math.min(Blocks.SMALL_BYTES, blocks.bytes());
+    int phase = settings.commits() ? randomness.nextInt(CYCLE) : 0;
     for (int i = 0; i < blocks.count(); i++) {
-      boolean isSmall = randomness.nextInt(PERCENT) < blocks.smallPercent();
+      int rank =
+          settings.commits() ? (phase + i) % CYCLE * PERCENT / CYCLE : randomness.nextInt(PERCENT);
+      boolean isSmall = rank < blocks.smallPercent();
       totals[i + 1] = totals[i] + (isSmall ? small : blocks.bytes());
     }
   }

@@ -12,29 +12,31 @@ import dev.hearsay.testkit.commit.CommitEvent;
 import dev.hearsay.testkit.commit.OrderedChain;
 import dev.hearsay.testkit.commit.OrderedChain.Kind;
 import dev.hearsay.testkit.commit.SimulatedCommitter;
+import dev.hearsay.testkit.commit.SimulatedHost;
 import dev.hearsay.testkit.invariant.CommitInvariants;
 import dev.hearsay.testkit.invariant.Liveness;
 import dev.hearsay.testkit.invariant.ViolationReporter;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
- * A channel in which all nodes are members and run the production code for committing blocks. The
- * seed determines which blocks are configuration updates. Blocks are created in bursts, so that
- * several are forced to disk together.
+ * A channel whose members run the production code for committing blocks. The seed determines which
+ * blocks are configuration updates, and whether leaders are elected. Blocks are created in bursts,
+ * so that several are forced to disk together.
  */
 final class CommittingChannel implements ChannelUnderTest {
 
   private static final int ONE_IN_UPDATE = 4;
-  private static final int ONE_IN_END_OF_BURST = 3;
+  private static final List<Integer> MEAN_BURSTS = List.of(3, 3, 10);
 
   /**
    * On average, one in this many chains adds an organization late. A chain has the same odds of
@@ -52,6 +54,7 @@ final class CommittingChannel implements ChannelUnderTest {
   private final Simulation simulation;
   private final Randomness randomness;
   private final int publishersPerOrg;
+  private final int meanBurst;
   private final Map<OrgId, List<SimulatedNode>> members = new LinkedHashMap<>();
   private final Map<String, SimulatedCommitter> committers = new LinkedHashMap<>();
   private final OrderedChain chain;
@@ -67,13 +70,16 @@ final class CommittingChannel implements ChannelUnderTest {
   CommittingChannel(
       Simulation simulation,
       ChannelId name,
+      List<SimulatedHost> hosts,
       ScenarioSettings.Blocks blocks,
       ViolationReporter reporter) {
     this.simulation = simulation;
-    this.randomness = simulation.randomness("chain");
+    this.randomness = simulation.randomness("chain of " + name);
+    this.meanBurst = MEAN_BURSTS.get(randomness.nextInt(MEAN_BURSTS.size()));
     this.publishersPerOrg = blocks.publishers();
     Map<OrgId, List<Endpoint>> endpoints = new LinkedHashMap<>();
-    for (SimulatedNode node : simulation.nodes()) {
+    for (SimulatedHost host : hosts) {
+      SimulatedNode node = host.node();
       members.computeIfAbsent(node.org(), ignored -> new ArrayList<>()).add(node);
       Endpoint external = node.self().externalEndpoint();
       if (!external.isNone()) {
@@ -83,18 +89,36 @@ final class CommittingChannel implements ChannelUnderTest {
     this.plan = drawPlan(blocks.count());
     boolean isAddedLater = plan.subList(0, plan.size() / 4).contains(Kind.ADDED_ORGANIZATION);
     this.chain = new OrderedChain(simulation.authority(), name, endpoints, isAddedLater);
-    this.invariants = new CommitInvariants(chain, reporter);
+    this.invariants = new CommitInvariants(chain, simulation.settings().node(), reporter);
     simulation.listen(invariants);
-    for (SimulatedNode node : simulation.nodes()) {
+    // Leadership is a setting of the node, so every channel draws the same value.
+    boolean elects = publishersPerOrg == 1 && simulation.randomness("leadership").nextInt(2) == 0;
+    for (SimulatedHost host : hosts) {
+      Leadership fixed = isPublisher(host.node()) ? Leadership.STATIC : Leadership.NONE;
       committers.put(
-          node.name(),
+          host.node().name(),
           new SimulatedCommitter(
-              simulation,
-              node,
-              chain,
-              isPublisher(node) ? Leadership.STATIC : Leadership.NONE,
-              invariants));
+              simulation, host, chain, elects ? Leadership.ELECTED : fixed, invariants));
     }
+  }
+
+  /**
+   * Checks from now on that the ledgers keep growing. A node has a source if all members of its
+   * organization are healthy in this channel.
+   *
+   * @param isFaulty whether a fault affects a node as a whole
+   */
+  void watchProgress(Predicate<SimulatedNode> isFaulty, Duration recovery) {
+    for (List<SimulatedNode> org : members.values()) {
+      List<SimulatedCommitter> started =
+          org.stream().filter(node -> node.starts() > 0).map(this::committerOf).toList();
+      boolean hasSource =
+          started.stream()
+              .allMatch(each ->
+                  each.canStore() && each.canReachOrderers() && !isFaulty.test(each.node()));
+      started.forEach(each -> invariants.checkProgress(each, hasSource, recovery));
+    }
+    simulation.plan(CommitInvariants.CHECK_INTERVAL, () -> watchProgress(isFaulty, recovery));
   }
 
   /**
@@ -135,6 +159,9 @@ final class CommittingChannel implements ChannelUnderTest {
    */
   @Override
   public void join(SimulatedNode node) {
+    if (!isMember(node.name())) {
+      return;
+    }
     committerOf(node).start();
     boolean membersChange =
         plan.contains(Kind.REMOVED_ORGANIZATION) || plan.contains(Kind.ADDED_ORGANIZATION);
@@ -149,7 +176,7 @@ final class CommittingChannel implements ChannelUnderTest {
   @Override
   public void createBlock(int bytes) {
     burst.add(bytes);
-    if (randomness.nextInt(ONE_IN_END_OF_BURST) == 0 || newest() + burst.size() == plan.size()) {
+    if (randomness.nextInt(meanBurst) == 0 || newest() + burst.size() == plan.size()) {
       burst.forEach(size -> chain.add(plan.get((int) newest()), size));
       burst.clear();
       committers.values().forEach(SimulatedCommitter::ordered);
@@ -158,25 +185,44 @@ final class CommittingChannel implements ChannelUnderTest {
 
   @Override
   public void told(SimulatedNode node, Output output) {
-    committerOf(node).told(output);
+    if (isMember(node.name())) {
+      committerOf(node).told(output);
+    }
   }
 
   @Override
   public void stopped(SimulatedNode node) {
-    committerOf(node).stopped();
+    if (isMember(node.name())) {
+      committerOf(node).stopped();
+    }
   }
 
   OrderedChain chain() {
     return chain;
   }
 
-  SimulatedCommitter committerOf(SimulatedNode node) {
+  private SimulatedCommitter committerOf(SimulatedNode node) {
     return Objects.requireNonNull(committers.get(node.name()), node.name());
   }
 
   /** Returns a description of what is missing from each incomplete ledger. */
   List<Liveness.Gap> gaps() {
-    return committers.values().stream().flatMap(each -> invariants.gapOf(each).stream()).toList();
+    return committers.values().stream()
+        .filter(each -> !isStranded(each))
+        .flatMap(each -> invariants.gapOf(each).stream())
+        .toList();
+  }
+
+  /**
+   * Returns whether a node's next block is out of its reach for good. A leader that has stopped at
+   * a rejected block no longer backfills the blocks that it lost with its disk.
+   */
+  private boolean isStranded(SimulatedCommitter at) {
+    long next = at.disk().height();
+    return chain.completeHeight() <= chain.newest()
+        && committers.values().stream()
+            .filter(each -> each.node().org().equals(at.node().org()) && isPublisher(each.node()))
+            .allMatch(leader -> leader.hasFailed() && next < leader.disk().firstVerified());
   }
 
   /** Returns whether a member's organization was removed from the channel. */
@@ -184,13 +230,11 @@ final class CommittingChannel implements ChannelUnderTest {
     return !chain.hasMember(member.org());
   }
 
-  /** Returns how many times each event has occurred, summed over all nodes. */
-  Map<CommitEvent, Long> counts() {
-    Map<CommitEvent, Long> sums = new EnumMap<>(CommitEvent.class);
+  /** Adds how many times each event has occurred on any node to {@code sums}. */
+  void addCountsTo(Map<CommitEvent, Long> sums) {
     for (SimulatedCommitter committer : committers.values()) {
       committer.counts().forEach((event, count) -> sums.merge(event, count, Long::sum));
     }
-    return sums;
   }
 
   /**
@@ -209,7 +253,9 @@ final class CommittingChannel implements ChannelUnderTest {
 
   @Override
   public boolean isPublisher(SimulatedNode node) {
-    return members.getOrDefault(node.org(), List.of()).indexOf(node) < publishersPerOrg;
+    return members.getOrDefault(node.org(), List.of()).stream()
+        .limit(publishersPerOrg)
+        .anyMatch(node::equals);
   }
 
   @Override

@@ -2,6 +2,7 @@
 package dev.hearsay.testkit.scenario;
 
 import dev.hearsay.application.loop.SeededRandomness;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.routing.FabricPush;
 import dev.hearsay.domain.routing.Flood;
@@ -49,6 +50,26 @@ public final class RandomScenarios {
   private static final int MAX_FAST_BLOCKS = 150;
 
   private static final Duration DURATION_OF_COMMITS = Duration.ofMinutes(5);
+  private static final Duration DURATION_OF_LONG_FAULTS = Duration.ofMinutes(12);
+  private static final int ONE_IN_LONG = 8;
+  private static final int COMMITTED_BLOCKS = 64;
+
+  /** Few nodes keep large blocks cheap to simulate, and make faults coincide on the same node. */
+  private static final List<Size> FEW_NODES =
+      List.of(
+          new Size(3, 1, 0, 2),
+          new Size(4, 1, 0, 2),
+          new Size(4, 1, 0, 3, 1),
+          new Size(5, 2, 0, 2));
+
+  /**
+   * A node whose only peer is in just one of its channels, so that no majority hides a frozen peer.
+   */
+  private static final Size PAIR = new Size(2, 1, 0, 1);
+
+  private static final Set<Long> PAIRS = Set.of(2L, 4L, 8L);
+
+  private static final int SMALLEST_COMMITTED_BLOCK = 130_000;
   private static final List<FaultKind> COMMIT_FAULTS =
       Stream.concat(
               Stream.of(FaultKind.CRASH, FaultKind.RESTART, FaultKind.PAUSE),
@@ -62,8 +83,11 @@ public final class RandomScenarios {
    * use {@link #withSmallBlocks}.
    */
   public static ScenarioSettings of(long seed) {
-    boolean isLarge = new SeededRandomness(seed).fork("block size").nextInt(ONE_IN_LARGE) == 0;
-    return isLarge ? withLargeBlocks(seed) : withSmallBlocks(seed);
+    return isLarge(seed) ? withLargeBlocks(seed) : withSmallBlocks(seed);
+  }
+
+  private static boolean isLarge(long seed) {
+    return new SeededRandomness(seed).fork("block size").nextInt(ONE_IN_LARGE) == 0;
   }
 
   /**
@@ -137,20 +161,50 @@ public final class RandomScenarios {
   }
 
   /**
-   * Returns a five-minute scenario in which nodes commit blocks, using the network of {@link
-   * #withSmallBlocks}. Half of these scenarios have only process faults and commit faults, so that
-   * those faults often coincide. Some scenarios have a node that starts late.
+   * Returns a scenario in which nodes commit blocks, using the network of {@link #withSmallBlocks}.
+   * Half of these scenarios have only process faults and commit faults, so that those faults often
+   * coincide. Most have a second channel. Some have a node that starts late, or faults that last
+   * for minutes. One in three has large blocks.
    */
   public static ScenarioSettings withCommits(long seed) {
+    return isLarge(seed) ? withLargeCommits(seed) : withSmallCommits(seed);
+  }
+
+  /**
+   * Returns a scenario like {@link #withCommits}, with two to five nodes, in which runs of small
+   * blocks alternate with runs of blocks that are large for the nodes' heap. Half of these
+   * scenarios have limited uplinks.
+   */
+  @InternalApi
+  public static ScenarioSettings withLargeCommits(long seed) {
+    Randomness randomness = new SeededRandomness(seed).fork("large commits");
+    ScenarioSettings small = withSmallCommits(seed);
+    Nodes nodes = small.nodes();
+    int bytes = SMALLEST_COMMITTED_BLOCK + randomness.nextInt(SMALLEST_COMMITTED_BLOCK / 2);
+    int megabits = randomness.nextInt(2) == 0 ? 0 : megabits(randomness, bytes, nodes.faster());
+    Size few = FEW_NODES.get(randomness.nextInt(FEW_NODES.size()));
+    return small
+        .withSize(PAIRS.contains(seed % CYCLE) ? PAIR : few)
+        .withLinks(small.links().withUplink(1_000 * megabits))
+        .withBlocks(new Blocks(COMMITTED_BLOCKS, bytes, 1, 0, 50 + 10 * randomness.nextInt(3), 0))
+        .withNodes(new Nodes(mostlyDefaultStrategy(randomness), nodes.faster(), nodes.tight()));
+  }
+
+  private static ScenarioSettings withSmallCommits(long seed) {
     Randomness randomness = new SeededRandomness(seed).fork("commits");
     ScenarioSettings small = withSmallBlocks(seed);
     Size size = small.size();
     int late = size.largestOrg() > 3 && randomness.nextInt(4) == 0 ? 1 : 0;
     List<FaultKind> kinds =
         randomness.nextInt(2) == 0 ? COMMIT_FAULTS : List.copyOf(FaultInjector.kindsWithCommits());
+    int insiders =
+        randomness.nextInt(4) == 0
+            ? 0
+            : Math.min(2 + randomness.nextInt(2), size.nodes() / size.orgs());
+    boolean isLong = randomness.nextInt(ONE_IN_LONG) == 0;
     return small
-        .withDuration(DURATION_OF_COMMITS)
-        .withSize(new Size(size.nodes(), size.orgs(), size.invisible(), size.insiders(), late))
+        .withDuration(isLong ? DURATION_OF_LONG_FAULTS : DURATION_OF_COMMITS)
+        .withSize(new Size(size.nodes(), size.orgs(), size.invisible(), insiders, late))
         .withCommits(new Faults(kinds, FAULTS + randomness.nextInt(10)));
   }
 

@@ -2,13 +2,16 @@
 package dev.hearsay.testkit.scenario;
 
 import dev.hearsay.domain.block.BlockSettings;
+import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.discovery.DiscoverySettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.MessageCodec;
+import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.testkit.commit.CommitEvent;
+import dev.hearsay.testkit.commit.SimulatedHost;
 import dev.hearsay.testkit.condition.Loss;
 import dev.hearsay.testkit.condition.Probability;
 import dev.hearsay.testkit.fault.FaultInjector;
@@ -25,6 +28,8 @@ import dev.hearsay.testkit.memory.Traffic;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +39,6 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a network with channels, blocks and faults, from node startup to the final report.
@@ -56,7 +60,8 @@ public final class Scenario {
   private final Simulation simulation;
   private final ScenarioNodes nodes;
   private final Map<ChannelId, ChannelUnderTest> channels = new LinkedHashMap<>();
-  private final @Nullable CommittingChannel committing;
+  private final List<CommittingChannel> committing = new ArrayList<>();
+  private final List<SimulatedHost> hosts = new ArrayList<>();
   private final List<SimulatedNode> late;
   private final BlockPlan plan;
   private final UplinkMeter meter;
@@ -92,14 +97,13 @@ public final class Scenario {
     this.meter = new UplinkMeter(simulation, settings, plan);
     this.injector = new FaultInjector(simulation, this::start);
     if (settings.commits()) {
-      this.committing =
-          new CommittingChannel(simulation, MAIN_CHANNEL, settings.blocks(), this::violated);
-      channels.put(MAIN_CHANNEL, committing);
-      injector.enableCommitFaults(committing::committerOf);
-    } else {
-      this.committing = null;
-      addChannel(MAIN_CHANNEL, simulation.nodes());
+      Randomness speeds = simulation.randomness("machines");
+      for (SimulatedNode node : simulation.nodes()) {
+        hosts.add(new SimulatedHost(node, settings.heap(), SimulatedHost.Speed.draw(speeds)));
+      }
+      injector.enableCommitFaults(hosts);
     }
+    addChannel(MAIN_CHANNEL, simulation.nodes());
     if (settings.size().insiders() > 0) {
       addChannel(INSIDER_CHANNEL, nodes.insiders(settings.size().insiders()));
     }
@@ -117,7 +121,7 @@ public final class Scenario {
     List.of(membership, counters, propagation, recoverable).forEach(simulation::listen);
     channels.values().forEach(simulation::listen);
     invariants.listeners().forEach(simulation::listen);
-    if (settings.links().areLimited()) {
+    if (settings.links().areLimited() && !settings.commits()) {
       uplinkInvariants(expected, recoverable).forEach(simulation::listen);
     }
     configureNetwork();
@@ -151,6 +155,14 @@ public final class Scenario {
   }
 
   private void addChannel(ChannelId name, List<SimulatedNode> members) {
+    if (settings.commits()) {
+      List<SimulatedHost> machines =
+          hosts.stream().filter(host -> members.contains(host.node())).toList();
+      committing.add(
+          new CommittingChannel(simulation, name, machines, settings.blocks(), this::violated));
+      channels.put(name, committing.getLast());
+      return;
+    }
     long subscription = channels.size() + 1L;
     channels.put(
         name,
@@ -194,12 +206,24 @@ public final class Scenario {
    * scenario do not commit blocks.
    */
   public Map<CommitEvent, Long> commitCounts() {
-    return committing == null ? Map.of() : committing.counts();
+    Map<CommitEvent, Long> sums = new EnumMap<>(CommitEvent.class);
+    committing.forEach(channel -> channel.addCountsTo(sums));
+    return sums;
   }
 
   /** Returns how long the network may take to recover after the last fault. */
   public Duration recovery() {
     return Liveness.bound(settings.node());
+  }
+
+  /**
+   * Returns the recovery time plus, with commits, the longest pause between two calls to an
+   * orderer.
+   */
+  private Duration ledgerRecovery() {
+    return settings.commits()
+        ? recovery().plus(DeliverySettings.defaults().longestPause())
+        : recovery();
   }
 
   // ---- the run
@@ -212,7 +236,7 @@ public final class Scenario {
   public ScenarioReport run() {
     initialNodes().forEach(this::start);
     boolean hasFormed = awaitMembership();
-    if (hasFormed && settings.links().areLimited()) {
+    if (hasFormed && settings.links().areLimited() && !settings.commits()) {
       // Wait for the channel to form. Blocks published any earlier would be pulled instead of
       // pushed, which would distort the measurement.
       pollUntil(() -> channels.keySet().stream().allMatch(this::isFormed), recovery());
@@ -224,9 +248,14 @@ public final class Scenario {
     activeFaults = new ActiveFaults(simulation, schedule, formed, aftermath());
     injector.inject(schedule);
     planBlocks(active);
+    for (CommittingChannel channel : committing) {
+      channel.watchProgress(
+          node -> settings.links().areLossy() || activeFaults.obstruct(node),
+          ledgerRecovery().plus(plan.spreadTime()));
+    }
     simulation.run(active);
     late.forEach(injector::start);
-    Duration healed = awaitRecovery(recovery().plus(plan.drainTime(active)));
+    Duration healed = awaitRecovery(ledgerRecovery().plus(plan.drainTime(active)));
     meter.stop();
     simulation.run(nonNegative(settings.duration().minus(simulation.elapsed())));
     invariants.checkAtRest();
@@ -357,7 +386,7 @@ public final class Scenario {
   }
 
   private List<Liveness.Gap> ledgerGaps() {
-    return committing == null ? List.of() : committing.gaps();
+    return committing.stream().flatMap(channel -> channel.gaps().stream()).toList();
   }
 
   /**
@@ -385,7 +414,10 @@ public final class Scenario {
     List<Traffic> traffic = simulation.network().traffic();
     List<ScenarioReport.Propagation> propagations = propagation.propagations();
     List<ScenarioReport.Propagation> measured =
-        propagations.stream().filter(each -> each.number() > settings.blocks().warmup()).toList();
+        propagations.stream()
+            .filter(each -> each.number() > settings.blocks().warmup())
+            .filter(each -> each.number() <= settings.blocks().count())
+            .toList();
     return new ScenarioReport(
         settings,
         schedule,
@@ -448,7 +480,7 @@ public final class Scenario {
 
     @Override
     public boolean wasRemoved(ChannelId channel, SimulatedNode member) {
-      return committing != null && channel.equals(MAIN_CHANNEL) && committing.hasRemoved(member);
+      return channel(channel) instanceof CommittingChannel ledgers && ledgers.hasRemoved(member);
     }
 
     @Override
@@ -458,7 +490,7 @@ public final class Scenario {
 
     @Override
     public boolean isForged(Bytes block) {
-      return committing != null && committing.chain().isForged(block);
+      return committing.stream().anyMatch(channel -> channel.chain().isForged(block));
     }
 
     @Override

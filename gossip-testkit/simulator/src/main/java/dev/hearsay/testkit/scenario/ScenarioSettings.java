@@ -2,6 +2,7 @@
 package dev.hearsay.testkit.scenario;
 
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.testkit.fault.FaultInjector;
@@ -23,8 +24,8 @@ import java.util.Set;
  * @param links the latency, loss and bandwidth of all links
  * @param blocks the blocks to publish
  * @param nodes the settings that every node uses
- * @param commits whether nodes commit the main channel's blocks with the production code, in which
- *     case that channel's chain contains configuration updates
+ * @param commits whether nodes commit blocks with the production code, in which case the chains
+ *     contain configuration updates and the nodes have a small heap
  */
 public record ScenarioSettings(
     long seed,
@@ -35,6 +36,12 @@ public record ScenarioSettings(
     Blocks blocks,
     Nodes nodes,
     boolean commits) {
+
+  /** The ratio of the Helm chart's heap to a block of 9 MB. */
+  private static final long BLOCKS_PER_HEAP = 28;
+
+  /** Leaves room for each member's identity and StateInfo, which do not shrink with the blocks. */
+  private static final long HEAP_BYTES_PER_MEMBER = 384 << 10;
 
   /**
    * The nodes and organizations in a scenario.
@@ -195,8 +202,8 @@ public record ScenarioSettings(
    * @param bytes the size of each block's data
    * @param publishers the number of members per organization that publish each block simultaneously
    * @param warmup the number of initial blocks that are not measured
-   * @param smallPercent the percentage of blocks, chosen at random, that contain only {@link
-   *     #SMALL_BYTES} bytes
+   * @param smallPercent the percentage of blocks, chosen at random or (with commits) in runs, that
+   *     contain only {@link #SMALL_BYTES} bytes
    * @param loadPercent the data rate of a continuous stream of blocks, as a percentage of the
    *     uplink bandwidth; it may exceed 100. If it is 0, blocks are published one at a time, spread
    *     evenly over the time before the recovery phase
@@ -290,7 +297,7 @@ public record ScenarioSettings(
   public ScenarioSettings {
     require(duration.isPositive(), "a duration of " + duration);
     require(!blocks.isStream() || links.areLimited(), "a load without a limited uplink");
-    require(!commits || !links.areLimited(), "commits on limited uplinks");
+
     for (FaultKind kind : faults.kinds()) {
       require(
           faultKinds(commits).contains(kind), kind + (commits ? " with" : " without") + " commits");
@@ -389,7 +396,13 @@ public record ScenarioSettings(
 
   /** Returns the settings that every node uses. */
   NodeSettings node() {
-    return nodes.settings(size);
+    return commits ? heap().applyTo(nodes.settings(size)) : nodes.settings(size);
+  }
+
+  /** Returns the heap of a node that commits blocks. It is scaled down along with the blocks. */
+  HeapLimits heap() {
+    return new HeapLimits(
+        Math.max(BLOCKS_PER_HEAP * blocks.bytes(), HEAP_BYTES_PER_MEMBER * size.nodes()));
   }
 
   SimulationSettings simulation() {

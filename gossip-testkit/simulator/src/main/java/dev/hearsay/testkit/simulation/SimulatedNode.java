@@ -54,6 +54,9 @@ public final class SimulatedNode {
 
   private static final String INTERNAL = ".internal";
 
+  /** The subscription IDs up to this value are left to callers that choose their own. */
+  private static final long RESERVED_SUBSCRIPTIONS = 1_000;
+
   private final Simulation simulation;
   private final String name;
   private final List<OrgId> trusted;
@@ -77,6 +80,7 @@ public final class SimulatedNode {
   private int starts;
   private long steps;
   private long lastTicket;
+  private long lastSubscription = RESERVED_SUBSCRIPTIONS;
 
   SimulatedNode(
       Simulation simulation,
@@ -296,6 +300,12 @@ public final class SimulatedNode {
     return ticket;
   }
 
+  /** Returns a subscription ID that this node has not used yet. */
+  @InternalApi
+  public long newSubscriptionId() {
+    return ++lastSubscription;
+  }
+
   /**
    * Sets the ledger from which the node serves requests for a channel's old blocks. The setting
    * survives restarts. Without a ledger, the node serves blocks from memory.
@@ -390,6 +400,18 @@ public final class SimulatedNode {
    */
   public Runnable pause() {
     return required(process).pause();
+  }
+
+  /** Runs an action on behalf of another thread of the running process, once no pause is active. */
+  @InternalApi
+  public void whenAwake(Runnable action) {
+    required(process).whenAwake(action);
+  }
+
+  /** Returns whether the node would handle an input without queuing it behind others. */
+  @InternalApi
+  public boolean isResponsive() {
+    return isRunning() && !required(process).isPaused() && waitingInputs() == 0;
   }
 
   /**

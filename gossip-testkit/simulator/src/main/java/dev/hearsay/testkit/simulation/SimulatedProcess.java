@@ -24,6 +24,7 @@ final class SimulatedProcess {
   private final Consumer<Input> node;
   private final Queue<Input> urgent = new ArrayDeque<>();
   private final Queue<Input> ordinary = new ArrayDeque<>();
+  private final Queue<Runnable> frozen = new ArrayDeque<>();
   private long busyUntilNanos;
   private int pauses;
   private boolean isStepping;
@@ -62,9 +63,25 @@ final class SimulatedProcess {
           ended = true;
           pauses--;
           work();
+          while (pauses == 0 && !frozen.isEmpty()) {
+            frozen.remove().run();
+          }
         }
       }
     };
+  }
+
+  /** Runs an action of another thread now or, if the process is paused, when it resumes. */
+  void whenAwake(Runnable action) {
+    if (pauses == 0) {
+      action.run();
+    } else {
+      frozen.add(action);
+    }
+  }
+
+  boolean isPaused() {
+    return pauses > 0;
   }
 
   /** Returns the number of queued inputs. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.node.Output;
+import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
@@ -69,9 +70,13 @@ final class CommittingNetwork {
   }
 
   SimulatedCommitter add(String name, OrgId org, Leadership leadership) {
+    SimulatedHost host =
+        new SimulatedHost(
+            simulation.add(name, org),
+            new HeapLimits(1L << 40),
+            new SimulatedHost.Speed(Duration.ZERO, Duration.ZERO, Duration.ZERO));
     SimulatedCommitter committer =
-        new SimulatedCommitter(
-            simulation, simulation.add(name, org), chain, leadership, new CommitObserver() {});
+        new SimulatedCommitter(simulation, host, chain, leadership, new CommitObserver() {});
     committers.put(name, committer);
     return committer;
   }

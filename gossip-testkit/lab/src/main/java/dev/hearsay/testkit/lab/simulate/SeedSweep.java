@@ -87,7 +87,9 @@ final class SeedSweep {
       return settings.withSeed(seed);
     }
     if (options.commit) {
-      return RandomScenarios.withCommits(seed);
+      return options.largeBlocks
+          ? RandomScenarios.withLargeCommits(seed)
+          : RandomScenarios.withCommits(seed);
     }
     return options.largeBlocks ? RandomScenarios.withLargeBlocks(seed) : RandomScenarios.of(seed);
   }

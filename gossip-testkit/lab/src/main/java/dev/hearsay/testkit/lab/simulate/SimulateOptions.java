@@ -70,7 +70,7 @@ final class SimulateOptions {
   @Option(
       names = "--large-blocks",
       description =
-          "with --seeds alone: uses large blocks and limited uplinks for every seed instead of a"
+          "with --seeds, and optionally --commit: uses large blocks for every seed instead of a"
               + " third of them")
   boolean largeBlocks;
 
@@ -137,17 +137,15 @@ final class SimulateOptions {
   }
 
   private void checkScenario() {
-    UsageCheck.require(
-        !commit || !(largeBlocks || links.links().areLimited()),
-        "--commit cannot be combined with --uplink or --large-blocks");
+
     scenario();
     boolean single = seeds() instanceof SeedSelection.One;
     network.checkLimits();
     blocks.checkLimits();
     UsageCheck.require(
         !largeBlocks || areVaried(),
-        "--large-blocks can be combined only with --seeds and --json; for a custom network, use"
-            + " --uplink and --block-size");
+        "--large-blocks can be combined only with --seeds, --commit and --json; for a custom"
+            + " network, use --uplink and --block-size");
     UsageCheck.require(single || plot == null, "--plot shows a single run; use --seed");
     UsageCheck.require(single || !map, "--map shows a single run; use --seed");
     UsageCheck.require(single || web == null, "--web shows a single run; use --seed");

@@ -66,10 +66,7 @@ class SimulateOptionsTest {
   @ParameterizedTest
   @CsvSource({
     "--faults full-disk, FULL_DISK needs --commit",
-    "--commit --faults ca-change, CA_CHANGE cannot be combined with --commit",
-    "--commit --uplink 20, --commit cannot be combined with --uplink",
-    "--commit --seeds 1..2 --large-blocks, --commit cannot be combined with --uplink or"
-        + " --large-blocks"
+    "--commit --faults ca-change, CA_CHANGE cannot be combined with --commit"
   })
   void optionsThatDoNotFitTheCommitModeAreRejected(String words, String message) {
     assertThatThrownBy(() -> parse(words.split(" ", -1)))
@@ -86,6 +83,7 @@ class SimulateOptionsTest {
         usual.withFaults(new Faults(List.of(FaultKind.PAUSE), 2, true)),
         usual.withCommits(new Faults(List.copyOf(ScenarioSettings.faultKinds(true)), 3)),
         usual.withCommits(new Faults(List.of(FaultKind.FULL_DISK), 2)),
+        usual.withCommits(Faults.NONE).withLinks(usual.links().withUplink(20_000)),
         usual.withBlocks(new Blocks(200, 10, 5, 100)),
         usual.withDuration(Duration.ofMillis(90_500)),
         usual.withSize(new Size(2, 1, 0, 0, 1)).withLinks(usual.links().withUplink(20_000)),
@@ -169,6 +167,7 @@ class SimulateOptionsTest {
   void seedsDetermineNetworksUnlessOptionsAreGiven() {
     assertThat(parse("--seeds", "1..2", "--json", "-").areVaried()).isTrue();
     assertThat(parse("--seeds", "1..2", "--large-blocks").areVaried()).isTrue();
+    assertThat(parse("--seeds", "1..2", "--commit", "--large-blocks").areVaried()).isTrue();
     assertThat(parse("--seeds", "1..2", "--nodes", "100").areVaried()).isFalse();
     assertThat(parse("--seed", "1").areVaried()).isFalse();
   }
@@ -197,7 +196,7 @@ class SimulateOptionsTest {
           --seeds 1..9999999                   | not a range of 1 to 1000000 seeds
           --seeds 1..2 --map                   | --map shows a single run
           --seeds 1..2 --plot a.svg            | --plot shows a single run
-          --large-blocks                       | --large-blocks can be combined only with --seeds and --json
+          --large-blocks                       | --large-blocks can be combined only with --seeds, --commit and --json
           --faults DROPP                       | did you mean DROP?
           --faults DROP,,CRASH                 | unknown fault ''
           --faults all --fault-count 1001      | --fault-count 1001 must be between 0 and 1000
