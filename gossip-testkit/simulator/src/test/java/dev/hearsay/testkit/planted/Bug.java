@@ -235,7 +235,46 @@ enum Bug {
       "application.ledger.ReorderBuffer",
       "put",
       withCall("isBelow", Bug::isNotNext),
-      CommitInvariants.COMPLETE_LEDGER);
+      CommitInvariants.COMPLETE_LEDGER),
+  /** A ledger skips to its join block without waiting for an answer from any source. */
+  SILENCE_TAKEN_AS_DENIAL(
+      "application.history.CatchUp",
+      "isGapPermanent",
+      toAnswer(true),
+      CommitInvariants.NO_SKIP.name()),
+  /** Backfilled blocks are served before their signatures have been checked. */
+  UNVERIFIED_HISTORY_SERVED(
+      "application.history.VerifiedBlocks",
+      "read",
+      withCall("isBelow", constant(false)),
+      CommitInvariants.VALID_HISTORY.name()),
+  /** The hash of a join block is not compared with the ledger. */
+  JOIN_BLOCK_NOT_COMPARED(
+      "application.commit.StoredChain",
+      "requireSameChain",
+      toNothing(),
+      CommitInvariants.MATCHING_JOIN_BLOCK.name()),
+  /** The blocks that a failed write has lost reach the consumer again. */
+  CONSUMER_REWOUND_AFTER_FULL_DISK(
+      "application.commit.Committer",
+      "recover",
+      first(Bug::rewindConsumer),
+      CommitInvariants.CONSUMED_IN_ORDER.name()),
+  /** A channel fetches blocks without regard to the heap. */
+  FETCH_SHARE_IGNORED(
+      "application.ledger.ChannelGossip",
+      "fetchShareBytes",
+      toAnswer(TypeKind.LONG, code -> code.loadConstant(1L << 40)),
+      CommitInvariants.WITHIN_BUDGET.name()),
+  /** A leader publishes blocks, but never makes them durable. */
+  PUBLISHED_BLOCKS_NOT_FORCED(
+      "application.ledger.Follower",
+      "force",
+      toNothing(),
+      CommitInvariants.PUBLISHED_IS_STORED.name()),
+  /** A leader never asks the orderer for more than its first blocks. */
+  WINDOW_NOT_REOPENED(
+      "domain.delivery.BlockStream", "stored", toNothing(), CommitInvariants.KEEPS_GROWING.name());
 
   private static final int SEEDS = 5;
 
@@ -299,6 +338,13 @@ enum Bug {
         .getfield(nameOf("application.commit.Committer"), "unstoredAt", ConstantDescs.CD_long);
   }
 
+  /** Makes the committer forget which blocks its listeners have seen. */
+  private static void rewindConsumer(CodeBuilder code) {
+    code.aload(code.receiverSlot())
+        .loadConstant(0L)
+        .putfield(nameOf("application.commit.Committer"), "nextCommitting", ConstantDescs.CD_long);
+  }
+
   /** Puts a completed stage on the stack, as if the node had applied a change. */
   private static void noChange(CodeBuilder code) {
     code.aconst_null()
@@ -321,7 +367,12 @@ enum Bug {
 
   /** Whether the bug is in the commit path, which only scenarios with commits run. */
   boolean needsCommits() {
-    return Stream.of("application.commit.", "application.ledger.", "domain.configupdate.")
+    return Stream.of(
+            "application.commit.",
+            "application.history.",
+            "application.ledger.",
+            "domain.configupdate.",
+            "domain.delivery.")
         .anyMatch(owner::startsWith);
   }
 

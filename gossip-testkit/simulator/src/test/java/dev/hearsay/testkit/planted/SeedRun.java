@@ -26,7 +26,9 @@ public final class SeedRun implements LongFunction<List<String>> {
     List<String> first = new ArrayList<>();
     try {
       new Scenario(
-              commits ? RandomScenarios.withCommits(seed) : RandomScenarios.withSmallBlocks(seed),
+              commits
+                  ? RandomScenarios.withLargeCommits(seed)
+                  : RandomScenarios.withSmallBlocks(seed),
               new ProtobufCodec(),
               violation -> {
                 if (first.isEmpty()) {
