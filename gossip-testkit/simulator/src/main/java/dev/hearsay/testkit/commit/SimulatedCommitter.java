@@ -519,9 +519,19 @@ public final class SimulatedCommitter {
 
     @Override
     public CompletionStage<Void> updateHeight(long height, Bytes lastHash) {
+      reporting(height);
+      return super.updateHeight(height, lastHash);
+    }
+
+    @Override
+    public void ledgerGrew(long height, Bytes lastHash, long advertised) {
+      reporting(height);
+      super.ledgerGrew(height, lastHash, advertised);
+    }
+
+    private void reporting(long height) {
       loop.call(() -> at(Step.BEFORE_REPORT));
       loop.call(() -> observer.reported(SimulatedCommitter.this, height));
-      return super.updateHeight(height, lastHash);
     }
   }
 }

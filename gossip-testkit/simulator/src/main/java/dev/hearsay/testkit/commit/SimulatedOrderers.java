@@ -22,7 +22,9 @@ import java.util.Map;
  */
 final class SimulatedOrderers {
 
-  private static final Duration LATENCY = Duration.ofMillis(5);
+  /** A real transport reads ahead, so a request for the next block costs no network round trip. */
+  private static final Duration LATENCY = Duration.ofNanos(500_000);
+
   private static final Duration REMOVAL_DELAY = Duration.ofMillis(100);
 
   private final Simulation simulation;

@@ -213,8 +213,7 @@ enum Bug {
       "domain.configupdate.ConfigReplay",
       "isFulfilled",
       toAnswer(true),
-      CommitInvariants.PROVEN_CONFIGURATION.name(),
-      11),
+      CommitInvariants.PROVEN_CONFIGURATION.name()),
 
   /** Anybody may create a configuration transaction. */
   CREATOR_NOT_CHECKED(
@@ -230,6 +229,13 @@ enum Bug {
       toNothing(),
       CommitInvariants.DURABLE_HEIGHT.name()),
 
+  /** A channel stays suspended after its disk has been freed. */
+  NOT_RESUMED_AFTER_FULL_DISK(
+      "application.commit.ChannelLifecycle",
+      "resume",
+      toNothing(),
+      CommitInvariants.COMPLETE_LEDGER,
+      7),
   /** A block that arrives before a lower one is dropped. */
   EARLY_BLOCKS_DROPPED(
       "application.ledger.ReorderBuffer",
@@ -241,30 +247,34 @@ enum Bug {
       "application.history.CatchUp",
       "isGapPermanent",
       toAnswer(true),
-      CommitInvariants.NO_SKIP.name()),
+      CommitInvariants.NO_SKIP.name(),
+      3),
   /** Backfilled blocks are served before their signatures have been checked. */
   UNVERIFIED_HISTORY_SERVED(
       "application.history.VerifiedBlocks",
       "read",
       withCall("isBelow", constant(false)),
-      CommitInvariants.VALID_HISTORY.name()),
+      CommitInvariants.VALID_HISTORY.name(),
+      33),
   /** The hash of a join block is not compared with the ledger. */
   JOIN_BLOCK_NOT_COMPARED(
       "application.commit.StoredChain",
       "requireSameChain",
       toNothing(),
-      CommitInvariants.MATCHING_JOIN_BLOCK.name()),
+      CommitInvariants.MATCHING_JOIN_BLOCK.name(),
+      4),
   /** The blocks that a failed write has lost reach the consumer again. */
   CONSUMER_REWOUND_AFTER_FULL_DISK(
       "application.commit.Committer",
       "recover",
       first(Bug::rewindConsumer),
-      CommitInvariants.CONSUMED_IN_ORDER.name()),
-  /** A channel fetches blocks without regard to the heap. */
-  FETCH_SHARE_IGNORED(
-      "application.ledger.ChannelGossip",
-      "fetchShareBytes",
-      toAnswer(TypeKind.LONG, code -> code.loadConstant(1L << 40)),
+      CommitInvariants.CONSUMED_IN_ORDER.name(),
+      23),
+  /** An orderer may send 256 blocks ahead, whatever their size. */
+  BLOCKS_COUNTED_INSTEAD_OF_BYTES(
+      "application.delivery.SharedOrdererClient$View",
+      "request",
+      first(code -> code.loadConstant(256).istore(code.parameterSlot(1))),
       CommitInvariants.WITHIN_BUDGET.name()),
   /** A leader publishes blocks, but never makes them durable. */
   PUBLISHED_BLOCKS_NOT_FORCED(
@@ -272,9 +282,12 @@ enum Bug {
       "force",
       toNothing(),
       CommitInvariants.PUBLISHED_IS_STORED.name()),
-  /** A leader never asks the orderer for more than its first blocks. */
-  WINDOW_NOT_REOPENED(
-      "domain.delivery.BlockStream", "stored", toNothing(), CommitInvariants.KEEPS_GROWING.name());
+  /** A leader connects to an orderer, but requests no blocks. */
+  NO_BLOCKS_REQUESTED(
+      "domain.delivery.BlockStream",
+      "requestNext",
+      toNothing(),
+      CommitInvariants.KEEPS_GROWING.name());
 
   private static final int SEEDS = 5;
 
@@ -369,6 +382,7 @@ enum Bug {
   boolean needsCommits() {
     return Stream.of(
             "application.commit.",
+            "application.delivery.",
             "application.history.",
             "application.ledger.",
             "domain.configupdate.",
