@@ -341,7 +341,7 @@ public final class Follower {
 
   /** Makes the appended blocks durable and stops. Blocks that are still waiting are dropped. */
   public void close() {
-    scope.run(this::makeDurable);
+    scope.run(this::settle);
     if (scope.isOpen()) {
       try {
         scope.close();
@@ -355,7 +355,7 @@ public final class Follower {
   public void abort(Throwable failure) {
     if (failure instanceof RefusedBlockException) {
       // The earlier blocks must not be lost. If this fails, the follower stops for that reason.
-      scope.run(this::makeDurable);
+      scope.run(this::settle);
     }
     if (!scope.isOpen()) {
       return;
@@ -374,6 +374,12 @@ public final class Follower {
     } finally {
       end(Optional.of(failure));
     }
+  }
+
+  /** Leaves all stored blocks for peers to fetch, because no more will be pushed. */
+  private void settle() {
+    advertiseAtMost(BlockNumbers.HIGHEST);
+    makeDurable();
   }
 
   private void end(Optional<Throwable> failure) {
