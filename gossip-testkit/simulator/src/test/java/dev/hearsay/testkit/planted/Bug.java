@@ -9,6 +9,7 @@ import static dev.hearsay.testkit.planted.Change.toNothing;
 import static dev.hearsay.testkit.planted.Change.withCall;
 import static dev.hearsay.testkit.planted.Change.withoutAdding;
 
+import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.invariant.CommitInvariants;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
@@ -21,6 +22,7 @@ import java.lang.classfile.TypeKind;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -181,8 +183,7 @@ enum Bug {
       "application.commit.Committer",
       "recover",
       withCall("height", Bug::heightOfFailedAppend),
-      CommitInvariants.NO_SKIP.name(),
-      42),
+      CommitInvariants.NO_SKIP.name()),
 
   /** A restarted node continues after its join block instead of its ledger. */
   LEDGER_IGNORED_AT_RESTART(
@@ -234,8 +235,7 @@ enum Bug {
       "application.commit.ChannelLifecycle",
       "resume",
       toNothing(),
-      CommitInvariants.COMPLETE_LEDGER,
-      7),
+      CommitInvariants.COMPLETE_LEDGER),
   /** A block that arrives before a lower one is dropped. */
   EARLY_BLOCKS_DROPPED(
       "application.ledger.ReorderBuffer",
@@ -254,8 +254,7 @@ enum Bug {
       "application.history.VerifiedBlocks",
       "read",
       withCall("isBelow", constant(false)),
-      CommitInvariants.VALID_HISTORY.name(),
-      33),
+      CommitInvariants.VALID_HISTORY.name()),
   /** The hash of a join block is not compared with the ledger. */
   JOIN_BLOCK_NOT_COMPARED(
       "application.commit.StoredChain",
@@ -268,14 +267,14 @@ enum Bug {
       "application.commit.Committer",
       "recover",
       first(Bug::rewindConsumer),
-      CommitInvariants.CONSUMED_IN_ORDER.name(),
-      23),
+      CommitInvariants.CONSUMED_IN_ORDER.name()),
   /** An orderer may send 256 blocks ahead, whatever their size. */
   BLOCKS_COUNTED_INSTEAD_OF_BYTES(
       "application.delivery.SharedOrdererClient$View",
       "request",
       first(code -> code.loadConstant(256).istore(code.parameterSlot(1))),
-      CommitInvariants.WITHIN_BUDGET.name()),
+      CommitInvariants.WITHIN_BUDGET.name(),
+      2),
   /** A leader publishes blocks, but never makes them durable. */
   PUBLISHED_BLOCKS_NOT_FORCED(
       "application.ledger.Follower",
@@ -388,6 +387,16 @@ enum Bug {
             "domain.configupdate.",
             "domain.delivery.")
         .anyMatch(owner::startsWith);
+  }
+
+  /** The faults to inject if random ones rarely expose the bug; otherwise, empty. */
+  List<FaultKind> triggers() {
+    return switch (this) {
+      case GAP_AFTER_FULL_DISK, NOT_RESUMED_AFTER_FULL_DISK, CONSUMER_REWOUND_AFTER_FULL_DISK ->
+          List.of(FaultKind.FULL_DISK);
+      case UNVERIFIED_HISTORY_SERVED -> List.of(FaultKind.LOST_DISK, FaultKind.LYING_HISTORY);
+      default -> List.of();
+    };
   }
 
   /** The class of a name below {@code dev.hearsay}. */

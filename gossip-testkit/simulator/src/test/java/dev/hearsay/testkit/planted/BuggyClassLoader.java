@@ -37,8 +37,8 @@ final class BuggyClassLoader extends ClassLoader {
     try {
       return (LongFunction<List<String>>)
           loadClass(SeedRun.class.getName())
-              .getDeclaredConstructor(boolean.class)
-              .newInstance(bug.needsCommits());
+              .getDeclaredConstructor(String.class)
+              .newInstance(bug.name());
     } catch (ReflectiveOperationException impossible) {
       throw new IllegalStateException(impossible);
     }

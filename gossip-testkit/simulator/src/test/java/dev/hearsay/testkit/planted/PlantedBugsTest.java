@@ -4,6 +4,7 @@ package dev.hearsay.testkit.planted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.hearsay.testkit.fault.FaultKind;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -33,7 +34,7 @@ class PlantedBugsTest {
   /** Rule and detail of the first violation of a seed; empty if there is none. */
   private record Outcome(long seed, List<String> violation) {}
 
-  private record Run(long seed, boolean commits) {}
+  private record Run(long seed, boolean commits, List<FaultKind> triggers) {}
 
   /** The first bug for each invariant. */
   static List<Bug> firstBugs() {
@@ -90,8 +91,8 @@ class PlantedBugsTest {
         .isEqualTo(bug.rule());
     assertThat(
             withoutBug.computeIfAbsent(
-                new Run(outcome.seed(), bug.needsCommits()),
-                run -> new SeedRun(run.commits()).apply(run.seed())))
+                new Run(outcome.seed(), bug.needsCommits(), bug.triggers()),
+                run -> new SeedRun(bug.name()).apply(run.seed())))
         .as("seed %d without the bug", outcome.seed())
         .isEmpty();
   }

@@ -3,6 +3,7 @@ package dev.hearsay.testkit.planted;
 
 import dev.hearsay.testkit.scenario.RandomScenarios;
 import dev.hearsay.testkit.scenario.Scenario;
+import dev.hearsay.testkit.scenario.ScenarioSettings;
 import dev.hearsay.wire.ProtobufCodec;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,11 +15,23 @@ import java.util.function.LongFunction;
  */
 public final class SeedRun implements LongFunction<List<String>> {
 
-  private final boolean commits;
+  private static final int FOCUSED_FAULTS = 10;
+
+  private final Bug bug;
 
   /** Is created by reflection. */
-  public SeedRun(boolean commits) {
-    this.commits = commits;
+  public SeedRun(String bug) {
+    this.bug = Bug.valueOf(bug);
+  }
+
+  private ScenarioSettings settings(long seed) {
+    ScenarioSettings random =
+        bug.needsCommits()
+            ? RandomScenarios.withLargeCommits(seed)
+            : RandomScenarios.withSmallBlocks(seed);
+    return bug.triggers().isEmpty()
+        ? random
+        : random.withFaults(new ScenarioSettings.Faults(bug.triggers(), FOCUSED_FAULTS));
   }
 
   @Override
@@ -26,9 +39,7 @@ public final class SeedRun implements LongFunction<List<String>> {
     List<String> first = new ArrayList<>();
     try {
       new Scenario(
-              commits
-                  ? RandomScenarios.withLargeCommits(seed)
-                  : RandomScenarios.withSmallBlocks(seed),
+              settings(seed),
               new ProtobufCodec(),
               violation -> {
                 if (first.isEmpty()) {
