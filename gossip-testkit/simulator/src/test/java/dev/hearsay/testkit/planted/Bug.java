@@ -254,7 +254,8 @@ enum Bug {
       "application.history.VerifiedBlocks",
       "read",
       withCall("isBelow", constant(false)),
-      CommitInvariants.VALID_HISTORY.name()),
+      CommitInvariants.VALID_HISTORY.name(),
+      9),
   /** The hash of a join block is not compared with the ledger. */
   JOIN_BLOCK_NOT_COMPARED(
       "application.commit.StoredChain",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.hearsay.testkit.commit.CommitEvent;
+import dev.hearsay.testkit.fault.FaultInjector;
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Faults;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Size;
@@ -23,10 +24,10 @@ class CommitScenarioTest {
 
   /** If these seeds lose their coverage, {@code hearsay simulate} shows the events of others. */
   @Test
-  void threeSeedsCoverTheCommitPathAndViolateNoInvariant() {
+  void fourSeedsCoverTheCommitPathAndViolateNoInvariant() {
     Set<CommitEvent> events = EnumSet.noneOf(CommitEvent.class);
     Set<FaultKind> faults = EnumSet.noneOf(FaultKind.class);
-    for (long seed : new long[] {2, 4, 12}) {
+    for (long seed : new long[] {7, 16, 23, 33}) {
       Scenario scenario = new Scenario(RandomScenarios.withCommits(seed), new ProtobufCodec());
       ScenarioReport report = scenario.run();
       assertThat(report.violations()).isEmpty();
@@ -35,15 +36,7 @@ class CommitScenarioTest {
     }
 
     assertThat(events).isEqualTo(EnumSet.complementOf(EnumSet.of(CommitEvent.SKIPPED)));
-    assertThat(faults)
-        .contains(
-            FaultKind.CRASH_IN_COMMIT,
-            FaultKind.NEWER_JOIN_BLOCK,
-            FaultKind.FULL_DISK,
-            FaultKind.LOST_DISK,
-            FaultKind.LYING_ORDERER,
-            FaultKind.LYING_HISTORY,
-            FaultKind.WRONG_JOIN_BLOCK);
+    assertThat(faults).containsAll(FaultInjector.commitKinds());
   }
 
   @Test
