@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -174,6 +175,7 @@ public class SimulatedGossip implements ChannelGossip {
     subscribe(
         Content.DataMessage.class,
         follower.scope(),
+        follower::receive,
         output -> {
           switch (output) {
             case Output.Delivered(long id, ChannelMessage message) -> {
@@ -187,8 +189,6 @@ public class SimulatedGossip implements ChannelGossip {
                 follower.withdraw(range.from(), range.to());
             default -> {}
           }
-          // The deliveries that are already queued share this force.
-          follower.scope().execute(follower::force);
         });
   }
 
@@ -197,6 +197,7 @@ public class SimulatedGossip implements ChannelGossip {
     subscribe(
         LeadershipMessage.class,
         scope,
+        scope::execute,
         output -> {
           if (output instanceof Output.Delivered(long id, ChannelMessage message)) {
             send(new Command.SubscriberRead(id, Load.NONE, loadOf(message)));
@@ -205,9 +206,10 @@ public class SimulatedGossip implements ChannelGossip {
         });
   }
 
-  private void subscribe(Class<? extends Content> type, LoopScope scope, Consumer<Output> handler) {
+  private void subscribe(
+      Class<? extends Content> type, LoopScope scope, Executor reader, Consumer<Output> handler) {
     long id = node.newSubscriptionId();
-    subscribers.put(id, output -> scope.execute(() -> handler.accept(output)));
+    subscribers.put(id, output -> reader.execute(() -> handler.accept(output)));
     send(new Command.Subscribe(id, new Interest(List.of(type), channel)));
     scope.onClose(() -> send(new Command.Unsubscribe(id)));
   }

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /** One node's client for {@link MemoryOrderers}. */
 final class MemoryOrdererClient implements OrdererClient {
 
+  /** How much an orderer sends ahead of the requests, like the window of a real transport. */
+  private static final int WINDOW_BYTES = 256 * 1_024;
+
   private final MemoryOrderers service;
   private final Map<Long, Served> deliveries = new LinkedHashMap<>();
   private @Nullable OrdererListener listener;
@@ -33,6 +36,10 @@ final class MemoryOrdererClient implements OrdererClient {
     /** The callbacks in flight, in order. */
     private final Queue<Consumer<OrdererListener>> reports = new ArrayDeque<>();
 
+    /** The blocks that have arrived but have not been requested yet. */
+    private final Queue<Bytes> arrived = new ArrayDeque<>();
+
+    private long unreportedBytes;
     private long next;
     private long permitted;
 
@@ -87,7 +94,7 @@ final class MemoryOrdererClient implements OrdererClient {
       Served served = deliveries.get(delivery);
       if (served != null) {
         served.permitted += blocks;
-        service.later(() -> send(served));
+        report(to -> release(served, to));
       }
     });
   }
@@ -98,11 +105,31 @@ final class MemoryOrdererClient implements OrdererClient {
 
   private void send(Served served) {
     served.orderer.fault().ifPresent(cause -> end(served, cause));
-    while (served.permitted > 0 && served.next < served.orderer.height(served.channel)) {
+    while (deliveries.containsKey(served.number)
+        && served.unreportedBytes < WINDOW_BYTES
+        && served.next < served.orderer.height(served.channel)) {
       Bytes block = served.orderer.block(served.channel, (int) served.next, served.content);
-      served.permitted--;
+      served.unreportedBytes += block.length();
       served.next++;
-      report(served, to -> to.received(served.number, block));
+      report(
+          served,
+          to -> {
+            served.arrived.add(block);
+            release(served, to);
+          });
+    }
+  }
+
+  private void release(Served served, OrdererListener to) {
+    boolean wasFull = served.unreportedBytes >= WINDOW_BYTES;
+    while (served.permitted > 0 && !served.arrived.isEmpty()) {
+      Bytes block = served.arrived.remove();
+      served.permitted--;
+      served.unreportedBytes -= block.length();
+      to.received(served.number, block);
+    }
+    if (wasFull && served.unreportedBytes < WINDOW_BYTES) {
+      service.later(() -> send(served));
     }
   }
 
@@ -114,7 +141,6 @@ final class MemoryOrdererClient implements OrdererClient {
 
   private void end(Served served, DeliveryEnd cause) {
     if (deliveries.remove(served.number, served)) {
-      served.permitted = 0;
       String detail = "the orderer answered " + cause;
       report(served, to -> to.ended(served.number, cause, detail));
     }
