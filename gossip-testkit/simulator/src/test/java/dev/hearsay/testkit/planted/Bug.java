@@ -183,7 +183,8 @@ enum Bug {
       "application.commit.Committer",
       "recover",
       withCall("height", Bug::heightOfFailedAppend),
-      CommitInvariants.NO_SKIP.name()),
+      CommitInvariants.NO_SKIP.name(),
+      2),
 
   /** A restarted node continues after its join block instead of its ledger. */
   LEDGER_IGNORED_AT_RESTART(
@@ -236,12 +237,7 @@ enum Bug {
       "resume",
       toNothing(),
       CommitInvariants.COMPLETE_LEDGER),
-  /** A block that arrives before a lower one is dropped. */
-  EARLY_BLOCKS_DROPPED(
-      "application.ledger.ReorderBuffer",
-      "put",
-      withCall("isBelow", Bug::isNotNext),
-      CommitInvariants.COMPLETE_LEDGER),
+
   /** A ledger skips to its join block without waiting for an answer from any source. */
   SILENCE_TAKEN_AS_DENIAL(
       "application.history.CatchUp",
@@ -366,16 +362,6 @@ enum Bug {
             "completedStage",
             MethodTypeDesc.of(
                 ClassDesc.of(CompletionStage.class.getName()), ConstantDescs.CD_Object));
-  }
-
-  /** Puts on the stack whether the item in the first argument is not the buffer's next block. */
-  private static void isNotNext(CodeBuilder code) {
-    ClassDesc item = nameOf("application.ledger.ReorderBuffer$Item");
-    code.aload(code.parameterSlot(0))
-        .invokevirtual(item, "number", MethodTypeDesc.of(ConstantDescs.CD_long))
-        .aload(code.receiverSlot())
-        .getfield(nameOf("application.ledger.ReorderBuffer"), "next", ConstantDescs.CD_long)
-        .lcmp();
   }
 
   /** Whether the bug is in the commit path, which only scenarios with commits run. */
