@@ -205,4 +205,28 @@ class GrpcOrdererClientTest {
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("delivery 1 is not new");
   }
+
+  @Test
+  void statusIsReportedAfterTheBlocksThatWereReadAhead() {
+    TestOrderer orderer = orderers.start();
+    long first = orderer.height();
+    List<Bytes> blocks = List.of(orderer.order(10), orderer.order(10), orderer.order(10));
+    GrpcOrdererClient client = orderers.client();
+    client.start(recorder);
+    for (long delivery : List.of(1L, 2L)) {
+      client.deliver(
+          delivery, orderer.orderer(), new DeliverRequest(CHANNEL, first, Content.BLOCKS));
+      client.request(delivery, 1);
+      recorder.awaitBlocks(delivery, 1);
+    }
+    client.request(2, 2);
+    recorder.awaitBlocks(2, 2);
+    orderer.refuse(DeliveryEnd.FORBIDDEN);
+    recorder.awaitEnd(2);
+
+    client.request(1, 2);
+
+    assertThat(recorder.awaitBlocks(1, 2)).isEqualTo(blocks.subList(1, 3));
+    assertThat(recorder.awaitEnd(1).cause()).isEqualTo(DeliveryEnd.FORBIDDEN);
+  }
 }
