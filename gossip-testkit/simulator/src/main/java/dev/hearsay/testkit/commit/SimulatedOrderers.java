@@ -22,8 +22,7 @@ import java.util.Map;
  */
 final class SimulatedOrderers {
 
-  /** A real transport reads ahead, so a request for the next block costs no network round trip. */
-  private static final Duration LATENCY = Duration.ofNanos(500_000);
+  private static final Duration LATENCY = Duration.ofMillis(5);
 
   private static final Duration REMOVAL_DELAY = Duration.ofMillis(100);
 
