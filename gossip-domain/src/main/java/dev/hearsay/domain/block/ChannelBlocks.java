@@ -324,7 +324,7 @@ public final class ChannelBlocks {
     long nonce = message.signed().message().nonce();
     switch (message.content()) {
       case Content.RemoteStateRequest range ->
-          responder.answer(message.from(), () -> rangeOf(message.from(), nonce, range), now);
+          responder.answer(message.from(), () -> rangeOf(message.from(), nonce, range));
       case Content.RemoteStateResponse response ->
           fetcher.receiveRange(nonce, response.payloads(), message.from().peer().pkiId(), now);
       default -> throw new IllegalArgumentException("no state transfer: " + message);

@@ -21,7 +21,6 @@ import dev.hearsay.domain.time.Now;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -41,8 +40,8 @@ import java.util.function.Supplier;
  * <p>A {@link RangeReader} reads the blocks outside the node loop. Only a few requests are served
  * at a time, and only one per peer. A request also waits until the previous response has been sent,
  * because several large responses would overflow the peer's send queue. If too many requests are
- * waiting, a new request receives an empty response. As long as a large backlog of data is waiting
- * to be sent to slow peers, each response contains only one block.
+ * waiting, a new request is dropped, as in Fabric. As long as a large backlog of data is waiting to
+ * be sent to slow peers, each response contains only one block.
  *
  * <p>Owned by the node loop.
  */
@@ -130,14 +129,13 @@ public final class StateTransferResponder {
    *
    * @param request supplies the request when it is dequeued, or empty if no response is needed
    */
-  void answer(ConnectionInfo from, Supplier<Optional<RangeReader.Request>> request, Now now) {
+  void answer(ConnectionInfo from, Supplier<Optional<RangeReader.Request>> request) {
     PkiId peer = from.peer().pkiId();
     if (mayWait(peer)) {
       waiting.add(new Waiting(from, request));
       startReads();
     } else {
       rejections.add(Rejection.OVERLOADED, peer, "too many requests for blocks");
-      request.get().ifPresent(refused -> messenger.respond(from, refused.response(List.of()), now));
     }
   }
 

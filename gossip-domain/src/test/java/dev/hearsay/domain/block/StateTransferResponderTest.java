@@ -111,18 +111,18 @@ final class StateTransferResponderTest {
   }
 
   @Test
-  void peerWithTooManyRequestsGetsAnEmptyResponseAtOnce() {
+  void excessRequestIsDroppedBecauseAnEmptyResponseWouldDenyHavingTheBlock() {
     store(0);
     owner.readDuration = Duration.ofSeconds(1);
     for (int i = 0; i <= StateTransferResponder.MAX_WAITING_PER_PEER + 1; i++) {
       send(requester, 0, 0);
     }
 
-    assertThat(answers()).containsExactly(List.of());
+    assertThat(answers()).isEmpty();
     assertThat(owner.rejections()).containsExactly(Rejection.OVERLOADED);
 
     fixture.advance(Duration.ofMinutes(1));
-    assertThat(answers()).hasSize(StateTransferResponder.MAX_WAITING_PER_PEER + 2);
+    assertThat(answers()).hasSize(StateTransferResponder.MAX_WAITING_PER_PEER + 1);
   }
 
   @Test
