@@ -69,7 +69,8 @@ final class CommandHandler {
         components.channels.limitStoredBlocks(maxBytes, now);
         done(ticket);
       }
-      case Command.LimitMemory(long stateInfoBytes, long unreadBytes) -> {
+      case Command.LimitMemory(long stateInfoBytes, long unreadBytes, long unsentBytes) -> {
+        components.connections.limitQueuedBlocks(unsentBytes);
         components.channels.limitStateInfos(stateInfoBytes, now);
         components.subscribers.limit(unreadBytes, now);
         done(ticket);

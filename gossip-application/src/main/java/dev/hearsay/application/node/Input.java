@@ -233,10 +233,12 @@ public sealed interface Input {
     record LimitStoredBlocks(long maxBytes) implements Command {}
 
     /**
-     * Limits the total size of the StateInfos in all channels, and of the unread blocks in all
-     * subscriptions. Initially, only the limits per channel and per subscription apply.
+     * Limits the total size of the StateInfos in all channels, of the unread blocks in all
+     * subscriptions, and of the blocks in all send queues. Initially, only the limits in the
+     * settings apply.
      */
-    record LimitMemory(long stateInfoBytes, long unreadBytes) implements Command {}
+    record LimitMemory(long stateInfoBytes, long unreadBytes, long unsentBytes)
+        implements Command {}
 
     /** Sets whether Fabric's service discovery lists this node. */
     record ListInServiceDiscovery(boolean listed) implements Command {}

@@ -15,8 +15,8 @@ import dev.hearsay.domain.identity.IdentitySettings;
 /**
  * Divides the heap among a node's buffers (ADR 36), so that a node in a small container buffers
  * less instead of running out of memory. The protocol logic receives the limits as settings and
- * commands, and never reads the heap size itself. Together, the buffers get less than three
- * quarters of the heap, which leaves one quarter for the channels.
+ * commands, and never reads the heap size itself. Together, the buffers get about four fifths of
+ * the heap.
  *
  * @param heapBytes the maximum size of the heap
  */
@@ -43,6 +43,11 @@ public record HeapLimits(long heapBytes) {
 
   /** Returns the maximum total size of the unread blocks in all subscriptions. */
   public long unreadBlocks() {
+    return heapBytes / 8;
+  }
+
+  /** Returns the maximum total size of the distinct blocks and parts in all send queues. */
+  public long unsentBlocks() {
     return heapBytes / 16;
   }
 
@@ -97,9 +102,7 @@ public record HeapLimits(long heapBytes) {
                 }))
         .withLanes(
             new ConnectionSettings.Lanes(
-                lanes.messages(),
-                atMost(128, lanes.lightBytes()),
-                atMost(128, lanes.blockBytes())));
+                lanes.messages(), atMost(128, lanes.lightBytes()), atMost(32, lanes.blockBytes())));
   }
 
   /** Caps the stored identities and identity messages, but leaves room for one of each. */
@@ -146,8 +149,8 @@ public record HeapLimits(long heapBytes) {
   /** Caps the backlogs of publishers and subscribers. */
   private ServiceSettings limited(ServiceSettings settings) {
     return settings.with(limited -> {
-      limited.unpushed = limited(128, settings.unpushed());
-      limited.unreadBlocks = limited(16, settings.unreadBlocks());
+      limited.unpushed = limited(32, settings.unpushed());
+      limited.unreadBlocks = limited(8, settings.unreadBlocks());
       limited.unreadMessages = limited(16, settings.unreadMessages());
     });
   }

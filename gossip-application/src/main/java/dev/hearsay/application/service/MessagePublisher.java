@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class MessagePublisher {
 
   /** The limit on bytes in flight, as a multiple of the maximum push backlog. */
-  private static final int OPEN_BYTES_FACTOR = 16;
+  private static final int OPEN_BYTES_FACTOR = 4;
 
   private final MessageCodec codec;
   private final MessageCryptoService crypto;

@@ -118,7 +118,8 @@ public final class RunningNode extends NodeApi implements GossipService {
     RunningNode running =
         new RunningNode(heap.applyTo(settings), self, logged, runtime, maker, loop);
     running.commands.send(new Command.LimitStoredBlocks(heap.storedBlocks()));
-    running.commands.send(new Command.LimitMemory(heap.stateInfos(), heap.unreadBlocks()));
+    running.commands.send(
+        new Command.LimitMemory(heap.stateInfos(), heap.unreadBlocks(), heap.unsentBlocks()));
     ports
         .comm()
         .start(new Ingress(ports.codec(), running::put, logged.metrics(), running::onDeliverCall));

@@ -27,7 +27,7 @@ class HeapLimitsTest {
   /** The factors are the hard limits of the buffers, as multiples of their settings. */
   @ParameterizedTest
   @ValueSource(longs = {64, 128, 256, 1_024, 4_096})
-  void buffersLeaveAQuarterOfTheHeapForTheChannels(long mebibytes) {
+  void sharesAddUpToLessThanTheHeap(long mebibytes) {
     HeapLimits heap = new HeapLimits(mebibytes * MIB);
     NodeSettings limited = heap.applyTo(DEFAULTS);
     BlockSettings.Checks checks = limited.channels().blocks().checks();
@@ -48,11 +48,11 @@ class HeapLimitsTest {
             + limited.channels().limits().maxUnknownBytes()
             + limited.trust().identities().maxTotalBytes()
             + limited.trust().pull().maxTotalBytes()
-            + 8L * limited.connections().lanes().blockBytes()
+            + heap.unsentBlocks()
             + limited.connections().links().readAheadBytes()
             + 2 * heap.privateData();
 
-    assertThat(total).isLessThan(heap.heapBytes() * 3 / 4);
+    assertThat(total).isLessThan(heap.heapBytes() * 5 / 6);
   }
 
   @Test

@@ -240,6 +240,11 @@ public final class Connections {
     return context.links().openLinks();
   }
 
+  /** Limits the memory of all block queues, in which the copies of a message count only once. */
+  public void limitQueuedBlocks(long maxBytes) {
+    context.links().queued().limit(maxBytes);
+  }
+
   /** Returns the number of bytes queued in a lane across all peers. Runs in constant time. */
   public long backlog(Lane lane) {
     return context.links().queued().bytes(lane);

@@ -3,6 +3,7 @@ package dev.hearsay.domain.connection;
 
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.BlockId;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Envelope;
@@ -13,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,9 +26,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each queue has its own message and byte limits, so blocks never displace heartbeats. Together,
  * the block queues of all peers are limited to {@value #MAX_FULL_QUEUES} times the byte limit of a
- * single block queue. An empty queue accepts a message of any size. A full queue drops its oldest
- * messages, because newer messages supersede them. The block queue is the exception: it rejects the
- * new message instead, because blocks are needed in order and missing blocks are pulled later.
+ * single block queue, and to their share of the heap. An empty queue accepts a message of any size.
+ * A full queue drops its oldest messages, because newer messages supersede them. The block queue is
+ * the exception: it rejects the new message instead, because blocks are needed in order and missing
+ * blocks are pulled later.
  *
  * <p>Responses that contain blocks have their own queue, which is drained before the queue of
  * pushed blocks. These responses take priority because the peer cannot add newer blocks to its
@@ -92,7 +95,7 @@ final class SendQueues {
     Envelope envelope = message.envelope();
     Queue queue = queues.computeIfAbsent(Slot.of(lane, isResponse), slot -> new Queue());
     if (lane == Lane.BLOCKS
-        && !(fits(queue, envelope, limits.blockBytes()) && isWithinTotal(queue))) {
+        && !(fits(queue, envelope, limits.blockBytes()) && isWithinTotal(queue, envelope))) {
       countDrop(metrics, peer, lane, Rejection.LANE_FULL, "the lane is " + lane);
       return false;
     }
@@ -116,9 +119,11 @@ final class SendQueues {
    * Returns whether the limit on blocks across all peers allows another block. An empty queue
    * always accepts one.
    */
-  private boolean isWithinTotal(Queue queue) {
+  private boolean isWithinTotal(Queue queue, Envelope envelope) {
     return queue.messages.isEmpty()
-        || totals.bytes(Lane.BLOCKS) < (long) MAX_FULL_QUEUES * limits.blockBytes();
+        || (totals.bytes(Lane.BLOCKS) < (long) MAX_FULL_QUEUES * limits.blockBytes()
+            && (totals.heldBytes < totals.maxHeldBytes
+                || totals.copies.containsKey(envelope.payload())));
   }
 
   /**
@@ -131,6 +136,7 @@ final class SendQueues {
         || queue.messages.isEmpty()
         || (2 * queue.messages.size() < limits.messages()
             && 2 * queue.bytes < limits.blockBytes()
+            && totals.heldBytes < totals.maxHeldBytes
             && 2 * totals.bytes(Lane.BLOCKS) < (long) MAX_FULL_QUEUES * limits.blockBytes());
   }
 
@@ -227,7 +233,23 @@ final class SendQueues {
     private final Map<ChannelId, Long> channelBytes = new HashMap<>();
     private final Map<BlockId, Integer> blocks = new HashMap<>();
 
+    /** How often each payload is in a block queue. The copies share their memory. */
+    private final IdentityHashMap<Bytes, Integer> copies = new IdentityHashMap<>();
+
+    private long heldBytes;
+    private long maxHeldBytes = Long.MAX_VALUE;
+
+    void limit(long maxBytes) {
+      maxHeldBytes = maxBytes;
+    }
+
     private void add(QueuedMessage message, int change) {
+      if (message.lane() == Lane.BLOCKS) {
+        Bytes payload = message.envelope().payload();
+        long before = copies.size();
+        copies.merge(payload, change, SendQueues::sumUnlessZero);
+        heldBytes += (copies.size() - before) * payload.length();
+      }
       long weight = (long) change * message.envelope().weight();
       messages.merge(message.lane(), change, Integer::sum);
       bytes.merge(message.lane(), weight, Long::sum);

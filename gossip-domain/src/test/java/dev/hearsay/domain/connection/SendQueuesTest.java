@@ -233,6 +233,23 @@ class SendQueuesTest {
   }
 
   @Test
+  void copiesOfABlockCountOnceTowardTheShareOfTheHeap() {
+    node.connections.limitQueuedBlocks(30);
+    List<Envelope> blocks =
+        Stream.generate(() -> Envelope.unsigned(Bytes.wrap(new byte[20]))).limit(3).toList();
+
+    for (Envelope block : blocks) {
+      Stream.of(ANN, ZOE)
+          .forEach(peer ->
+              node.connections.send(
+                  ConnectionsFixture.addressOf(peer), block, Lane.BLOCKS, node.now()));
+    }
+
+    assertThat(node.connections.queuedMessages()).isEqualTo(Map.of(ANN.pkiId(), 2, ZOE.pkiId(), 2));
+    assertThat(node.rejections()).containsExactly(Rejection.LANE_FULL, Rejection.LANE_FULL);
+  }
+
+  @Test
   void messagesThatWaitForADialAreLimited() {
     for (int i = 0; i < 5; i++) {
       node.send(ANN, Lane.MEMBERSHIP, "heartbeat " + i);
