@@ -311,24 +311,10 @@ final class LazyPush {
         return false;
       }
       case DataDigest digest -> receiveDigest(digest.digests(), from, now);
-      case DataRequest request -> answer(request, from, now);
+      case DataRequest request -> engine.answer(request, from, now);
       case DataUpdate answer -> pull.takeRequested(answer.data(), from, now);
     }
     return true;
-  }
-
-  /**
-   * Answers a request. If this node has none of the blocks, it sends an empty update. Without a
-   * response, the peer would keep waiting, because it could not rule out that a large block was in
-   * transit.
-   */
-  private void answer(DataRequest request, ConnectionInfo from, Now now) {
-    if (request.digests().stream().anyMatch(name -> pull.item(name).isPresent())) {
-      engine.answer(request, from, now);
-    } else {
-      messenger.respond(
-          from, topic.message(new DataUpdate(NO_HELLO, List.of(), PullType.BLOCK)), now);
-    }
   }
 
   private void receiveDigest(List<Bytes> names, ConnectionInfo from, Now now) {

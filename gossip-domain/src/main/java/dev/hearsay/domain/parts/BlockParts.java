@@ -221,7 +221,7 @@ public final class BlockParts {
 
   /** Returns whether this node is sending, or is about to send, the block's parts to the peer. */
   public boolean isSending(PkiId peer, long number) {
-    return dealer.isDealing(number) && recipientsOf(number).contains(peer);
+    return dealer.isDealingTo(peer, number) && recipientsOf(number).contains(peer);
   }
 
   /** Returns the members that receive the block in parts, or an empty set if it is sent whole. */

@@ -145,6 +145,10 @@ final class Deal {
     return recipients.containsKey(member) && acknowledged.add(member);
   }
 
+  boolean isAcknowledgedBy(PkiId member) {
+    return acknowledged.contains(member);
+  }
+
   boolean hasReachedHalf() {
     return 2 * acknowledged.size() >= recipients.size();
   }

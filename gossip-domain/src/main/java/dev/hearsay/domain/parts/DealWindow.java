@@ -173,6 +173,12 @@ final class DealWindow {
     }
   }
 
+  boolean isAcknowledgedBy(PkiId member, long number) {
+    return started.stream()
+        .anyMatch(
+            each -> each.deal.manifest().number() == number && each.deal.isAcknowledgedBy(member));
+  }
+
   boolean isInFlight(long number) {
     return started.stream()
         .anyMatch(each -> each.isInFlight && each.deal.manifest().number() == number);

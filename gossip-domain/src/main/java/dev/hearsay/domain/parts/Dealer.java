@@ -295,6 +295,11 @@ final class Dealer implements MemoryBudget.Holder {
     return isQueued(number) || window.isInFlight(number);
   }
 
+  /** Returns whether a block is being dealt, and the member has not acknowledged it yet. */
+  boolean isDealingTo(PkiId member, long number) {
+    return isDealing(number) && !window.isAcknowledgedBy(member, number);
+  }
+
   private long queuedBytes() {
     return queue.values().stream().mapToLong(queued -> queued.block.whole().length()).sum();
   }

@@ -9,6 +9,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
+import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
@@ -83,7 +84,8 @@ final class PullResponder {
 
   /**
    * Responds with the items that the requester is allowed to receive. No response is sent if there
-   * are none. If a peer exceeds its rate limit, however, an empty response is sent immediately.
+   * are none. If a peer exceeds its rate limit or asks only for blocks that this node does not
+   * have, however, an empty response is sent immediately.
    */
   void request(Content.DataRequest request, ConnectionInfo from, Now now) {
     if (stopped) {
@@ -115,6 +117,11 @@ final class PullResponder {
     if (!items.isEmpty()) {
       byteLimiter.take(peer, items.stream().mapToLong(Envelope::weight).sum(), now);
       respond(from, new Content.DataUpdate(request.nonce(), items, topic.type()), now);
+    } else if (topic.type() == PullType.BLOCK
+        && request.digests().stream().allMatch(name -> mediator.item(name).isEmpty())) {
+      // The blocks were evicted. The peer would otherwise wait for as long as a large block can
+      // take.
+      respond(from, new Content.DataUpdate(request.nonce(), List.of(), topic.type()), now);
     }
   }
 

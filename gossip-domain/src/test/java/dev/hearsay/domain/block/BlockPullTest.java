@@ -410,4 +410,15 @@ class BlockPullTest {
 
     assertThat(requested()).hasSize(20);
   }
+
+  @Test
+  void requestForABlockThatHasLeftMemoryGetsAnEmptyUpdate() {
+    b.has(9);
+    b.receive(a, new Content.GossipHello(7, Bytes.utf8("0"), PullType.BLOCK));
+
+    b.receive(a, new Content.DataRequest(7, names("8"), PullType.BLOCK));
+
+    assertThat(fixture.sent(Content.DataUpdate.class))
+        .containsExactly(new Content.DataUpdate(7, List.of(), PullType.BLOCK));
+  }
 }

@@ -381,4 +381,14 @@ final class SpreadingTest {
 
     assertThat(source.parts.isSending(a.self(), 1)).isFalse();
   }
+
+  @Test
+  void memberThatHasAcknowledgedABlockMayFetchItWhileOthersStillLackIt() {
+    fixture.lost = sent -> sent.to().equals(source) && !sent.from().equals(a);
+
+    publishAndWait(fixture.block(1), 200);
+
+    assertThat(source.parts.isSending(a.self(), 1)).isFalse();
+    assertThat(source.parts.isSending(b.self(), 1)).isTrue();
+  }
 }
