@@ -15,8 +15,7 @@ import dev.hearsay.domain.identity.IdentitySettings;
 /**
  * Divides the heap among a node's buffers (ADR 36), so that a node in a small container buffers
  * less instead of running out of memory. The protocol logic receives the limits as settings and
- * commands, and never reads the heap size itself. Together, the buffers get about four fifths of
- * the heap.
+ * commands, and never reads the heap size itself. Together, the buffers get about 90% of the heap.
  *
  * @param heapBytes the maximum size of the heap
  */
@@ -58,7 +57,7 @@ public record HeapLimits(long heapBytes) {
 
   /** Returns the maximum size of each of the two queues in front of the private data store. */
   public long privateData() {
-    return heapBytes / 64;
+    return heapBytes / 16;
   }
 
   /**

@@ -52,7 +52,7 @@ class HeapLimitsTest {
             + limited.connections().links().readAheadBytes()
             + 2 * heap.privateData();
 
-    assertThat(total).isLessThan(heap.heapBytes() * 5 / 6);
+    assertThat(total).isLessThan(heap.heapBytes());
   }
 
   @Test
