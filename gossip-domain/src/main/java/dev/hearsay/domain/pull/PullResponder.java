@@ -92,10 +92,26 @@ final class PullResponder {
       return;
     }
     switch (hellos.use(from.peer().pkiId(), request.nonce(), now)) {
-      case NONE -> rejections.add(Rejection.UNSOLICITED, from, "request without a hello");
+      case NONE -> reject(request, Rejection.UNSOLICITED, "request without a hello", from, now);
       case USED_UP ->
-          rejections.add(Rejection.OVERLOADED, from, "too many requests after one hello");
+          reject(request, Rejection.OVERLOADED, "too many requests after one hello", from, now);
       case COVERED -> answer(request, from, now);
+    }
+  }
+
+  private void reject(
+      Content.DataRequest request, Rejection reason, String detail, ConnectionInfo from, Now now) {
+    rejections.add(reason, from, detail);
+    decline(request, from, now);
+  }
+
+  /**
+   * Tells a peer that no block will follow, so that it does not wait for as long as a large one
+   * takes.
+   */
+  private void decline(Content.DataRequest request, ConnectionInfo from, Now now) {
+    if (topic.type() == PullType.BLOCK) {
+      respond(from, new Content.DataUpdate(request.nonce(), List.of(), topic.type()), now);
     }
   }
 
@@ -117,11 +133,8 @@ final class PullResponder {
     if (!items.isEmpty()) {
       byteLimiter.take(peer, items.stream().mapToLong(Envelope::weight).sum(), now);
       respond(from, new Content.DataUpdate(request.nonce(), items, topic.type()), now);
-    } else if (topic.type() == PullType.BLOCK
-        && request.digests().stream().allMatch(name -> mediator.item(name).isEmpty())) {
-      // The blocks were evicted. The peer would otherwise wait for as long as a large block can
-      // take.
-      respond(from, new Content.DataUpdate(request.nonce(), List.of(), topic.type()), now);
+    } else if (request.digests().stream().allMatch(name -> mediator.item(name).isEmpty())) {
+      decline(request, from, now);
     }
   }
 

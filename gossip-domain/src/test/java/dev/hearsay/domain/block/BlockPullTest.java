@@ -421,4 +421,16 @@ class BlockPullTest {
     assertThat(fixture.sent(Content.DataUpdate.class))
         .containsExactly(new Content.DataUpdate(7, List.of(), PullType.BLOCK));
   }
+
+  @Test
+  void requestThatArrivesAfterItsHelloHasExpiredGetsAnEmptyUpdate() {
+    b.has(9);
+    b.receive(a, new Content.GossipHello(7, Bytes.utf8("0"), PullType.BLOCK));
+    fixture.advance(Duration.ofMinutes(1));
+
+    b.receive(a, new Content.DataRequest(7, names("9"), PullType.BLOCK));
+
+    assertThat(fixture.sent(Content.DataUpdate.class))
+        .containsExactly(new Content.DataUpdate(7, List.of(), PullType.BLOCK));
+  }
 }
