@@ -75,6 +75,9 @@ final class Deal {
   private final List<Recipient> relays;
   private final Set<PkiId> acknowledged = new HashSet<>();
 
+  /** The number of members in {@link #acknowledged} that disconnected instead of acknowledging. */
+  private int gone;
+
   /** For each part, the number of members that have requested it. */
   private final int[] requesters;
 
@@ -145,12 +148,17 @@ final class Deal {
     return recipients.containsKey(member) && acknowledged.add(member);
   }
 
+  /** Excludes a member from the quorum, so that the others set the pace. */
+  void disconnected(PkiId member) {
+    gone += acknowledge(member) ? 1 : 0;
+  }
+
   boolean isAcknowledgedBy(PkiId member) {
     return acknowledged.contains(member);
   }
 
   boolean hasReachedHalf() {
-    return 2 * acknowledged.size() >= recipients.size();
+    return 2 * (acknowledged.size() - gone) >= recipients.size() - gone;
   }
 
   boolean hasReachedAll() {

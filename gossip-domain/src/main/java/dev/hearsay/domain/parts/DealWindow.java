@@ -118,7 +118,7 @@ final class DealWindow {
 
   /** Stops waiting for a member's acknowledgments. If it is alive, it fetches what it lacks. */
   void disconnected(PkiId member) {
-    started.forEach(each -> each.deal.acknowledge(member));
+    started.forEach(each -> each.deal.disconnected(member));
   }
 
   private void relayFailed(PkiId relay, Started block) {

@@ -372,14 +372,16 @@ final class SpreadingTest {
 
   @Test
   void sourceDoesNotWaitForTheAcknowledgmentsOfDisconnectedMembers() {
-    fixture.lost = sent -> !sent.to().equals(a);
+    fixture.lost = sent -> sent.to().equals(source) && !sent.from().equals(a);
     publishAndWait(fixture.block(1), 200);
-    assertThat(source.parts.isSending(a.self(), 1)).isTrue();
+    source.parts.disconnected(c.self(), fixture.time.now());
+    fixture.advanceMillis(25);
+    assertThat(source.parts.isSending(b.self(), 1)).as("one of three has the block").isTrue();
 
-    List.of(b, c, d).forEach(gone -> source.parts.disconnected(gone.self(), fixture.time.now()));
+    source.parts.disconnected(d.self(), fixture.time.now());
     fixture.advanceMillis(25);
 
-    assertThat(source.parts.isSending(a.self(), 1)).isFalse();
+    assertThat(source.parts.isSending(b.self(), 1)).as("one of two has the block").isFalse();
   }
 
   @Test
