@@ -208,6 +208,16 @@ public final class BlockFetcher {
     largePushes.pushed(number, bytes, from, now);
   }
 
+  /**
+   * Called when all parts of a block have arrived. The source ignored any request for the block
+   * while it was sending the parts, so that request must not delay fetching if the block is
+   * rejected.
+   */
+  void assembled(long number, PkiId source, Now now) {
+    requests.answered(source, number, /* bytes= */ 0, now);
+    onPushFrom(source);
+  }
+
   // ---- duplicate and rejected copies
 
   /** Called when a copy of a block passes verification, but another copy has already passed. */

@@ -573,8 +573,8 @@ public final class ChannelBlocks {
 
     @Override
     public void assembled(SignedMessage block, PkiId source, Now now) {
-      fetcher.onPushFrom(source);
       Copy copy = copyOf(block, source, BlockRoute.PUSHED, true);
+      fetcher.assembled(copy.number(), source, now);
       admit(copy, block, now)
           .ifPresent(reason -> {
             reports.rejected(reason, source, copy.number());

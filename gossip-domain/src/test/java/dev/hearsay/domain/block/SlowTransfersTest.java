@@ -173,6 +173,29 @@ final class SlowTransfersTest {
     assertThat(node.delivered).contains(1L);
   }
 
+  @Test
+  void requestThatTheSourceOfPartsIgnoredDoesNotDelayFetchingARejectedBlock() {
+    fetchFirstBlockOf(4 * MIB, Duration.ofSeconds(8));
+    responsesTake(Duration.ZERO);
+    Node dealer = fixture.node("dealer").has(1);
+    dealer.tree.add(node);
+    node.tree.add(dealer);
+    DataDigest digest = new DataDigest(0, List.of(BlockName.of(1)), PullType.BLOCK);
+    fixture.lost = sent -> sent.from().equals("dealer");
+    node.receive(dealer, digest);
+    fixture.advanceMillis(500);
+    assertThat(asked()).containsExactly("dealer");
+
+    node.blocks.fetcher().assembled(1, TestIdentities.pki("dealer"), fixture.time.now());
+    Node other = fixture.node("other").has(1);
+    other.tree.add(node);
+    node.tree.add(other);
+    node.receive(other, digest);
+    fixture.advanceMillis(500);
+
+    assertThat(node.delivered).containsExactly(0L, 1L);
+  }
+
   // ---- closed links
 
   private void disconnect(String peer) {
