@@ -152,7 +152,7 @@ public final class BlockStream {
     /**
      * Records a block, and determines whether it was newly created rather than part of a backlog.
      */
-    void received(Bytes block, Now arrival, Now now) {
+    void received(Now arrival, Now now) {
       next++;
       progress.complete(arrival);
       maySend = false;
@@ -429,7 +429,7 @@ public final class BlockStream {
     headers.stop();
     isProofNeeded = false;
     long number = from.next;
-    from.received(block, arrival, now);
+    from.received(arrival, now);
     servedNanos = now.elapsedNanos();
     unsuccessfulSwitches = 0;
     if (isBelow(from.next + MAX_REDUNDANT_BLOCKS, owner.height())

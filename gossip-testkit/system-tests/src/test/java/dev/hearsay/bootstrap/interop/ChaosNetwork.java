@@ -196,7 +196,7 @@ final class ChaosNetwork implements NetworkPerClass.TestNetwork {
             .until(() -> orderer().height(channel), known -> known > 1);
     for (Node node : membersOf(channel)) {
       try (AdminClient client = new AdminClient(node.peer().admin())) {
-        awaitNodes("%s has %d blocks of %s".formatted(node, height, channel))
+        awaitNodes("%s has %s blocks of %s".formatted(node, height, channel))
             .until(() -> client.ledger(channel).height(), stored -> stored >= height);
       }
     }
@@ -241,7 +241,7 @@ final class ChaosNetwork implements NetworkPerClass.TestNetwork {
   }
 
   private BlockLog ledgerOf(Node node, ChannelId channel) {
-    String file = "hearsay-%d/ledgers/%s.blocks".formatted(node.peer().endpoint().port(), channel);
+    String file = "hearsay-%s/ledgers/%s.blocks".formatted(node.peer().endpoint().port(), channel);
     return BlockLog.open(folder.resolve(file), 0);
   }
 
