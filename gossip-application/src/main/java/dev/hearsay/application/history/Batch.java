@@ -168,7 +168,7 @@ final class Batch {
     waiting.clear();
     waitingBytes = 0;
     if (isRejected()) {
-      return new BatchResult(source, Outcome.LACKING, "it sent an invalid " + rejection);
+      return new BatchResult(source, Outcome.INVALID, "it sent an invalid " + rejection);
     }
     return isUseful()
         ? new BatchResult(source, Outcome.USEFUL, "")

@@ -21,8 +21,11 @@ record BatchResult(String source, Outcome outcome, String problem) {
   enum Outcome {
     /** The source had the block. */
     USEFUL,
-    /** The source has responded that it does not have the block, or has sent an invalid one. */
+    /** The source has responded that it does not have the block. */
     LACKING,
+
+    /** The source has sent an invalid block, which says nothing about the valid one. */
+    INVALID,
     /** The source has not responded in time. The block may still be on its way. */
     SILENT,
     /** The source could not be asked. */

@@ -213,12 +213,16 @@ public final class CatchUp implements FetchTarget {
   /**
    * Returns whether gossip cannot be relied on for the next block. The node never delivers a block
    * twice, so a verified block that is neither stored nor waiting is lost. Below a waiting block,
-   * the next block may instead be arriving in parts, which report no progress.
+   * the next block may instead be arriving in parts, which report no progress. A node that has
+   * rejoined the channel does not know about the waiting blocks, but they still fill its
+   * subscription.
    */
   private boolean isBeyondGossip() {
     boolean mayBeArriving =
         follower.hasGap() && !ports.now().hasPassed(Progress.MAX_WAIT_FOR_PUSH, progressNanos);
-    return isBeforeJoinBlock() || follower.isNextGivenUp() || (isProven() && !mayBeArriving);
+    return isBeforeJoinBlock()
+        || follower.isNextGivenUp()
+        || (isProven() ? !mayBeArriving : follower.hasGap());
   }
 
   private boolean isBeforeJoinBlock() {
@@ -315,7 +319,9 @@ public final class CatchUp implements FetchTarget {
 
   @Override
   public Duration finished(BatchResult result) {
-    denials.replace(result.source(), result.outcome() == Outcome.LACKING);
+    if (isBeforeJoinBlock() && !result.source().isEmpty()) {
+      denials.put(result.source(), result.outcome() == Outcome.LACKING);
+    }
     return Duration.ZERO;
   }
 }

@@ -81,6 +81,29 @@ class CatchUpTest extends ChannelFixture {
   }
 
   @Test
+  void invalidBlockDoesNotProveThatTheBlockIsUnavailable() {
+    ledger.store(CHAIN, 0, 1);
+    gossip.peer("liar", 0, 7, number -> CHAIN.signed(number, 99));
+    join(CHAIN, 5);
+
+    loop.advance(100);
+
+    assertThat(ledger.height()).isEqualTo(2);
+  }
+
+  @Test
+  void gapThatTheNodeForgotWhenItRejoinedIsClosed() {
+    join(CHAIN, 2);
+    deliver(CHAIN, 4);
+    gossip.provenHeight = 3;
+    gossip.peer("peer", 0, 4, CHAIN::block);
+
+    loop.advance(10);
+
+    assertThat(ledger.read(3)).contains(CHAIN.block(3));
+  }
+
+  @Test
   void blocksThatGossipGivesUpDoNotMoveAStoredLedgerToTheJoinBlock() {
     ledger.store(CHAIN, 0, 1);
     join(CHAIN, 5);
