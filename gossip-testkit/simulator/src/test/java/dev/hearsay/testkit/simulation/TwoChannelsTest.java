@@ -93,11 +93,18 @@ class TwoChannelsTest extends SimulatedChannelFixture {
     mallory.send(messages.hello(7));
     mallory.send(otherMessages.request(7, 1, 1));
     assertRejected(mallory, Rejection.UNSOLICITED);
+    await(() -> !blocksPerUpdate().isEmpty());
+    assertThat(blocksPerUpdate()).as("the request is declined").containsExactly(0);
     mallory.send(messages.request(7, 1, 1));
 
-    assertThat(mallory.received(Content.DataUpdate.class))
-        .filteredOn(update -> update.type() == PullType.BLOCK)
-        .hasSize(1);
+    assertThat(blocksPerUpdate()).containsExactly(0, 1);
+  }
+
+  private List<Integer> blocksPerUpdate() {
+    return mallory.received(Content.DataUpdate.class).stream()
+        .filter(update -> update.type() == PullType.BLOCK)
+        .map(update -> update.data().size())
+        .toList();
   }
 
   @Test
