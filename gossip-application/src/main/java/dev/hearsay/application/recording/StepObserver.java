@@ -271,6 +271,11 @@ final class StepObserver {
     }
 
     @Override
+    public void memberUpdated(PkiId peer, Endpoint endpoint, Endpoint external, Bytes metadata) {
+      metrics.memberUpdated(peer, endpoint, external, metadata);
+    }
+
+    @Override
     public void seedReached(Endpoint seed, SeedKind kind, PkiId peer) {
       effect("seed reached", seed, kind, peer);
       metrics.seedReached(seed, kind, peer);

@@ -110,6 +110,7 @@ final class MemberLifecycle {
           yield Outcome.FULL;
         }
         known.ifPresent(member -> table.complete(member, update));
+        known.ifPresent(this::reportIfChanged);
         yield Outcome.UPDATED;
       }
       case NEW -> known.isPresent() ? renew(known.get(), update, now) : add(update, now);
@@ -123,6 +124,7 @@ final class MemberLifecycle {
     boolean wasAlive = table.isAlive(known.pkiId());
     MemberEntry renewed = table.update(known, update, now.elapsedNanos());
     if (wasAlive) {
+      reportIfChanged(known);
       return Outcome.UPDATED;
     }
     announceAlive(renewed, AliveCause.RESURRECTED, now);
@@ -282,7 +284,30 @@ final class MemberLifecycle {
     node.services()
         .metrics()
         .on(new GossipEvent.MemberAlive(entry.pkiId(), entry.member().preferredEndpoint(), cause));
+    report(entry.member());
     node.listener().membersChanged(now);
+  }
+
+  private void reportIfChanged(MemberEntry previous) {
+    NetworkMember old = previous.member();
+    NetworkMember member = table.find(old.pkiId()).orElseThrow().member();
+    boolean isSame =
+        member.preferredEndpoint().equals(old.preferredEndpoint())
+            && member.externalEndpoint().equals(old.externalEndpoint())
+            && member.metadata().equals(old.metadata());
+    if (!isSame && table.isAlive(old.pkiId())) {
+      report(member);
+    }
+  }
+
+  private void report(NetworkMember member) {
+    node.services()
+        .metrics()
+        .memberUpdated(
+            member.pkiId(),
+            member.preferredEndpoint(),
+            member.externalEndpoint(),
+            member.metadata());
   }
 
   private void announceDead(MemberEntry entry, DeathCause cause, Now now) {

@@ -3,23 +3,36 @@ package dev.hearsay.domain.port;
 
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.SeedKind;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * A listener that receives all of a node's events, for metrics, logs and live views.
  *
  * <p>It is called on the node loop, on offload threads and on the transport's threads. An
- * implementation must be thread-safe, and must never block or throw.
+ * implementation must be thread-safe, and must never block or throw. Queries may not reflect an
+ * event yet. None of this applies to the listeners of an {@code EmbeddedNode}, each of which has
+ * its own thread.
  */
 @FunctionalInterface
 public interface GossipMetrics {
 
   /** Processes an event. */
   void on(GossipEvent event);
+
+  /**
+   * Reports the addresses and metadata of a live member: after {@link GossipEvent.MemberAlive}, and
+   * whenever they change. The default implementation does nothing.
+   *
+   * @param endpoint the address that this node dials
+   * @param external the address for other organizations; may be {@link Endpoint#NONE}
+   */
+  default void memberUpdated(PkiId peer, Endpoint endpoint, Endpoint external, Bytes metadata) {}
 
   /**
    * Reports that a bootstrap or anchor peer was reached, either on the first attempt or after
@@ -74,35 +87,10 @@ public interface GossipMetrics {
   /** Returns a listener that passes each event to all of {@code listeners}, in order. */
   static GossipMetrics all(List<? extends GossipMetrics> listeners) {
     List<GossipMetrics> each = List.copyOf(listeners);
-    return new GossipMetrics() {
+    return new ForwardingMetrics() {
       @Override
-      public void on(GossipEvent event) {
-        each.forEach(listener -> listener.on(event));
-      }
-
-      @Override
-      public void seedReached(Endpoint seed, SeedKind kind, PkiId peer) {
-        each.forEach(listener -> listener.seedReached(seed, kind, peer));
-      }
-
-      @Override
-      public void seedRemoved(Endpoint seed, SeedKind kind) {
-        each.forEach(listener -> listener.seedRemoved(seed, kind));
-      }
-
-      @Override
-      public void fetching(ChannelId channel, Endpoint orderer, Instant lastBlock) {
-        each.forEach(listener -> listener.fetching(channel, orderer, lastBlock));
-      }
-
-      @Override
-      public void ordererFailed(ChannelId channel, Endpoint orderer, DeliveryEnd cause) {
-        each.forEach(listener -> listener.ordererFailed(channel, orderer, cause));
-      }
-
-      @Override
-      public void backfilling(ChannelId channel, long remaining) {
-        each.forEach(listener -> listener.backfilling(channel, remaining));
+      protected void forward(Consumer<GossipMetrics> report) {
+        each.forEach(report);
       }
 
       @Override
