@@ -151,6 +151,8 @@ public final class ChannelLifecycle {
   /** Closes the ledger. Call this only after {@link #detach} or {@link #leave} has completed. */
   public void close() {
     loop.call(scope::close);
+    loop.cancelTimers();
+    historyLoop.cancelTimers();
     committer.close();
   }
 

@@ -92,6 +92,7 @@ public final class LedgerFollower implements AutoCloseable {
   }
 
   private void stopped(Optional<Throwable> cause) {
+    loop.cancelTimers();
     Throwable failure = cause.orElse(null);
     try {
       sink.close();

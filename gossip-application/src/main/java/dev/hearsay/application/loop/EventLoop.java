@@ -31,6 +31,9 @@ public interface EventLoop {
   /** Runs an action as soon as no other action is running, and waits for it. Thread-safe. */
   void call(Runnable action);
 
+  /** Drops all delayed actions, including future ones, if keeping them would hold a thread. */
+  default void cancelTimers() {}
+
   /** Runs an action without a delay, as {@link #after} does. Thread-safe. */
   default void execute(Runnable action) {
     after(Duration.ZERO, action);

@@ -10,14 +10,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event loop in real time. The loop borrows a virtual thread only while it has actions to run,
- * so it does not have to be closed. Actions may block, for example to write to a disk.
+ * An event loop in real time. The loop borrows virtual threads only while it has actions to run or
+ * timers to wait for. Actions may block, for example to write to a disk.
  *
  * <p>The queue itself is unbounded, because each of its sources is bounded. Actions must not throw;
  * run them in a {@link LoopScope}.
@@ -29,6 +31,9 @@ public final class ThreadLoop implements EventLoop {
   private final Randomness randomness = new SecureRandomness();
   private final Queue<Runnable> actions = new ConcurrentLinkedQueue<>();
 
+  /** The JDK's shared timer thread would keep the class loader of its first caller in memory. */
+  private final ScheduledThreadPoolExecutor timers;
+
   /** The number of actions that are queued or running. */
   private final AtomicInteger unfinished = new AtomicInteger();
 
@@ -38,6 +43,11 @@ public final class ThreadLoop implements EventLoop {
   /** Creates an idle loop whose threads have the given name. */
   public ThreadLoop(String name) {
     this.name = name;
+    this.timers =
+        new ScheduledThreadPoolExecutor(
+            1, Thread.ofVirtual().name(name).factory(), new ThreadPoolExecutor.DiscardPolicy());
+    timers.setKeepAliveTime(1, TimeUnit.MINUTES);
+    timers.allowCoreThreadTimeOut(true);
   }
 
   @Override
@@ -54,13 +64,18 @@ public final class ThreadLoop implements EventLoop {
   public void after(Duration delay, Runnable action) {
     if (delay.isPositive()) {
       long nanos = TimeUnit.NANOSECONDS.convert(delay);
-      CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, this::execute).execute(action);
+      var ignored = timers.schedule(() -> execute(action), nanos, TimeUnit.NANOSECONDS);
       return;
     }
     actions.add(action);
     if (unfinished.getAndIncrement() == 0) {
       startThread();
     }
+  }
+
+  @Override
+  public void cancelTimers() {
+    timers.shutdownNow();
   }
 
   /** {@inheritDoc} If the loop is idle, the action runs on the calling thread. */
