@@ -22,7 +22,8 @@ public final class Closer implements AutoCloseable {
   }
 
   /**
-   * Closes all resources, even if one of them fails. Closing twice has no effect.
+   * Closes all resources, even if one of them fails. Closing twice has no effect. An interrupt is
+   * deferred, so that it does not cut the remaining steps short.
    *
    * @throws IllegalStateException if a resource could not be closed; the cause is the last failure
    * @throws Error if closing a resource threw an error
@@ -30,12 +31,17 @@ public final class Closer implements AutoCloseable {
   @Override
   public void close() {
     Throwable failure = null;
+    boolean wasInterrupted = false;
     while (!resources.isEmpty()) {
+      wasInterrupted |= Thread.interrupted();
       try {
         resources.pop().close();
       } catch (Exception | Error e) {
         failure = failure instanceof Error ? failure : e;
       }
+    }
+    if (wasInterrupted) {
+      Thread.currentThread().interrupt();
     }
     if (failure instanceof Error error) {
       throw error;

@@ -2,7 +2,6 @@
 
 package dev.hearsay.application.commit;
 
-import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.ledger.RefusedBlockException;
 import dev.hearsay.application.loop.ThreadLoop;
@@ -265,12 +264,21 @@ public final class ChannelManager implements AutoCloseable {
     }
   }
 
+  /** Closes the ledgers. A ledger whose write hangs is closed when that write returns. */
   @Override
   public void close() {
-    detach();
-    Closer ledgers = new Closer();
-    opened.values().forEach(channel -> ledgers.register(channel::close));
+    CompletableFuture<?>[] closing =
+        all().stream()
+            .map(channel ->
+                channel
+                    .detach()
+                    .whenComplete((done, failed) -> channel.close())
+                    .toCompletableFuture())
+            .toArray(CompletableFuture<?>[]::new);
     opened.clear();
-    ledgers.close();
+    for (CompletableFuture<?> channel : closing) {
+      awaitLastBlock(channel.handle((done, failed) -> null));
+    }
+    ThreadLoop.join(CompletableFuture.allOf(closing));
   }
 }

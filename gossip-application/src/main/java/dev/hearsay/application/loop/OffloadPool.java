@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -84,10 +85,15 @@ public final class OffloadPool implements AutoCloseable {
     return strands.get(Math.floorMod(mixed >>> 8, strands.size()));
   }
 
-  /** Drops queued jobs and stops the threads once their current jobs finish. */
+  /** Drops queued jobs, and waits up to a second for the running ones. */
   @Override
   public void close() {
     threads.shutdownNow();
+    try {
+      threads.awaitTermination(1, TimeUnit.SECONDS);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** Runs jobs sequentially on the pool's threads. */

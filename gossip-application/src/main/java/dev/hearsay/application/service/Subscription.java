@@ -57,9 +57,9 @@ public interface Subscription<T> extends Iterable<T>, AutoCloseable {
 
   /**
    * Passes each message to {@code consumer}, one at a time on a new virtual thread, until the
-   * subscription ends. If the consumer throws, the exception is reported as an event and delivery
-   * continues with the next message. An event is also reported if the node closes the subscription
-   * because it was not being read.
+   * subscription ends or the node stops. If the consumer throws, the exception is reported as an
+   * event and delivery continues with the next message. An event is also reported if the node
+   * closes the subscription because it was not being read.
    */
   void consume(Consumer<? super T> consumer);
 

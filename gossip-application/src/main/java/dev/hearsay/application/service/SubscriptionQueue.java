@@ -40,6 +40,7 @@ final class SubscriptionQueue<T> implements Subscription<T> {
   private final Queue<Entry<T>> entries = new ArrayDeque<>();
   private boolean ended;
   private boolean cutOff;
+  private volatile boolean hasConsumer;
 
   /** Whether the queue has been read since the last call to {@link #cutOffIfUnread}. */
   private boolean read;
@@ -68,11 +69,15 @@ final class SubscriptionQueue<T> implements Subscription<T> {
   }
 
   /**
-   * Ends the subscription because the node has stopped. The remaining messages can still be read.
+   * Ends the subscription because the node has stopped. The remaining messages can still be read,
+   * but a consumer is not called again.
    */
   void end() {
     lock.lock();
     try {
+      if (hasConsumer) {
+        entries.clear();
+      }
       ended = true;
       changed.signalAll();
     } finally {
@@ -187,6 +192,7 @@ final class SubscriptionQueue<T> implements Subscription<T> {
 
   @Override
   public void consume(Consumer<? super T> consumer) {
+    hasConsumer = true;
     var ignored = Thread.ofVirtual().name("hearsay-subscriber").start(() -> consumeAll(consumer));
   }
 
