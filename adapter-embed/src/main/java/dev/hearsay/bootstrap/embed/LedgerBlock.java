@@ -10,6 +10,11 @@ import java.util.List;
 /**
  * A block that is delivered to the application in ledger order. The orderers' signatures are valid.
  *
+ * <p><b>The transactions have not been validated.</b> A block also contains the transactions that
+ * Fabric peers mark as invalid, for example because of a read conflict or a missing endorsement.
+ * Hearsay cannot tell which ones those are, so do not derive application state from the
+ * transactions.
+ *
  * @param channel the channel that the block belongs to
  * @param number the unsigned block number; the genesis block is number 0
  * @param serialized the block as Fabric peers send it, which is a serialized {@code common.Block}
@@ -17,7 +22,10 @@ import java.util.List;
  */
 public record LedgerBlock(ChannelId channel, long number, Bytes serialized) {
 
-  /** Returns the data of each transaction, excluding the transaction's header. */
+  /**
+   * Returns the data of each transaction, excluding the transaction's header. <b>Invalid
+   * transactions are included.</b>
+   */
   public List<Bytes> payloads() {
     return TransactionPayloads.in(serialized);
   }
