@@ -3,9 +3,14 @@
 package dev.hearsay.bootstrap.embed;
 
 import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.commit.ChannelLifecycle;
+import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.LedgerPublisher;
+import dev.hearsay.application.loop.ThreadLoop;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.UnknownChannelException;
+import dev.hearsay.application.startup.FullNode;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.block.BlockHeadline;
@@ -23,6 +28,7 @@ import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -47,32 +53,50 @@ public final class EmbeddedNode implements AutoCloseable {
   private final GossipService service;
   private final Endpoint endpoint;
   private final LedgerPublisher publisher;
-  private final BlockConsumers consumers;
-  private final Closer closer;
-  private final AtomicBoolean closing = new AtomicBoolean();
+  private final ChannelManager channels;
+  private final Callbacks callbacks;
+
+  /** Releases the resources on a thread of its own, which the application cannot interrupt. */
+  private final Thread closer;
+
+  private final AtomicBoolean isClosing = new AtomicBoolean();
+  private final CompletableFuture<Void> released = new CompletableFuture<>();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-  /** Wraps a running node that has joined its channels. Closing {@code closer} stops the node. */
+  /**
+   * Wraps a running node that has joined its channels. Closing {@code resources} stops the node.
+   */
   EmbeddedNode(
-      GossipService service,
+      FullNode node,
       Endpoint endpoint,
-      LedgerPublisher publisher,
-      BlockConsumers consumers,
-      CompletionStage<Void> ledgerFailure,
-      Closer closer) {
-    this.service = service;
+      ChannelManager channels,
+      Callbacks callbacks,
+      Closer resources) {
+    this.service = node.service();
     this.endpoint = endpoint;
-    this.publisher = publisher;
-    this.consumers = consumers;
-    this.closer = closer;
+    this.publisher = node.publisher();
+    this.channels = channels;
+    this.callbacks = callbacks;
+    this.closer =
+        Thread.ofPlatform().daemon().name("hearsay-close").unstarted(() -> release(resources));
+    channels.all().forEach(channel -> failWith(channel.refusal()));
+    callbacks.listeners().forEach(listener -> failWith(listener.failure()));
     var ignored =
         CompletableFuture.anyOf(
-                ledgerFailure.toCompletableFuture(), service.termination().toCompletableFuture())
+                channels.failure().toCompletableFuture(),
+                service.termination().toCompletableFuture())
             .whenComplete((closed, failure) -> {
               if (failure != null) {
                 ended.completeExceptionally(failure);
+              } else {
+                closeInBackground();
               }
             });
+  }
+
+  /** The application's dependent stages may block, so they must not run on the node's loops. */
+  private void failWith(CompletionStage<Throwable> cause) {
+    var ignored = cause.thenAcceptAsync(ended::completeExceptionally, Thread::startVirtualThread);
   }
 
   /**
@@ -155,7 +179,12 @@ public final class EmbeddedNode implements AutoCloseable {
    *     from a block consumer
    */
   public void publish(Bytes block) {
-    consumers.requireOtherThread("publish");
+    if (callbacks.isConsuming()) {
+      throw new IllegalStateException("a block consumer cannot publish: do it on another thread");
+    }
+    if (isClosing.get()) {
+      throw new IllegalStateException("the node has stopped");
+    }
     ChannelId channel =
         BlockHeadline.of(block, BlockLink.UNKNOWN)
             .map(BlockHeadline::channel)
@@ -165,6 +194,21 @@ public final class EmbeddedNode implements AutoCloseable {
         .ifPresent(reason -> {
           throw new IllegalArgumentException("channel " + channel + ": " + reason);
         });
+    callbacks.flush();
+  }
+
+  /**
+   * Returns why a channel is not receiving blocks, or empty if nothing is known to hold it up. For
+   * example, a block is missing, a configuration was rejected, or no peer or orderer is reachable.
+   * The text is meant for people, and may change. Never blocks.
+   *
+   * @throws UnknownChannelException if the node is running, and was not started with this channel
+   */
+  public Optional<String> waiting(ChannelId channel) {
+    Optional<ChannelLifecycle> joined = channels.find(channel);
+    return isClosing.get() || service.hasFailed()
+        ? Optional.of("the node has stopped")
+        : joined.orElseThrow(() -> new UnknownChannelException(channel)).obstacle();
   }
 
   /** Returns the node's full gossip API, for example to send messages to individual peers. */
@@ -175,27 +219,63 @@ public final class EmbeddedNode implements AutoCloseable {
   /**
    * Returns a stage that completes when the node is closed. If an exception stops the node or a
    * channel's ledger, the stage completes exceptionally with that exception. This happens, for
-   * example, when a block consumer throws.
+   * example, when a block consumer throws, or when the node receives a configuration that it has to
+   * reject. The node must still be closed afterward.
    */
   public CompletionStage<Void> termination() {
     return ended.minimalCompletionStage();
   }
 
   /**
-   * Stops the node after any running block consumers have returned. Subsequent calls have no
-   * effect.
+   * Stops the node, and releases its port, files and threads. Any thread may call this method, any
+   * number of times. No block consumer or listener is called after it has returned.
    *
-   * @throws IllegalStateException if called from a block consumer
+   * <p>The method waits for the running callbacks, but interrupts and abandons them after 20
+   * seconds. If a callback itself calls this method, it returns immediately, and {@link
+   * #termination} reports when the node is closed.
+   *
+   * @throws IllegalStateException if a resource could not be closed; all others have been released
    */
   @Override
   public void close() {
-    consumers.requireOtherThread("close the node");
-    if (closing.compareAndSet(false, true)) {
-      try {
-        closer.close();
-      } finally {
-        ended.complete(null);
-      }
+    if (callbacks.isCurrentThread() || Thread.currentThread().equals(closer)) {
+      callbacks.listeners().forEach(ListenerQueue::close);
+      closeInBackground();
+      return;
+    }
+    try {
+      ThreadLoop.join(beginClosing() ? released : released.exceptionally(reported -> null));
+    } finally {
+      ended.complete(null);
+    }
+  }
+
+  private void closeInBackground() {
+    if (beginClosing()) {
+      var ignored =
+          released.handleAsync(
+              (done, failure) ->
+                  failure == null ? ended.complete(null) : ended.completeExceptionally(failure),
+              Thread::startVirtualThread);
+    }
+  }
+
+  /** Starts closing the node, and returns false if an earlier call has done so. */
+  private boolean beginClosing() {
+    callbacks.stopConsuming();
+    boolean isFirst = !isClosing.getAndSet(true);
+    if (isFirst) {
+      closer.start();
+    }
+    return isFirst;
+  }
+
+  private void release(Closer resources) {
+    try {
+      resources.close();
+      released.complete(null);
+    } catch (RuntimeException | Error failure) {
+      released.completeExceptionally(failure);
     }
   }
 }

@@ -389,7 +389,8 @@ public final class NodeBuilder {
   // ---- everything else
 
   /**
-   * Adds a listener that receives all of the node's events. {@link
+   * Adds a listener that receives the node's events in order, on its own thread. It may block,
+   * throw or call the node, whose members and channels are never older than the event. {@link
    * dev.hearsay.metrics.PrometheusGossipMetrics} is one such listener.
    */
   public NodeBuilder metrics(GossipMetrics listener) {
@@ -441,12 +442,20 @@ public final class NodeBuilder {
     try {
       return start(endpoint);
     } catch (SetupException e) {
-      closer.close();
+      closeAfter(e);
       throw new ConfigurationException(
           String.valueOf(e.getMessage()), Objects.requireNonNullElse(e.getCause(), e));
-    } catch (RuntimeException e) {
-      closer.close();
+    } catch (RuntimeException | Error e) {
+      closeAfter(e);
       throw e;
+    }
+  }
+
+  private void closeAfter(Throwable failure) {
+    try {
+      closer.close();
+    } catch (IllegalStateException secondary) {
+      failure.addSuppressed(secondary);
     }
   }
 
@@ -474,6 +483,7 @@ public final class NodeBuilder {
             reached,
             Bytes.EMPTY,
             own.service().self());
+    Callbacks callbacks = new Callbacks(consumers, listeners, Callbacks.CLOSE_TIMEOUT);
     NodePorts ports =
         new NodePorts(
             links.comm(),
@@ -482,21 +492,23 @@ public final class NodeBuilder {
             own.advisor(),
             own.channels(),
             links.tls(),
-            GossipMetrics.all(listeners));
+            GossipMetrics.all(callbacks.listeners()));
     ChannelManager joined = closer.register(new ChannelManager(files));
-    BlockConsumers blocks = new BlockConsumers(consumers);
+
     LedgerStore store =
         channel -> Objects.requireNonNull(ledgers.get(channel.channel())).open(channel);
     NodeStartup startup =
         new NodeStartup(
             new StartupPlan(bootstrap, joined, delivery()),
-            nodes -> RunningNode.start(settings, self, ports, runtime, nodes),
+            nodes -> callbacks.listenTo(RunningNode.start(settings, self, ports, runtime, nodes)),
             new CommitPorts(own.service(), FORMAT, backfills ? store : store.withoutBackfill()),
             service -> ordererClient(own.service(), service.metrics()),
-            (service, resources) -> List.of(blocks));
-    FullNode node = closer.register(startup.start(maker));
-    return new EmbeddedNode(
-        node.service(), reached, node.publisher(), blocks, joined.failure(), closer);
+            (service, resources) -> List.of(callbacks));
+    FullNode node = closer.register(startup.serve(maker));
+    closer.register(callbacks);
+    node.joinChannels();
+    callbacks.flush();
+    return new EmbeddedNode(node, reached, joined, callbacks, closer);
   }
 
   private DeliveryClientSettings delivery() {

@@ -32,6 +32,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,6 +81,8 @@ public final class ChannelLifecycle {
 
   /** Runs this object's own actions, which outlive any follower. */
   private final LoopScope scope;
+
+  private final CompletableFuture<Throwable> refusal = new CompletableFuture<>();
 
   private @Nullable Node node;
   private boolean isSuspended;
@@ -210,6 +213,7 @@ public final class ChannelLifecycle {
     if (failed instanceof SetupException) {
       failure = new RefusedBlockException(String.valueOf(failed.getMessage()));
       LOG.error("channel '{}' has stopped: {}", start.channel(), failed.getMessage());
+      refusal.complete(failed);
       return;
     }
     String reason = failed instanceof LedgerWriteException ? reported : failed.toString();
@@ -369,6 +373,8 @@ public final class ChannelLifecycle {
       } else if (!(reason instanceof RefusedBlockException)) {
         Follower.log(start.channel(), reason);
         onFatal.accept(reason);
+      } else if (!follower.hasRequests()) {
+        refusal.complete(reason);
       }
     }
   }
@@ -402,6 +408,14 @@ public final class ChannelLifecycle {
     return Optional.ofNullable(failure);
   }
 
+  /**
+   * Returns a stage with the reason if a rejected block stops the channel, and no publisher is
+   * told.
+   */
+  public CompletionStage<Throwable> refusal() {
+    return refusal;
+  }
+
   /** Returns the status of the delivery from orderers, or empty if this node is not the leader. */
   public Optional<DeliveryView> delivery() {
     return Optional.ofNullable(run).map(current -> current.delivery).map(ChannelDelivery::view);
@@ -413,6 +427,21 @@ public final class ChannelLifecycle {
         .map(current -> current.catchUp)
         .map(CatchUp::problem)
         .orElse("");
+  }
+
+  /** Returns the most important reason why the channel is not receiving blocks, if there is one. */
+  public Optional<String> obstacle() {
+    Run current = run;
+    boolean hasPeers = current != null && !current.gossip.peers().isEmpty();
+    return Stream.of(
+            failure().map(cause -> "the channel has stopped: " + cause).orElse(""),
+            waiting(),
+            isAdmitted() ? "" : "the channel's configuration does not admit this node",
+            delivery()
+                .map(DeliveryView::problem)
+                .orElse(hasPeers ? "" : "no peer in the channel is reachable"))
+        .filter(reason -> !reason.isEmpty())
+        .findFirst();
   }
 
   /** Returns whether the configuration accepts this node's organization and certificate. */

@@ -353,7 +353,9 @@ public final class Follower {
 
   /** Stops because of a failure, which is reported even if logging or cleaning up throws. */
   public void abort(Throwable failure) {
-    if (failure instanceof RefusedBlockException) {
+    if (failure instanceof ClosingException) {
+      close();
+    } else if (failure instanceof RefusedBlockException) {
       // The earlier blocks must not be lost. If this fails, the follower stops for that reason.
       scope.run(this::settle);
     }
@@ -442,6 +444,11 @@ public final class Follower {
    */
   public boolean isWaitingForNode() {
     return isWaitingForNode;
+  }
+
+  /** Returns whether another thread is waiting for the result of a {@link #request}. */
+  public boolean hasRequests() {
+    return !requests.isEmpty();
   }
 
   /** Returns whether later blocks are waiting for the next block. */

@@ -63,6 +63,9 @@ public final class RunningNode extends NodeApi implements GossipService {
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile boolean failed;
 
+  /** Completes when the view reflects the current batch of steps. */
+  private volatile CompletableFuture<Void> batch = new CompletableFuture<>();
+
   /** The first failure on another thread, such as an offload thread. */
   private volatile @Nullable Throwable externalFailure;
 
@@ -182,28 +185,29 @@ public final class RunningNode extends NodeApi implements GossipService {
         onBug(bug);
       }
     } finally {
+      batch.complete(null);
       queue.close();
     }
   }
 
   private void runSteps() {
     node.start(clock.get());
-    for (int steps = 1; !node.view().stopped(); steps++) {
-      node.step(next(), clock.get());
-      if (steps % MAX_STEPS_PER_VIEW_UPDATE == 0) {
-        node.show();
+    while (!node.view().stopped()) {
+      batch.complete(null);
+      Input next = externalFailure == null ? queue.take() : STOP;
+      batch = new CompletableFuture<>();
+      for (int steps = 1; next != null; steps++) {
+        node.step(externalFailure == null ? next : STOP, clock.get());
+        next = steps < MAX_STEPS_PER_VIEW_UPDATE && !node.view().stopped() ? queue.poll() : null;
       }
+      node.show();
     }
   }
 
-  /** Takes the next input. Updates the view before the thread waits. */
-  private Input next() {
-    Input next = externalFailure == null ? queue.poll() : STOP;
-    if (next == null) {
-      node.show();
-      next = queue.take();
-    }
-    return next;
+  /** Waits until the view reflects every event that has been reported so far. */
+  @InternalApi
+  public void awaitCurrentView() {
+    batch.join();
   }
 
   // ---- Inputs

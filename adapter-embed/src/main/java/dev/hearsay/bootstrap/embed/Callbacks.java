@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap.embed;
+
+import dev.hearsay.application.commit.CommitListener;
+import dev.hearsay.application.ledger.ClosingException;
+import dev.hearsay.application.loop.ThreadLoop;
+import dev.hearsay.application.service.RunningNode;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.GossipMetrics;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the application's block consumers and listeners on threads that do nothing else, so that
+ * blocking or interrupting those threads cannot affect the node. They are platform threads, because
+ * a callback that computes or holds a monitor would occupy a carrier that the node's virtual
+ * threads need. Thread-safe.
+ */
+final class Callbacks implements CommitListener, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+
+  /** How long closing waits for a callback, which may itself be waiting for the JVM to exit. */
+  static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
+
+  private final Map<ChannelId, Consumer<LedgerBlock>> consumers;
+  private final List<ListenerQueue> listeners;
+  private final Duration closeTimeout;
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(
+          Thread.ofPlatform().daemon().name("hearsay-callback-", 0).factory());
+  private final Set<Thread> listening = ConcurrentHashMap.newKeySet();
+
+  /**
+   * The threads that are running a consumer, with the results that the channels are waiting for.
+   */
+  private final Map<Thread, CompletableFuture<Void>> consuming = new ConcurrentHashMap<>();
+
+  private volatile boolean isStopping;
+
+  Callbacks(
+      Map<ChannelId, Consumer<LedgerBlock>> consumers,
+      List<GossipMetrics> listeners,
+      Duration closeTimeout) {
+    this.consumers = Map.copyOf(consumers);
+    this.listeners = listeners.stream().map(ListenerQueue::new).toList();
+    this.closeTimeout = closeTimeout;
+  }
+
+  /** Returns the queues to which the node reports its events. */
+  List<ListenerQueue> listeners() {
+    return listeners;
+  }
+
+  /** Starts passing the events of a node to the listeners, and returns the node. */
+  RunningNode listenTo(RunningNode node) {
+    for (ListenerQueue listener : listeners) {
+      threads.execute(() -> {
+        listening.add(Thread.currentThread());
+        listener.deliverUntilClosed(node::awaitCurrentView);
+      });
+    }
+    return node;
+  }
+
+  /** Gives the listeners a moment to handle the events that have been reported so far. */
+  void flush() {
+    if (!isCurrentThread()) {
+      listeners.forEach(ListenerQueue::flush);
+    }
+  }
+
+  @Override
+  public void committing(ChannelId channel, long number, Bytes block) {
+    CompletableFuture<Void> result = new CompletableFuture<>();
+    try {
+      threads.execute(() -> consume(new LedgerBlock(channel, number, block), result));
+    } catch (RejectedExecutionException closed) {
+      result.completeExceptionally(new ClosingException());
+    }
+    ThreadLoop.join(result);
+  }
+
+  private void consume(LedgerBlock block, CompletableFuture<Void> result) {
+    consuming.put(Thread.currentThread(), result);
+    try {
+      if (isStopping) {
+        throw new ClosingException();
+      }
+      Objects.requireNonNull(consumers.get(block.channel())).accept(block);
+      result.complete(null);
+    } catch (Throwable thrown) {
+      result.completeExceptionally(thrown);
+    } finally {
+      consuming.remove(Thread.currentThread());
+    }
+  }
+
+  /** Returns whether the caller is a block consumer. */
+  boolean isConsuming() {
+    return consuming.containsKey(Thread.currentThread());
+  }
+
+  /** Returns whether the caller is a block consumer or a listener. */
+  boolean isCurrentThread() {
+    return isConsuming() || listening.contains(Thread.currentThread());
+  }
+
+  /** Starts no more block consumers. A block that is not consumed is not stored either. */
+  void stopConsuming() {
+    isStopping = true;
+  }
+
+  /** Starts no more callbacks, and waits for the running ones. */
+  @Override
+  public void close() {
+    stopConsuming();
+    flush();
+    listeners.forEach(ListenerQueue::close);
+    threads.shutdown();
+    try {
+      if (!threads.awaitTermination(closeTimeout.toNanos(), TimeUnit.NANOSECONDS)) {
+        LOG.warn(
+            "closing the node although a callback has not returned after {} s",
+            closeTimeout.toSeconds());
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    // An interrupted consumer may return normally, but its block must not count as consumed.
+    consuming.values().forEach(result -> result.completeExceptionally(new ClosingException()));
+    threads.shutdownNow();
+  }
+}

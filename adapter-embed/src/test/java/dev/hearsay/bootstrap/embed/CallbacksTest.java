@@ -1,0 +1,313 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap.embed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.hearsay.application.ledger.ClosingException;
+import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.service.UnknownChannelException;
+import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.fixtures.NewConfigurations;
+import dev.hearsay.testkit.simulation.SimulatedLedger;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What an application may do in its callbacks, and when it closes a node. */
+@Timeout(300)
+class CallbacksTest {
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final ChannelId CHANNEL = ChannelId.of("mychannel");
+  private static SampleChannel network;
+
+  @TempDir private Path folder;
+
+  private final BlockMaker orderer = network.orderer();
+  private final CompletableFuture<EmbeddedNode> self = new CompletableFuture<>();
+  private final BlockingQueue<Long> consumed = new LinkedBlockingQueue<>();
+
+  @BeforeAll
+  static void generateKeys(@TempDir Path keys) {
+    network = SampleChannel.create(keys);
+  }
+
+  private Bytes block() {
+    return orderer.next("data").serialized();
+  }
+
+  private EmbeddedNode start(NodeBuilder builder, Consumer<LedgerBlock> consumer) {
+    EmbeddedNode node =
+        builder
+            .channel(
+                network.genesis(),
+                folder.resolve("blocks"),
+                block -> {
+                  consumed.add(block.number());
+                  consumer.accept(block);
+                })
+            .start();
+    self.complete(node);
+    return node;
+  }
+
+  @Test
+  void backlogIsNeitherConsumedNorStoredOnceTheNodeIsClosing() {
+    List<Bytes> blocks = List.of(block(), block(), block());
+    try (EmbeddedNode node = start(network.first(), block -> self.join().close())) {
+      node.publish(blocks.get(2));
+      node.publish(blocks.get(1));
+      assertThatThrownBy(() -> node.publish(blocks.get(0))).hasMessageContaining("has stopped");
+      node.termination().toCompletableFuture().join();
+      assertThat(consumed).containsExactly(1L);
+    }
+
+    try (EmbeddedNode node = start(network.first(), block -> {})) {
+      blocks.forEach(node::publish);
+    }
+
+    assertThat(consumed).containsExactly(1L, 2L, 3L);
+  }
+
+  @Test
+  void closingOnAnInterruptedThreadWaitsForTheRunningConsumer() throws InterruptedException {
+    CompletableFuture<Void> gate = new CompletableFuture<>();
+    EmbeddedNode node = start(network.first(), block -> gate.join());
+    var ignored =
+        CompletableFuture.runAsync(() -> node.publish(block()), Thread::startVirtualThread);
+    consumed.take();
+
+    CompletableFuture<Boolean> closed =
+        CompletableFuture.supplyAsync(
+            () -> {
+              Thread.currentThread().interrupt();
+              node.close();
+              return gate.isDone() && Thread.interrupted();
+            },
+            Thread::startVirtualThread);
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> node.waiting(CHANNEL).equals(Optional.of("the node has stopped")));
+    gate.complete(null);
+
+    assertThat(closed.join()).isTrue();
+    try (EmbeddedNode next = start(network.first().endpoint(node.endpoint()), block -> {})) {
+      next.publish(block());
+    }
+    assertThat(consumed).containsExactly(2L);
+  }
+
+  @Test
+  void blockOfAnAbandonedConsumerDoesNotCountAsConsumed() throws InterruptedException {
+    Callbacks callbacks =
+        new Callbacks(
+            Map.of(
+                CHANNEL,
+                block -> {
+                  consumed.add(block.number());
+                  while (!Thread.interrupted()) {
+                    LockSupport.park();
+                  }
+                }),
+            List.of(),
+            Duration.ZERO);
+    CompletableFuture<Void> committing =
+        CompletableFuture.runAsync(
+            () -> callbacks.committing(CHANNEL, 1, Bytes.EMPTY), Thread::startVirtualThread);
+    consumed.take();
+
+    callbacks.close();
+
+    assertThatThrownBy(committing::join).hasCauseInstanceOf(ClosingException.class);
+  }
+
+  @Test
+  void ledgerThatFailsToCloseDoesNotKeepThePort() {
+    Ledger stored = new SimulatedLedger();
+    Ledger failing =
+        (Ledger)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Ledger.class},
+                (proxy, method, arguments) -> {
+                  if (method.getName().equals("close")) {
+                    throw new IllegalStateException("the disk is gone");
+                  }
+                  return method.invoke(stored, arguments);
+                });
+    EmbeddedNode node = network.first().channel(network.genesis(), failing, block -> {}).start();
+
+    assertThatThrownBy(node::close).hasRootCauseMessage("the disk is gone");
+
+    node.close();
+    network.first().endpoint(node.endpoint()).start().close();
+  }
+
+  @Test
+  void closingTheServiceClosesTheNode() {
+    EmbeddedNode node = start(network.first(), block -> {});
+
+    node.service().close();
+
+    assertThat(node.termination().toCompletableFuture()).succeedsWithin(TIMEOUT);
+    start(network.first(), block -> {}).close();
+  }
+
+  @Test
+  void misbehavingCallbacksAffectNeitherDeliveryNorOtherListeners() throws InterruptedException {
+    CompletableFuture<Void> gate = new CompletableFuture<>();
+    Semaphore commits = new Semaphore(0);
+    GossipMetrics rude =
+        event -> {
+          if (event instanceof GossipEvent.BlockCommitted) {
+            self.join().service().updateMetadata(Bytes.utf8("busy")).toCompletableFuture().join();
+            commits.release();
+            Thread.currentThread().interrupt();
+            throw new AssertionError("a bug in the listener");
+          }
+        };
+    try (EmbeddedNode source = network.first().channel(network.genesis()).start();
+        EmbeddedNode node =
+            start(
+                network.second(source).metrics(event -> gate.join()).metrics(rude),
+                block -> Thread.currentThread().interrupt())) {
+      for (int i = 0; i < 3; i++) {
+        source.publish(block());
+        commits.acquire();
+      }
+      gate.complete(null);
+
+      assertThat(consumed).containsExactly(1L, 2L, 3L);
+      assertThat(node.termination().toCompletableFuture()).isNotDone();
+    }
+  }
+
+  @Test
+  void slowListenerLosesOtherEventsBeforeMembershipEvents() throws InterruptedException {
+    CompletableFuture<Void> gate = new CompletableFuture<>();
+    GossipEvent forgotten =
+        new GossipEvent.MemberForgotten(PkiId.NONE, GossipEvent.ForgetCause.EXPIRED);
+    CountDownLatch seen = new CountDownLatch(1);
+    try (EmbeddedNode node =
+        network
+            .first()
+            .metrics(event -> {
+              gate.join();
+              if (event.equals(forgotten)) {
+                seen.countDown();
+              }
+            })
+            .start()) {
+      for (int i = 0; i < 3 * ListenerQueue.MAX_BACKLOG; i++) {
+        node.service().metrics().on(new GossipEvent.BlocksWaiting(CHANNEL, i));
+      }
+      node.service().metrics().on(forgotten);
+      gate.complete(null);
+
+      seen.await();
+      assertThat(node.termination().toCompletableFuture()).isNotDone();
+    }
+  }
+
+  @Test
+  void lossOfMembershipEventsIsReported() {
+    CompletableFuture<Void> gate = new CompletableFuture<>();
+    try (EmbeddedNode node = network.first().metrics(event -> gate.join()).start()) {
+node.service().metrics().on(new GossipEvent.BlocksWaiting(CHANNEL, 0));
+      for (int i = 0; i < 3 * ListenerQueue.MAX_BACKLOG; i++) {
+        node.service()
+            .metrics()
+            .memberUpdated(PkiId.NONE, Endpoint.NONE, Endpoint.NONE, Bytes.EMPTY);
+      }
+      gate.complete(null);
+
+      assertThatThrownBy(node.termination().toCompletableFuture()::join)
+          .hasMessageContaining("too slow for the membership events");
+    }
+  }
+
+  @Test
+  void everyNewAddressAndMetadataIsReportedOnceQueriesShowIt() throws InterruptedException {
+    BlockingQueue<List<String>> toldAndRead = new LinkedBlockingQueue<>();
+    GossipMetrics listener =
+        new GossipMetrics() {
+          @Override
+          public void on(GossipEvent event) {}
+
+          @Override
+          public void memberUpdated(
+              PkiId peer, Endpoint endpoint, Endpoint external, Bytes metadata) {
+            String read =
+                self.join().service().peers().stream()
+                    .map(member -> member.preferredEndpoint().text() + member.metadata().toUtf8())
+                    .collect(Collectors.joining());
+            toldAndRead.add(List.of(endpoint.text() + metadata.toUtf8(), read));
+          }
+        };
+    try (EmbeddedNode watcher = start(network.first().metrics(listener), block -> {})) {
+      for (int move = 0; move < 2; move++) {
+        try (EmbeddedNode member =
+            network.second(watcher).settings(NodeSettings.defaults().faster(5)).start()) {
+          assertThat(toldAndRead.take()).containsOnly(member.endpoint());
+          member.service().updateMetadata(Bytes.utf8(" cache")).toCompletableFuture().join();
+          assertThat(toldAndRead.take()).containsOnly(member.endpoint() + " cache");
+        }
+      }
+    }
+  }
+
+  @Test
+  void applicationLearnsWhyAChannelReceivesNoBlocks() throws IOException {
+    Bytes genesis = Bytes.wrap(Files.readAllBytes(network.genesis()));
+    Bytes unsigned =
+        orderer
+            .configuring(
+                NewConfigurations.after(
+                        genesis, NewConfigurations::addPolicy, List.of(network.administrator()))
+                    .toBuilder()
+                    .clearLastUpdate()
+                    .build())
+            .serialized();
+    try (EmbeddedNode node = start(network.first(), block -> {})) {
+      assertThat(node.waiting(CHANNEL)).contains("no peer in the channel is reachable");
+      assertThatThrownBy(() -> node.waiting(ChannelId.of("other")))
+          .isInstanceOf(UnknownChannelException.class);
+
+      try (EmbeddedNode source = network.second(node).channel(network.genesis()).start()) {
+        await()
+            .atMost(TIMEOUT)
+            .until(() -> node.waiting(CHANNEL).isEmpty() && source.waiting(CHANNEL).isEmpty());
+        source.service().gossipBlock(CHANNEL, 1, unsigned).toCompletableFuture().join();
+
+        assertThatThrownBy(node.termination().toCompletableFuture()::join)
+            .hasMessageContaining("last_update is missing");
+        assertThat(node.waiting(CHANNEL).orElseThrow()).contains("last_update is missing");
+      }
+    }
+  }
+}
