@@ -69,6 +69,16 @@ class CheckoutLauncherTest {
   }
 
   @Test
+  void buildIgnoresJvmOptionsWithWhichMavenCannotStart() throws Exception {
+    Files.delete(jar);
+    write("bin/mvn", "#!/bin/sh\n[ -z \"$JAVA_TOOL_OPTIONS\" ]\n");
+    write("dist/archive/src/hearsay", "#!/bin/sh\necho started with $JAVA_TOOL_OPTIONS\n");
+    write("with-options", "#!/bin/sh\nJAVA_TOOL_OPTIONS=-Xms1g \"$(dirname \"$0\")/hearsay\"\n");
+
+    assertThat(run("with-options")).contains("started with -Xms1g");
+  }
+
+  @Test
   void linkToTheScriptFindsTheCheckout() throws Exception {
     Files.createSymbolicLink(root.resolve("bin/my link"), Path.of("../hearsay"));
 

@@ -170,6 +170,77 @@ class LauncherTest {
         .doesNotContainIgnoringCase("warning");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "HEARSAY_OPTS, @%s/arguments",
+    "HEARSAY_OPTS, -XX:VMOptionsFile=%s/options",
+    "HEARSAY_OPTS, -XX:Flags=%s/flags",
+    "JDK_JAVA_OPTIONS, @%s/arguments",
+    "JAVA_TOOL_OPTIONS, -XX:Flags=%s/flags",
+    "_JAVA_OPTIONS, -XX:VMOptionsFile=\"%s/more options\""
+  })
+  void optionsInAFileReplaceTheDefaults(String variable, String value) throws IOException {
+    Files.writeString(
+        home.resolve("arguments"),
+        "# The node's options\r\n'-XX:VMOptionsFile=" + home + "/more options'\r\n");
+    Files.writeString(home.resolve("more options"), "-XX:Flags=" + home + "/flags");
+    Files.writeString(
+        home.resolve("options"), SHOW_OPTIONS + " -XX:+UseG1GC\t-XX:MaxInlineLevel=9");
+    Files.writeString(
+        home.resolve("flags"), "+PrintCommandLineFlags\n+UseG1GC\nMaxInlineLevel=9\n");
+
+    assertThat(started(Map.of(variable, value.formatted(home))))
+        .contains(
+            "-XX:+UseG1GC", "-XX:MaxInlineLevel=9", "-XX:FreqInlineSize=150", "no main manifest")
+        .doesNotContain("-XX:+UseSerialGC");
+  }
+
+  @Test
+  void commentsAndPropertyValuesAreNotOptions() throws IOException {
+    Path file =
+        Files.writeString(home.resolve("arguments"), "-Dchild='-Xms1g -XX:+UseZGC' # -XX:+UseG1GC");
+
+    assertThat(launch("21", Map.of("HEARSAY_OPTS", "@" + file), "node"))
+        .contains("-XX:+UseSerialGC", "-Xms24m");
+  }
+
+  @Test
+  void missingAndCircularFilesAreLeftToJava() throws IOException {
+    Path file = home.resolve("arguments");
+    Files.writeString(file, "@" + file);
+
+    assertThat(launch("21", Map.of("HEARSAY_OPTS", "@missing @" + file), "node"))
+        .startsWith("--enable-native-access=ALL-UNNAMED")
+        .contains("@missing", "@" + file);
+  }
+
+  @Test
+  void optionInAFileCanRuleOutTheCache() throws IOException {
+    launch("25", Map.of(), "node");
+    waitUntilNoCacheIsMade();
+    Path file = Files.writeString(home.resolve("arguments"), "-Xshare:off");
+
+    assertThat(launch("25", Map.of("HEARSAY_OPTS", "@" + file), "node"))
+        .noneMatch(LauncherTest::namesACache);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "HEARSAY_OPTS, -Xms1g -Xmx1g, NewSize, 128",
+    "JDK_JAVA_OPTIONS, -Xms1g -Xmx1g, NewSize, 128",
+    "_JAVA_OPTIONS, -Xms1g -Xmx1g -XX:NewRatio=1, NewSize, 512",
+    "HEARSAY_OPTS, -XX:MaxRAM=1g -XX:InitialRAMPercentage=25, InitialHeapSize, 256",
+    "JAVA_TOOL_OPTIONS, -XX:MaxRAM=1g -XX:InitialRAMPercentage=25, InitialHeapSize, 256",
+    "HEARSAY_OPTS, -XX:MinHeapSize=64m, MinHeapSize, 64",
+    "HEARSAY_OPTS, -XX:MaxNewSize=4m, MaxNewSize, 4",
+    "HEARSAY_OPTS, -Xmn100m -Xmx256m, MaxNewSize, 100",
+    "HEARSAY_OPTS, -XX:MaxHeapSize=16384k, MaxHeapSize, 16"
+  })
+  void heapFollowsTheUsersSizes(String variable, String options, String flag, int megabytes) {
+    assertThat(started(Map.of(variable, options + " -XX:+PrintFlagsFinal")).replaceAll(" +", " "))
+        .contains(" " + flag + " = " + (megabytes << 20) + " ");
+  }
+
   private static boolean namesACache(String argument) {
     return argument.startsWith("-XX:AOTCache=");
   }

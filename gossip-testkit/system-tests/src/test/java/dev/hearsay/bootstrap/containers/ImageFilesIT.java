@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Lays out the image's files as on a machine with a strict umask, whose {@code env} is a script for
@@ -84,6 +87,22 @@ final class ImageFilesIT {
           .as(file.toString())
           .matches(writable.contains(file) ? "rwxrwxrwx" : "rwxr-xr-x|rw-r--r--");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-Xmx1g, InitialHeapSize, 32",
+    "-Xms1g -Xmx1g, NewSize, 128",
+    "-XX:MaxRAM=1g -XX:InitialRAMPercentage=25, InitialHeapSize, 256"
+  })
+  void heapFollowsTheUsersSizes(String options, String flag, int megabytes) {
+    String flags =
+        ChildProcess.of(root().resolve("opt/hearsay/runtime/bin/java").toString(), "-version")
+            .environment(Map.of("JAVA_TOOL_OPTIONS", options + " -XX:+PrintFlagsFinal"))
+            .run()
+            .text();
+
+    assertThat(flags.replaceAll(" +", " ")).contains(" " + flag + " = " + (megabytes << 20) + " ");
   }
 
   private static List<Path> files() throws IOException {
