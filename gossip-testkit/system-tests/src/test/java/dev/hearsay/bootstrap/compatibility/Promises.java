@@ -109,6 +109,13 @@ public final class Promises {
     }
   }
 
+  /** Fails if the file lacks an entry, because nothing would protect that entry after a release. */
+  void assertLists(Map<String, String> today) {
+    assertThat(added(today).keySet())
+        .as("missing from %s; run this test with -D%s", file.getFileName(), RECORD)
+        .isEmpty();
+  }
+
   private SortedMap<String, String> added(Map<String, String> today) {
     SortedMap<String, String> added = new TreeMap<>(today);
     added.keySet().removeAll(recorded.keySet());

@@ -44,7 +44,9 @@ class PublicTypesTest {
     List<Class<?>> types = topLevelTypes(promises);
 
     assertThat(types).hasSizeGreaterThan(150);
-    promises.assertKeptBy(Signatures.of(types, PASSED_ON), new ForPrograms(promises.recorded()));
+    Map<String, String> signatures = Signatures.of(types, PASSED_ON);
+    promises.assertKeptBy(signatures, new ForPrograms(promises.recorded()));
+    promises.assertLists(signatures);
   }
 
   @Test
