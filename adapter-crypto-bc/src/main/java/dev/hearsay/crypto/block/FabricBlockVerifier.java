@@ -54,8 +54,8 @@ public final class FabricBlockVerifier {
    */
   static final int MAX_UNSIGNED_BYTES = 4 << 10;
 
-  /** The room for signatures in a block whose signatures are not being verified. */
-  static final int MAX_UNVERIFIED_SIGNATURE_BYTES = 64 << 10;
+  /** The room for signatures that cannot be verified yet: about 100 ML-DSA-65 signers. */
+  static final int MAX_UNVERIFIED_SIGNATURE_BYTES = 1 << 20;
 
   /** The framing of a transaction, and its validity flag in the metadata. */
   private static final int BYTES_PER_TRANSACTION = 7;
@@ -136,17 +136,34 @@ public final class FabricBlockVerifier {
     }
   }
 
-  /** Verifies everything about a block except who signed it. */
+  /**
+   * Verifies everything about a block except who signed it. Accepts whatever {@link #verify} does.
+   */
   public BlockVerdict verifyContent(long claimedNumber, Bytes serialized) {
     return verdict(
         serialized,
-        block ->
-            problemWithContent(claimedNumber, block, this::problemWithData)
-                .or(() -> problemWithPadding(serialized, block, unverifiedSignatureBytes(block))));
+        block -> {
+          Optional<String> problem =
+              problemWithContent(claimedNumber, block, this::problemWithData);
+          if (problem.isPresent()) {
+            return problem;
+          }
+          Optional<String> padding =
+              problemWithPadding(serialized, block, unverifiedSignatureBytes(block));
+          return padding.isPresent() && problemWithSigners(serialized, block).isPresent()
+              ? padding
+              : Optional.empty();
+        });
   }
 
-  private static long unverifiedSignatureBytes(Block block) {
-    return Math.min(block.getMetadata().getMetadata(0).size(), MAX_UNVERIFIED_SIGNATURE_BYTES);
+  private static long unverifiedSignatureBytes(Block block) throws InvalidProtocolBufferException {
+    Metadata signatures = SerializedBlocks.signatures(block);
+    long bytes = signatures.getValue().size();
+    for (MetadataSignature each : signatures.getSignaturesList()) {
+      int signer = each.getSignatureHeader().size() + each.getIdentifierHeader().size();
+      bytes += signer == 0 ? 0 : signer + each.getSignature().size() + BYTES_PER_SIGNATURE;
+    }
+    return Math.min(bytes, MAX_UNVERIFIED_SIGNATURE_BYTES);
   }
 
   /** Verifies a block that was sent without its transactions. */

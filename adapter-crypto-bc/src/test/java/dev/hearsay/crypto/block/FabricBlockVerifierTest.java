@@ -14,11 +14,13 @@ import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
+import dev.hearsay.wire.ZeroCopy;
 import dev.hearsay.wire.common.Block;
 import dev.hearsay.wire.common.BlockMetadata;
 import dev.hearsay.wire.common.Envelope;
 import dev.hearsay.wire.common.Metadata;
 import dev.hearsay.wire.common.MetadataSignature;
+import dev.hearsay.wire.common.SignatureHeader;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -81,6 +83,48 @@ final class FabricBlockVerifierTest {
       assertThat(verifier.verifyContent(NUMBER, bytes(padded.build())))
           .isInstanceOf(BlockVerdict.Refused.class);
     }
+  }
+
+  @Test
+  void largeSignaturesAreValidInAnOldBlockEvenIfTheSignersHaveLeft() {
+    Bytes block = bytes(withLargeSignature(100_000));
+
+    assertThat(verifier.verify(NUMBER, block)).isEqualTo(new BlockVerdict.Valid());
+    assertThat(verifierOfOthers().verifyContent(NUMBER, block)).isEqualTo(new BlockVerdict.Valid());
+  }
+
+  @Test
+  void signaturesAboveTheLimitMustBeValidInAnOldBlock() {
+    Bytes block = bytes(withLargeSignature(1_100_000));
+
+    assertThat(verifier.verifyContent(NUMBER, block)).isEqualTo(new BlockVerdict.Valid());
+    assertThat(verifierOfOthers().verifyContent(NUMBER, block))
+        .isInstanceOf(BlockVerdict.Refused.class);
+  }
+
+  private static FabricBlockVerifier verifierOfOthers() {
+    return new SingleOrganizationPolicy(new TestOrg("OtherMSP").msp()).verifier(CHANNEL);
+  }
+
+  private Block withLargeSignature(int size) {
+    ByteString nonce = ByteString.copyFrom(new byte[size]);
+    ByteString header =
+        signature
+            .getSignatureHeader()
+            .concat(SignatureHeader.newBuilder().setNonce(nonce).build().toByteString());
+    ByteString signed =
+        header.concat(ZeroCopy.toByteString(BlockHashes.headerBytes(good.getHeader())));
+    Metadata signatures =
+        Metadata.newBuilder()
+            .addSignatures(
+                MetadataSignature.newBuilder()
+                    .setSignatureHeader(header)
+                    .setSignature(
+                        ZeroCopy.toByteString(orderer.key().sign(ZeroCopy.toBytes(signed)))))
+            .build();
+    return good.toBuilder()
+        .setMetadata(good.getMetadata().toBuilder().setMetadata(0, signatures.toByteString()))
+        .build();
   }
 
   @Test
