@@ -99,15 +99,17 @@ final class SignatureAudit {
   }
 
   private void startSearch() {
-    first = verified.first();
-    searched = next();
-    verifier = null;
-    failure = "";
+    long from = verified.first();
+    // No field changes before the reads have succeeded, so that the next step repeats them.
     sequenceLimit =
         format
-            .configSequence(read(searched))
-            .or(() -> ledger.read(first).flatMap(format::configSequence))
+            .configSequence(read(from - 1))
+            .or(() -> ledger.read(from).flatMap(format::configSequence))
             .orElse(BlockNumbers.HIGHEST);
+    first = from;
+    searched = from - 1;
+    verifier = null;
+    failure = "";
   }
 
   private int search() {
