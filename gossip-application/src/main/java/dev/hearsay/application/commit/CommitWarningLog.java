@@ -38,8 +38,8 @@ record CommitWarningLog(ChannelId channel) implements Consumer<CommitWarning> {
       case CommitWarning.MissingConfiguration(long block, long expected) ->
           LOG.warn(
               "block {} of channel '{}' depends on the configuration in block {}, which this node"
-                  + " has not received: unless the node backfills that block, download it with"
-                  + " 'peer channel fetch config' and start the node with it",
+                  + " has not received: the channel keeps its older configuration and will stop at"
+                  + " the next update, unless that block is backfilled or used as the join block",
               Long.toUnsignedString(block),
               channel,
               Long.toUnsignedString(expected));

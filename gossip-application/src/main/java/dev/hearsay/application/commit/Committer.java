@@ -13,6 +13,7 @@ import dev.hearsay.application.ledger.ChannelGossip;
 import dev.hearsay.application.ledger.CommitTarget;
 import dev.hearsay.application.ledger.RefusedBlockException;
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.OrderingService;
@@ -44,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A configuration takes effect only if it is the join block, or follows from the previous
  *       configuration by a valid update. It takes effect before the next block is accepted, as it
  *       does on every peer in the channel (channel configuration §1.1).
- *   <li>A stored ledger skips blocks only to reach the join block.
+ *   <li>A stored ledger skips blocks only to reach the join block, or if it holds no other block.
  *   <li>A join block that contradicts the stored blocks is refused.
  * </ul>
  *
@@ -85,6 +86,9 @@ public final class Committer implements ChannelLedger, AutoCloseable {
    */
   private long reportedMissing;
 
+  /** The number of the configuration block that the last block refers to. */
+  private long namedConfig;
+
   /**
    * The next blocks to pass to the listeners before and after the append. A failed write can lose
    * blocks, which are then committed again, but the listeners see each block only once.
@@ -93,8 +97,8 @@ public final class Committer implements ChannelLedger, AutoCloseable {
 
   private long nextCommitted;
 
-  /** The number of a block that every source lacks, or 0 if there is none. */
-  private volatile long unavailable;
+  /** The blocks that a stored ledger may skip, or null if there are none. */
+  private volatile @Nullable BlockRange unavailable;
 
   private volatile Position position;
 
@@ -167,9 +171,7 @@ public final class Committer implements ChannelLedger, AutoCloseable {
 
   /** Returns whether a configuration after the join block is active, or named by the last block. */
   private boolean hasLaterConfiguration() {
-    long named =
-        ledger.read(height() - 1).map(last -> blocks.summary(last).lastConfiguration()).orElse(0L);
-    return isBelow(joinNumber, higher(named, configurations.activeNumber()));
+    return isBelow(joinNumber, higher(namedConfig, configurations.activeNumber()));
   }
 
   // ---- Committing a block
@@ -181,6 +183,9 @@ public final class Committer implements ChannelLedger, AutoCloseable {
 
     /** Blocks below this number may have been verified before the last configuration update. */
     private long staleBelow;
+
+    /** The number of the last discarded block, whose valid version peers may have, or 0. */
+    private long discarded;
 
     Attachment(ChannelGossip node, List<CommitListener> listeners) {
       this.node = node;
@@ -202,16 +207,15 @@ public final class Committer implements ChannelLedger, AutoCloseable {
       return verified.read(number);
     }
 
-    /** {@inheritDoc} Without a ledger, any gap may be skipped that has no configuration in it. */
     @Override
     public boolean maySkipTo(long number, Bytes block) {
-      if (isStored()) {
-        return height() == unavailable
-            && number == joinNumber
-            && crypto.linkOf(block).equals(joinLink);
+      if (!isStored()) {
+        return height() != discarded;
       }
-      return !isBelow(position.lastConfig(), blocks.summary(block).lastConfiguration())
-          || format.configSequence(block).equals(Optional.of(config().sequence() + 1));
+      return new BlockRange(height(), number).equals(unavailable)
+          && (number == joinNumber
+              ? crypto.linkOf(block).equals(joinLink)
+              : !lacksConfigurationFor(block));
     }
 
     /** {@inheritDoc} The node must already have verified the block's signatures. */
@@ -220,6 +224,7 @@ public final class Committer implements ChannelLedger, AutoCloseable {
       BlockLink link = crypto.linkOf(block);
       Optional<String> problem = problemWith(number, block, link);
       if (problem.isPresent()) {
+        discarded = number;
         return new Discarded(
             "block %s: %s".formatted(Long.toUnsignedString(number), problem.get()));
       }
@@ -233,6 +238,9 @@ public final class Committer implements ChannelLedger, AutoCloseable {
         markStale();
       }
       Optional<ConfigDecision> decision = configurations.validate(number, block);
+      if (decision.isPresent() && decision.get().adopted().isEmpty()) {
+        requirePreviousConfiguration(number, block);
+      }
       Optional<ChannelConfig> config = decision.flatMap(found -> accepted(number, found));
       Runnable append = () -> commit(number, block, link, decision.isPresent(), config);
       return config.isEmpty()
@@ -242,7 +250,7 @@ public final class Committer implements ChannelLedger, AutoCloseable {
 
     private Optional<String> problemWith(long number, Bytes block, BlockLink link) {
       if (number != height()) {
-        return isStored() ? Optional.empty() : staleSignatures(number, block);
+        return number == joinNumber ? Optional.empty() : staleSignatures(number, block);
       }
       return link.follows(number, lastHash())
           ? staleSignatures(number, block)
@@ -344,6 +352,29 @@ public final class Committer implements ChannelLedger, AutoCloseable {
     return decision.adopted();
   }
 
+  /** Stops at an update that cannot be judged because the node has skipped the previous one. */
+  private void requirePreviousConfiguration(long number, Bytes block) {
+    if (!lacksConfigurationFor(block)) {
+      return;
+    }
+    if (number != height()) {
+      throw refusal(
+          number,
+          "the node has missed the previous configuration; use the channel's latest configuration"
+              + " block as the join block");
+    }
+    if (isNamedConfigMissing()) {
+      throw refusal(
+          number,
+          "the node has missed the configuration in block %1$s; download that block with 'peer channel fetch %1$s' and use it as the join block"
+              .formatted(Long.toUnsignedString(namedConfig)));
+    }
+  }
+
+  private boolean isNamedConfigMissing() {
+    return isBelow(higher(position.lastConfig(), configurations.activeNumber()), namedConfig);
+  }
+
   private RefusedBlockException refusal(long number, @Nullable String reason) {
     return new RefusedBlockException(
         "block %s of channel '%s' has a configuration that was rejected: %s"
@@ -355,10 +386,10 @@ public final class Committer implements ChannelLedger, AutoCloseable {
    * refers to the most recent configuration block.
    */
   private void warnOfMissingConfiguration(BlockSummary block) {
-    long expected = block.lastConfiguration();
-    if (isBelow(position.lastConfig(), expected) && expected != reportedMissing) {
-      reportedMissing = expected;
-      warnings.accept(new CommitWarning.MissingConfiguration(block.number(), expected));
+    namedConfig = block.lastConfiguration();
+    if (isNamedConfigMissing() && namedConfig != reportedMissing) {
+      reportedMissing = namedConfig;
+      warnings.accept(new CommitWarning.MissingConfiguration(block.number(), namedConfig));
     }
   }
 
@@ -453,10 +484,10 @@ public final class Committer implements ChannelLedger, AutoCloseable {
     ledger
         .read(ledger.height() - 1)
         .ifPresent(last -> {
-          long named = blocks.summary(last).lastConfiguration();
+          namedConfig = blocks.summary(last).lastConfiguration();
           long known = position.lastConfig();
-          boolean isStored = isBelow(known, named) && ledger.read(named).isPresent();
-          position = after(last, isStored ? named : known);
+          boolean isStored = isBelow(known, namedConfig) && ledger.read(namedConfig).isPresent();
+          position = after(last, isStored ? namedConfig : known);
         });
   }
 
@@ -537,8 +568,21 @@ public final class Committer implements ChannelLedger, AutoCloseable {
   }
 
   @Override
-  public void allowSkip() {
-    unavailable = height();
+  public boolean isNew() {
+    return isStored()
+        && height() == joinNumber + 1
+        && !isBelow(ledger.first(), lower(joinNumber, ledger.height()));
+  }
+
+  @Override
+  public boolean lacksConfigurationFor(Bytes block) {
+    return isBelow(position.lastConfig(), blocks.summary(block).lastConfiguration())
+        && !format.configSequence(block).equals(Optional.of(config().sequence() + 1));
+  }
+
+  @Override
+  public void allowSkipTo(long number) {
+    unavailable = new BlockRange(height(), number);
   }
 
   /** Returns the commit progress of the channel. */

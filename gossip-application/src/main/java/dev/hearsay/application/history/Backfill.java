@@ -43,7 +43,7 @@ public final class Backfill implements FetchTarget {
   private static final long MAX_PAUSE_MILLIS = 120_000;
   private static final Duration PAUSE_AFTER_DISK_FAILURE = Duration.ofSeconds(30);
 
-  /** How often to check whether the ledger has skipped to its join block. */
+  /** How often to check whether the ledger has skipped blocks. */
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
   /** The limits on the local work in one step, so that the loop's thread is released regularly. */
@@ -127,9 +127,10 @@ public final class Backfill implements FetchTarget {
   }
 
   private void wake() {
-    if (verified.first() != 0
-        || ledger.height() == 0
-        || !isBelow(state.joinNumber(), state.height())) {
+    // The height is read first, because a skip changes it last.
+    if (!isBelow(state.joinNumber() + 1, state.height())
+        || verified.first() != 0
+        || ledger.height() == 0) {
       ports.loop().after(CHECK_INTERVAL, this::wake);
     }
     if (fetcher != null) {

@@ -42,9 +42,10 @@ import org.slf4j.LoggerFactory;
  * so the node simply asks them for the next blocks, until one of those blocks admits it.
  *
  * <p><b>The ledger has stalled</b> although later blocks exist and no large block is arriving. The
- * node asks the sources that gossip is not asking. If that does not help, the channel waits. Only a
- * join block that is ahead of the ledger moves the ledger past the gap, because only an operator
- * can supply such a block, and only once every source has answered that it lacks the next block.
+ * node asks the sources that gossip is not asking. If that does not help, the channel waits. Once
+ * every source has answered that it lacks the next block, the ledger may skip to a join block that
+ * is ahead of it, because only an operator can supply such a block. A ledger that holds only its
+ * join block has nothing to abandon, so it may start with the blocks that its peers have.
  *
  * <p>Confined to the follower's loop, except where noted.
  */
@@ -58,8 +59,8 @@ public final class CatchUp implements FetchTarget {
 
   private static final Duration UNTIL_WARNING = Duration.ofSeconds(30);
 
-  /** How long to look for more sources before skipping to the join block. */
-  private static final Duration UNTIL_JOIN_BLOCK = Duration.ofSeconds(16);
+  /** How long to look for more sources before skipping. */
+  private static final Duration UNTIL_SKIP = Duration.ofSeconds(16);
 
   /** The blocks that arrive within this time share the cost of being made durable. */
   private static final Duration FORCE_DELAY = Duration.ofMillis(20);
@@ -85,10 +86,13 @@ public final class CatchUp implements FetchTarget {
   private long progressNanos;
 
   /**
-   * For each source of a block before the join block, whether it has answered that it lacks the
-   * next block. A source that disappears stays listed, because it may still have the block.
+   * For each source of a ledger that may skip, whether it has answered that it lacks the next
+   * block. A source that disappears stays listed, because it may still have the block.
    */
   private final Map<String, Boolean> denials = new TreeMap<>();
+
+  /** Whether the last check found a block at which a new ledger could start. */
+  private boolean hasLateStart;
 
   private boolean hasFetched;
   private boolean isForceDue;
@@ -131,6 +135,7 @@ public final class CatchUp implements FetchTarget {
       stalledNanos = now.elapsedNanos();
       progressNanos = now.elapsedNanos();
       denials.clear();
+      hasLateStart = false;
       problem = "";
     } else {
       checkStalled(now);
@@ -145,17 +150,20 @@ public final class CatchUp implements FetchTarget {
             ports.gossip().respondingPeers(now.since(stalledNanos)),
             this::responding,
             failure -> {});
-    if (isBeforeJoinBlock()) {
+    Optional<Item> lateStart = lateStart();
+    hasLateStart = lateStart.isPresent();
+    if (maySkip()) {
       sources
-          .names(peers(height), usesOrderers())
+          .names(isAdmitted() ? sources.peersAbove(height) : peers(height), usesOrderers())
           .forEach(name -> denials.putIfAbsent(name, false));
     }
     if (follower.pollArriving()) {
       progressNanos = now.elapsedNanos();
       problem = "";
     } else if (isBeforeJoinBlock() && isGapPermanent(now)) {
-      ledger.allowSkip();
-      ledger.joinBlock().ifPresent(block -> follower.skipTo(ledger.joinNumber(), block));
+      ledger.joinBlock().ifPresent(block -> skipTo(ledger.joinNumber(), block));
+    } else if (lateStart.isPresent() && isGapPermanent(now)) {
+      skipTo(lateStart.get().number(), lateStart.get().block());
     } else if (now.hasPassed(UNTIL_WARNING, progressNanos)) {
       boolean isNew = problem.isEmpty();
       problem =
@@ -167,10 +175,42 @@ public final class CatchUp implements FetchTarget {
     }
   }
 
+  private boolean maySkip() {
+    return isBeforeJoinBlock() || ledger.isNew();
+  }
+
+  private void skipTo(long number, Bytes block) {
+    ledger.allowSkipTo(number);
+    follower.skipTo(number, block);
+  }
+
+  /**
+   * Returns the lowest waiting block at which a new ledger could start. An orderer can sign a block
+   * with any number, so a peer must have committed the block, and another block must extend it.
+   */
+  private Optional<Item> lateStart() {
+    List<Item> waiting = ledger.isNew() ? follower.waitingBlocks() : List.of();
+    for (int i = 1; i < waiting.size(); i++) {
+      Item first = waiting.get(i - 1);
+      Item next = waiting.get(i);
+      if (next.number() == first.number() + 1
+          && ports
+              .crypto()
+              .linkOf(next.block())
+              .follows(next.number(), ports.crypto().linkOf(first.block()).hash())) {
+        boolean isCommitted = isBelow(first.number(), ports.gossip().advertisedHeight());
+        return Optional.of(first)
+            .filter(start -> isCommitted && !ledger.lacksConfigurationFor(start.block()));
+      }
+    }
+    return Optional.empty();
+  }
+
   private String advice() {
-    if (!isBeforeJoinBlock()) {
-      return "if no peer or orderer has it, run 'hearsay channel join' with a newer configuration"
-          + " block";
+    if (!isBeforeJoinBlock() && !hasLateStart) {
+      return "if no peer or orderer has it, or this node cannot verify it, pass a newer"
+          + " configuration block to 'hearsay channel join' or, in an application, to"
+          + " NodeBuilder.channel";
     }
     String awaited =
         denials.entrySet().stream()
@@ -180,7 +220,9 @@ public final class CatchUp implements FetchTarget {
             .orElse("a peer or orderer that is ahead");
     return "waiting for an answer from "
         + awaited
-        + "; to start at the join block instead, stop the node and move the block log aside";
+        + (hasLateStart
+            ? "; if that source is gone for good, restart the node"
+            : "; to start at the join block instead, stop the node and move the block log aside");
   }
 
   /** Gossip's own request for the next block may be what these peers are answering. */
@@ -221,6 +263,7 @@ public final class CatchUp implements FetchTarget {
     boolean mayBeArriving =
         follower.hasGap() && !ports.now().hasPassed(Progress.MAX_WAIT_FOR_PUSH, progressNanos);
     return isBeforeJoinBlock()
+        || hasLateStart
         || follower.isNextGivenUp()
         || (isProven() ? !mayBeArriving : follower.hasGap());
   }
@@ -232,7 +275,7 @@ public final class CatchUp implements FetchTarget {
   private boolean isGapPermanent(Now now) {
     return !denials.isEmpty()
         && !denials.containsValue(false)
-        && now.hasPassed(UNTIL_JOIN_BLOCK, progressNanos);
+        && now.hasPassed(UNTIL_SKIP, progressNanos);
   }
 
   /** Gossip normally asks the peers itself. Asking twice would double the load. */
@@ -319,7 +362,7 @@ public final class CatchUp implements FetchTarget {
 
   @Override
   public Duration finished(BatchResult result) {
-    if (isBeforeJoinBlock() && !result.source().isEmpty()) {
+    if (maySkip() && !result.source().isEmpty()) {
       denials.put(result.source(), result.outcome() == Outcome.LACKING);
     }
     return Duration.ZERO;

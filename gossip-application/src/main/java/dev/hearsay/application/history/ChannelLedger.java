@@ -28,6 +28,12 @@ public interface ChannelLedger {
   /** Returns the join block, or empty if it can no longer be read. */
   Optional<Bytes> joinBlock();
 
-  /** Lets the ledger skip from its current height, because every source lacks the next block. */
-  void allowSkip();
+  /** Returns whether blocks are stored, but none so far other than the join block. */
+  boolean isNew();
+
+  /** Returns whether a later block shows that a configuration lies between the ledger and it. */
+  boolean lacksConfigurationFor(Bytes block);
+
+  /** Lets the ledger skip to a block, because every source lacks the next block. */
+  void allowSkipTo(long number);
 }

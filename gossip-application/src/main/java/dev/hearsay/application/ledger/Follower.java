@@ -456,6 +456,11 @@ public final class Follower {
     return buffer.size() > 0;
   }
 
+  /** Returns the blocks that are waiting for the next block, in order. */
+  public List<Item> waitingBlocks() {
+    return buffer.waiting();
+  }
+
   /** Returns whether the node has stopped looking for the next block. */
   public boolean isNextGivenUp() {
     return buffer.isNextGivenUp();

@@ -7,6 +7,7 @@ import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -73,6 +74,11 @@ public final class ReorderBuffer {
   /** Returns the number of blocks that are waiting for an earlier block. */
   public int size() {
     return ahead.size();
+  }
+
+  /** Returns the blocks that are waiting for an earlier block, in order. */
+  List<Item> waiting() {
+    return List.copyOf(ahead.values());
   }
 
   /** Returns whether the next block in order has arrived. */

@@ -40,30 +40,72 @@ class CommitterTest extends ChannelFixture {
 
   /** Blocks 1 and 2 are missing, and block 3 arrives. */
   @ParameterizedTest
-  @CsvSource({"C..., 4, 0", "C..C, 4, 1", "C.C., 1, 0", "C.CC, 1, 0", "C.CU, 1, 0"})
-  void nodeWithoutALedgerSkipsAGapOnlyIfNoConfigurationIsInIt(
-      String kinds, long height, long sequence) {
-    store = LedgerStore.none();
-    ChannelLifecycle channel = join(Chain.of(kinds), 0);
-
-    gossip.follower().giveUp(1, 3);
-    deliver(Chain.of(kinds), 3);
+  @CsvSource({"C..., 0", "C..C, 1", "C.C., 0", "C.U., 0"})
+  void nodeWithoutALedgerSkipsAGapAndAdoptsOnlyWhatItCanProve(String kinds, long sequence) {
+    ChannelLifecycle channel = skipToBlock3(Chain.of(kinds));
     loop.advance(32);
 
-    assertThat(gossip.reportedHeight).isEqualTo(height);
+    assertThat(gossip.reportedHeight).isEqualTo(4);
     assertThat(channel.committer().config().sequence()).isEqualTo(sequence);
-    assertThat(channel.waiting().contains("'hearsay channel join'")).isEqualTo(height == 1);
+    assertThat(channel.waiting()).isEmpty();
     assertThat(channel.failure()).isEmpty();
+  }
+
+  private ChannelLifecycle skipToBlock3(Chain chain) {
+    store = LedgerStore.none();
+    ChannelLifecycle channel = join(chain, 0);
+    gossip.follower().giveUp(1, 3);
+    gossip.deliver(chain.signed(3, 0));
+    loop.advance(0);
+    return channel;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "C.CC., 1, latest configuration block",
+    "C.CU., 1, latest configuration block",
+    "C.C.C, 4, peer channel fetch 2"
+  })
+  void nodeWithoutALedgerStopsAtTheUpdateAfterASkippedOne(String kinds, long height, String fix) {
+    ChannelLifecycle channel = skipToBlock3(Chain.of(kinds));
+    deliver(Chain.of(kinds), 4);
+
+    assertThat(channel.failure().orElseThrow())
+        .isInstanceOf(RefusedBlockException.class)
+        .hasMessageContaining(fix);
+    assertThat(gossip.reportedHeight).isEqualTo(height);
+    assertThat(gossip.joins).containsExactly(0L);
+  }
+
+  @Test
+  void nodeWithoutALedgerSaysWhyItWaitsForBlocksThatItCannotVerify() {
+    Chain chain = Chain.of("C.C...");
+    ChannelLifecycle channel = skipToBlock3(chain);
+    gossip.peer("peer", 3, 6, chain::block);
+
+    loop.advance(32);
+
+    assertThat(channel.waiting()).contains("block 4 ", "cannot verify", "NodeBuilder.channel");
+  }
+
+  @Test
+  void nodeWithoutALedgerDoesNotSkipABlockThatItHasDiscarded() {
+    store = LedgerStore.none();
+    Chain chain = Chain.of("CC..");
+    join(chain, 0);
+
+    gossip.deliver(chain.signed(2, 0));
+    deliver(chain, 1, 3);
+    assertThat(gossip.reportedHeight).isEqualTo(2);
+
+    gossip.peer("peer", 0, 4, chain::block);
+    loop.advance(12);
+    assertThat(gossip.reportedHeight).isEqualTo(4);
   }
 
   @Test
   void unsignedConfigurationAfterAGapIsRefused() {
-    store = LedgerStore.none();
-    Chain chain = Chain.of("C..U");
-    ChannelLifecycle channel = join(chain, 0);
-
-    gossip.follower().giveUp(1, 3);
-    deliver(chain, 3);
+    ChannelLifecycle channel = skipToBlock3(Chain.of("C..U"));
 
     assertThat(channel.failure()).containsInstanceOf(RefusedBlockException.class);
     assertThat(gossip.joins).containsExactly(0L);
@@ -163,5 +205,22 @@ class CommitterTest extends ChannelFixture {
     assertThat(channel.failure().orElseThrow()).hasMessageContaining("block 4");
     assertThat(gossip.isInChannel()).isFalse();
     assertThatThrownBy(() -> join(chain, 0)).hasMessageContaining("by valid updates");
+  }
+
+  @Test
+  void updateAfterASkippedConfigurationNamesTheJoinBlockThatResumesTheChannel() {
+    Chain chain = Chain.of("C.C..C.");
+    ledger.store(chain, 0, 4);
+    ChannelLifecycle channel = join(chain, 0);
+
+    deliver(chain, 5);
+    assertThat(channel.failure().orElseThrow())
+        .hasMessageContainingAll("block 5 ", "configuration in block 2", "'peer channel fetch 2'");
+
+    gossip = newNode();
+    join(chain, 2);
+    deliver(chain, 5, 6);
+    assertThat(ledger.height()).isEqualTo(7);
+    assertThat(gossip.joins).containsExactly(1L, 2L);
   }
 }
