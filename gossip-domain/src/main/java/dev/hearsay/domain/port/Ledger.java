@@ -45,9 +45,10 @@ public interface Ledger extends BlockReader, AutoCloseable {
    * Appends a block <b>without making it durable</b>. Until {@link #force} returns, the block may
    * be lost in a crash.
    *
-   * @param number the block number, normally {@link #height()}. It may be higher if an operator has
-   *     joined with a later block and no peer has the blocks in between. In that case, the ledger
-   *     restarts at this block and keeps its {@link #configuration}
+   * @param number the block number, normally {@link #height()}. It may be higher if no source has
+   *     the blocks in between, and either the join block is ahead of the ledger or the ledger holds
+   *     no other block. In that case, the ledger restarts at this block and keeps its {@link
+   *     #configuration}
    * @param configures whether subsequent blocks are verified with the configuration in this block;
    *     has no effect on durability
    * @throws IllegalArgumentException if the number is below the height; nothing is appended
