@@ -8,6 +8,7 @@ import dev.hearsay.domain.connection.Peer.DialState;
 import dev.hearsay.domain.event.GossipEvent.DialFailed;
 import dev.hearsay.domain.event.GossipEvent.DialStarted;
 import dev.hearsay.domain.id.LinkId;
+import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
@@ -27,6 +28,11 @@ import java.util.Optional;
  * dialed.
  */
 final class Dialer {
+  /**
+   * How long a peer that has closed its last link is given before it is dialed. In this time, an
+   * exiting peer closes its port, and a peer that is renewing its certificates reopens its port.
+   */
+  private static final Duration EXIT_CHECK_DELAY = Duration.ofMillis(500);
 
   private final ConnectionContext context;
   private final PendingAcks acks;
@@ -52,6 +58,9 @@ final class Dialer {
    *     attempted
    */
   Optional<String> ensureDialed(Peer peer, Now now) {
+    if (peer.dialState() instanceof DialState.BackingOff waiting && waiting.isExitCheck()) {
+      peer.setDialState(new DialState.Idle());
+    }
     if (peer.isConnected() || !(peer.dialState() instanceof DialState.Idle)) {
       return Optional.empty();
     }
@@ -176,8 +185,7 @@ final class Dialer {
   }
 
   private void backOff(Peer peer, Duration delay) {
-    DialState.BackingOff state = peer.startBackOff();
-    context.schedule(delay, new RedialDue(peer.id(), state.number()));
+    context.schedule(delay, new RedialDue(peer.id(), peer.startBackOff(false).number()));
   }
 
   /** Redials a peer whose backoff has ended. */
@@ -185,7 +193,9 @@ final class Dialer {
     context
         .links()
         .findPeer(due.peer())
-        .filter(peer -> peer.dialState().equals(new DialState.BackingOff(due.backOff())))
+        .filter(peer ->
+            peer.dialState() instanceof DialState.BackingOff waiting
+                && waiting.number() == due.backOff())
         .ifPresent(peer -> {
           peer.setDialState(new DialState.Idle());
           ensureDialedOrClear(peer, now);
@@ -214,21 +224,27 @@ final class Dialer {
 
   /**
    * Handles the closing of the last open link to a peer. The peer is redialed if messages are
-   * queued for it or if the link was lost. However, if links to the peer are repeatedly lost soon
-   * after opening, the peer may be closing them on purpose. In that case, the peer is redialed only
-   * when there is a message to send.
+   * queued for it or if the link was lost. A peer that closed the link may have exited, so it is
+   * redialed too, but later. However, if links to the peer repeatedly end soon after opening, the
+   * peer may be closing them on purpose. In that case, the peer is redialed only when there is a
+   * message to send.
    *
-   * @param lost whether the link broke without either side closing it
    * @param age how long the link was open
    */
-  void onDisconnected(Peer peer, boolean lost, Duration age, Now now) {
+  void onDisconnected(Peer peer, LinkEnd end, Duration age, Now now) {
     boolean flapping = age.compareTo(context.settings().grace()) < 0;
     peer.setFlaps(flapping ? peer.flaps() + 1 : 0);
     Duration delay =
         peer.flaps() > 1 ? backOff.afterFailures(peer.flaps() - 1) : backOff.afterLoss();
     peer.setNotBefore(now.elapsedNanos() + delay.toNanos());
-    if (!peer.sendQueues().isEmpty() || (lost && peer.flaps() <= attemptsBeforeDead)) {
+    boolean mayRedial = peer.flaps() <= attemptsBeforeDead;
+    if (!peer.sendQueues().isEmpty() || (end == LinkEnd.FAILED && mayRedial)) {
       ensureDialedOrClear(peer, now);
+    } else if (end == LinkEnd.COMPLETED
+        && mayRedial
+        && peer.dialState() instanceof DialState.Idle) {
+      context.schedule(
+          EXIT_CHECK_DELAY, new RedialDue(peer.id(), peer.startBackOff(true).number()));
     }
     // A message that is still queued may be acknowledged on the next link.
     if (peer.sendQueues().isEmpty()) {

@@ -101,7 +101,7 @@ final class LinkCloser {
     if (link.state() instanceof Link.State.Open open) {
       context.countRejection(reason, open.peerId().toString(), detail);
       context.comm().abort(link.id(), reason.name());
-      closed(link, open.connection(), false, reason.name(), now);
+      closed(link, open.connection(), LinkEnd.CLOSED_HERE, reason.name(), now);
     }
   }
 
@@ -178,10 +178,10 @@ final class LinkCloser {
         rejectionOf(cause)
             .filter(reason -> !mayBeSeveralBlocks(cause, open.peerId()))
             .ifPresent(reason -> context.countRejection(reason, open.peerId().toString(), detail));
-        closed(link, open.connection(), cause == LinkEnd.FAILED, textOf(cause, detail), now);
+        closed(link, open.connection(), cause, textOf(cause, detail), now);
       }
       case Link.State.Closing(var connection, var ignored) ->
-          closed(link, connection, false, "closed by this node", now);
+          closed(link, connection, LinkEnd.CLOSED_HERE, "closed by this node", now);
       case Link.State.Discarded ignored -> context.links().remove(link);
       case Link.State.HandshakeDecided(var ignored, Rejected rejected) -> {
         link.down();
@@ -233,7 +233,7 @@ final class LinkCloser {
   }
 
   /** Removes a link that was open, and redials the peer if necessary. */
-  private void closed(Link link, ConnectionInfo connection, boolean lost, String cause, Now now) {
+  private void closed(Link link, ConnectionInfo connection, LinkEnd end, String cause, Now now) {
     PkiId id = connection.peer().pkiId();
     Peer peer = context.links().getOrCreatePeer(id, now);
     Link.State last = link.state();
@@ -243,7 +243,7 @@ final class LinkCloser {
     sender.flush(peer);
     if (last instanceof Link.State.Open open && !peer.isConnected()) {
       Duration age = now.since(open.sinceNanos());
-      dialer.onDisconnected(peer, lost, age, now);
+      dialer.onDisconnected(peer, end, age, now);
     } else {
       dialer.onOutboundLinkClosed(peer, now);
     }

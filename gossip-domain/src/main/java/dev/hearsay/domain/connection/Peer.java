@@ -31,8 +31,10 @@ final class Peer {
      *
      * @param number the sequence number of this backoff, used to recognize stale timers from the
      *     peer's earlier backoffs
+     * @param isExitCheck whether the dial only checks that the peer is still running. A message
+     *     does not wait for such a dial
      */
-    record BackingOff(long number) implements DialState {}
+    record BackingOff(long number, boolean isExitCheck) implements DialState {}
   }
 
   private final PkiId id;
@@ -173,8 +175,8 @@ final class Peer {
   }
 
   /** Starts a new backoff and returns the new dial state. */
-  DialState.BackingOff startBackOff() {
-    DialState.BackingOff next = new DialState.BackingOff(++backOffs);
+  DialState.BackingOff startBackOff(boolean isExitCheck) {
+    DialState.BackingOff next = new DialState.BackingOff(++backOffs, isExitCheck);
     dialState = next;
     return next;
   }

@@ -95,14 +95,56 @@ class LostLinksTest {
   }
 
   @Test
-  void linkThatThePeerClosedIsNotReplaced() {
-    LinkId link = node.openOutbound(ANN);
-
-    node.linkDown(link, LinkEnd.COMPLETED);
-    node.advance(Duration.ofMinutes(1));
-
+  void peerThatClosedItsLinkIsDialedAfterHalfASecondAndPresumedDeadIfItIsGone() {
+    node.linkDown(node.openOutbound(ANN), LinkEnd.COMPLETED);
+    node.advance(Duration.ofMillis(499));
     assertThat(node.comm.dials).hasSize(1);
     assertThat(node.connections.isConnected(ANN.pkiId())).isFalse();
+
+    node.advance(Duration.ofMillis(1));
+    node.failDial();
+    assertThat(node.listener.reports).doesNotContain("dead ann");
+    node.advance(ConnectionsFixture.MAX_FIRST_BACK_OFF);
+    node.failDial();
+
+    assertThat(node.listener.reports).contains("dead ann");
+  }
+
+  @Test
+  void messageDoesNotWaitForTheExitCheck() {
+    node.linkDown(node.openOutbound(ANN), LinkEnd.COMPLETED);
+
+    node.send(ANN, Lane.BLOCKS, "urgent");
+    node.advance(Duration.ofMillis(20));
+
+    assertThat(node.comm.dials).hasSize(2);
+  }
+
+  @Test
+  void peerThatReconnectsOrIsDisconnectedIsNotChecked() {
+    node.linkDown(node.openOutbound(ANN), LinkEnd.COMPLETED);
+    node.linkDown(node.openOutbound(ZOE), LinkEnd.COMPLETED);
+
+    node.openInbound(ANN);
+    node.connections.disconnect(ZOE.pkiId(), "revoked", node.now());
+    node.advance(Duration.ofMinutes(1));
+
+    assertThat(node.comm.dials).hasSize(2);
+  }
+
+  @Test
+  void peerThatClosesEveryLinkIsCheckedOnlyTwiceAndStaysAlive() {
+    node.linkDown(node.openOutbound(ANN), LinkEnd.COMPLETED);
+    for (int check = 0; check < 2; check++) {
+      node.advance(Duration.ofMillis(500));
+      node.establish(node.lastDial(), ANN);
+      node.receive(node.lastDial(), node.handshakeOf(ANN, false));
+      node.linkDown(node.lastDial(), LinkEnd.COMPLETED);
+    }
+    node.advance(Duration.ofMinutes(10));
+
+    assertThat(node.comm.dials).hasSize(3);
+    assertThat(node.listener.reports).doesNotContain("dead ann");
   }
 
   private void loseLinkEachTime(int times) {
