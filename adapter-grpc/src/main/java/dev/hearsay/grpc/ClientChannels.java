@@ -2,6 +2,7 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.wire.tls.DialOrder;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NegotiationType;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -37,8 +38,9 @@ record ClientChannels(
    *     if its proxy address is malformed
    */
   @SuppressWarnings("deprecation") // The replacement API sets a process-wide resolver.
-  ManagedChannel newChannel(Endpoint endpoint, @Nullable SslContext tls) {
-    EndpointResolver resolver = new EndpointResolver(endpoint, proxy, transports, connectTimeout);
+  ManagedChannel newChannel(Endpoint endpoint, @Nullable SslContext tls, DialOrder order) {
+    EndpointResolver resolver =
+        new EndpointResolver(endpoint, proxy, transports, connectTimeout, order);
     NettyChannelBuilder builder =
         NettyChannelBuilder.forTarget(endpoint.text()).nameResolverFactory(resolver.factory());
     if (tls == null) {

@@ -9,6 +9,7 @@ import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.wire.DeliverCodec;
 import dev.hearsay.wire.DeliverCodec.Response;
+import dev.hearsay.wire.tls.DialOrder;
 import dev.hearsay.wire.tls.FailureText;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -114,7 +115,10 @@ final class DeliverCall {
     try {
       Bytes signed = envelope.get();
       ManagedChannel channel =
-          channels.newChannel(orderer.endpoint(), tls == null ? null : tls.contextFor(orderer));
+          channels.newChannel(
+              orderer.endpoint(),
+              tls == null ? null : tls.contextFor(orderer),
+              DialOrder.AS_RESOLVED);
       context.execute(() -> call(channel, signed));
     } catch (RuntimeException e) {
       String reason = Objects.requireNonNullElse(e.getMessage(), e.toString());

@@ -2,6 +2,7 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.wire.tls.DialOrder;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.Status;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A name resolver for one endpoint and one gRPC channel. gRPC tries the resolved addresses in turn.
@@ -36,6 +36,7 @@ final class EndpointResolver extends NameResolver {
 
   private final GrpcTransports transports;
   private final Duration timeout;
+  private final DialOrder order;
   private final String authority;
   private volatile int addresses = 1;
 
@@ -48,7 +49,11 @@ final class EndpointResolver extends NameResolver {
    *     if its proxy address is malformed
    */
   EndpointResolver(
-      Endpoint endpoint, HttpsProxy proxy, GrpcTransports transports, Duration timeout) {
+      Endpoint endpoint,
+      HttpsProxy proxy,
+      GrpcTransports transports,
+      Duration timeout,
+      DialOrder order) {
     if (!endpoint.isDialable()) {
       throw new IllegalArgumentException(
           "endpoint '" + endpoint + "' is not host:port with a port from 1 to 65535");
@@ -62,6 +67,7 @@ final class EndpointResolver extends NameResolver {
     this.next = proxy.isFor(endpoint) ? proxy.endpoint() : endpoint;
     this.transports = transports;
     this.timeout = timeout;
+    this.order = next.equals(endpoint) ? order : DialOrder.AS_RESOLVED;
     this.authority = authorityOf(endpoint);
   }
 
@@ -105,7 +111,8 @@ final class EndpointResolver extends NameResolver {
     try {
       InetAddress[] found = transports.hosts().lookUp(next.host());
       addresses = found.length;
-      result = StatusOr.fromValue(Stream.of(found).map(this::reachedAt).toList());
+      result =
+          StatusOr.fromValue(order.of(found, next.port()).stream().map(this::reachedAt).toList());
     } catch (UnknownHostException e) {
       result =
           StatusOr.fromStatus(

@@ -11,12 +11,14 @@ import dev.hearsay.domain.port.CommException;
 import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.TlsTrust;
+import dev.hearsay.wire.tls.DialOrder;
 import dev.hearsay.wire.tls.TlsFileReader;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.ServerCall;
 import io.grpc.Status;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -61,6 +63,9 @@ public final class GrpcComm implements Comm, TlsTrust {
   private final Lock binding = new ReentrantLock();
 
   private volatile @Nullable GrpcServer server;
+
+  /** The application's server may have any local address. {@link #bind} sets the exact address. */
+  private volatile DialOrder dialOrder = new DialOrder(new InetSocketAddress(0));
 
   /**
    * Creates a transport without starting it.
@@ -154,6 +159,7 @@ public final class GrpcComm implements Comm, TlsTrust {
         bound =
             GrpcServer.start(own, settings, tls, transports, service, clients, this::onRejected);
         server = bound;
+        dialOrder = new DialOrder(new InetSocketAddress(own.host(), bound.port()));
       }
       return bound.port();
     } finally {
@@ -189,7 +195,7 @@ public final class GrpcComm implements Comm, TlsTrust {
       try {
         OutboundLink outbound =
             new OutboundLink(
-                connector.newChannel(endpoint),
+                connector.newChannel(endpoint, dialOrder),
                 connector,
                 attributes -> {
                   requireTrustInServer(link, attributes);
@@ -298,7 +304,7 @@ public final class GrpcComm implements Comm, TlsTrust {
     if (listener.isOpen()) {
       long number = lastNumber.incrementAndGet();
       try {
-        ManagedChannel channel = connector.newChannel(endpoint);
+        ManagedChannel channel = connector.newChannel(endpoint, dialOrder);
         pings.put(number, channel);
         connector.connect(channel, status -> onPingEnd(token, number, status));
       } catch (RuntimeException e) {

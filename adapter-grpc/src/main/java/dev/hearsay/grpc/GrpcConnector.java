@@ -3,6 +3,7 @@ package dev.hearsay.grpc;
 
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.wire.gossip.Empty;
+import dev.hearsay.wire.tls.DialOrder;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ConnectivityState;
@@ -51,8 +52,8 @@ final class GrpcConnector {
    *
    * @throws IllegalArgumentException if the endpoint is not dialable or not a valid host name
    */
-  ManagedChannel newChannel(Endpoint endpoint) {
-    return channels.newChannel(endpoint, tls == null ? null : tls.client());
+  ManagedChannel newChannel(Endpoint endpoint, DialOrder order) {
+    return channels.newChannel(endpoint, tls == null ? null : tls.client(), order);
   }
 
   /**

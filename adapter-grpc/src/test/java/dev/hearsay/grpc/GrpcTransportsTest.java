@@ -5,6 +5,7 @@ package dev.hearsay.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.wire.tls.DialOrder;
 import io.grpc.NameResolver;
 import io.grpc.Status;
 import java.time.Duration;
@@ -22,7 +23,12 @@ class GrpcTransportsTest {
     CompletableFuture<Status> result = new CompletableFuture<>();
     transports.close();
 
-    new EndpointResolver(Endpoint.of("localhost", 1), HttpsProxy.at(""), transports, Duration.ZERO)
+    new EndpointResolver(
+            Endpoint.of("localhost", 1),
+            HttpsProxy.at(""),
+            transports,
+            Duration.ZERO,
+            DialOrder.AS_RESOLVED)
         .start(
             new NameResolver.Listener2() {
               @Override

@@ -17,6 +17,7 @@ import dev.hearsay.socket.StreamTransport.Connection;
 import dev.hearsay.wire.tls.HealthChecks;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
 import java.util.Map;
@@ -179,6 +180,9 @@ public final class StreamComm implements Comm, TlsTrust {
   private Established connect(Session session, Endpoint endpoint, Signal purpose)
       throws IOException {
     session.beginDial();
+    // The value ends with this thread, which serves only one connection.
+    TcpTransport.CALLER.set(
+        InetSocketAddress.createUnresolved(host, acceptor == null ? port : port()));
     Connection connection = transport.dial(Endpoint.parse(endpoint.text()));
     Socket socket = session.attach(connection);
     Established established =

@@ -317,12 +317,13 @@ final class SeedConnector {
 
   /**
    * Reconnects to seeds that are no longer in the membership table. A dead seed expires from the
-   * table if the endpoints that it advertises differ from its configured endpoint.
+   * table if the endpoints that it advertises differ from its configured endpoint. While this node
+   * is alone, it also retries a seed at which it found itself, because the name may gain addresses.
    */
   void reconnectForgotten(Now now) {
     for (State state : List.copyOf(states.values())) {
       if (state instanceof State.Done done
-          && !node.isSelf(done.peer())
+          && (!node.isSelf(done.peer()) || table.isAlone())
           && table.find(done.peer()).isEmpty()) {
         connect(done.seed(), now);
       }

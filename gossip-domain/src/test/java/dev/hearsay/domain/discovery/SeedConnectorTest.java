@@ -251,19 +251,26 @@ class SeedConnectorTest {
   }
 
   @Test
-  void seedThatIsThisNodeIsNotContactedAgain() {
+  void seedThatIsThisNodeIsSilentlyRetriedWhileTheNodeIsAlone() {
     connect(new Seed.Bootstrap(SEED));
     identified(node.self);
-    assertThat(node.identificationsAfter(60)).isEqualTo(1);
+
+    assertThat(node.identificationsAfter(6)).isEqualTo(2);
     assertThat(node.sent).isEmpty();
     assertThat(node.events(SeedUnavailable.class)).isEmpty();
+
+    identified(seed);
+    assertThat(node.requestsTo(seed)).hasSize(1);
   }
 
   @Test
-  void seedThatRejectsASelfConnectionIsNotContactedAgain() {
-    connect(new Seed.Bootstrap(SEED));
+  void seedThatRejectsASelfConnectionIsNotRetriedUntilTheLastMemberIsDead() {
+    connect(new Seed.Anchor(SEED, ORG1));
     identifyFailed(Rejection.SELF_CONNECTION, "");
-    assertThat(node.identificationsAfter(60)).isEqualTo(1);
+    node.push(node.alive(SimplePeer.in(ORG1, "member"), 1, 1));
+
+    assertThat(node.identificationsAfter(20)).isEqualTo(1);
+    assertThat(node.identificationsAfter(20)).isEqualTo(2);
     assertThat(node.events(SeedUnavailable.class)).isEmpty();
   }
 
