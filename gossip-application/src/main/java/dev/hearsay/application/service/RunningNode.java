@@ -194,14 +194,19 @@ public final class RunningNode extends NodeApi implements GossipService {
     node.start(clock.get());
     while (!node.view().stopped()) {
       batch.complete(null);
-      Input next = externalFailure == null ? queue.take() : STOP;
-      batch = new CompletableFuture<>();
-      for (int steps = 1; next != null; steps++) {
-        node.step(externalFailure == null ? next : STOP, clock.get());
-        next = steps < MAX_STEPS_PER_VIEW_UPDATE && !node.view().stopped() ? queue.poll() : null;
-      }
-      node.show();
+      runBatch(externalFailure == null ? queue.take() : STOP);
     }
+  }
+
+  /** Handles an input and the ones that are queued behind it, and then updates the view. */
+  private void runBatch(Input first) {
+    batch = new CompletableFuture<>();
+    Input next = first;
+    for (int steps = 1; next != null && !node.view().stopped(); steps++) {
+      node.step(externalFailure == null ? next : STOP, clock.get());
+      next = steps < MAX_STEPS_PER_VIEW_UPDATE ? queue.poll() : null;
+    }
+    node.show();
   }
 
   /** Waits until the view reflects every event that has been reported so far. */
