@@ -141,6 +141,9 @@ public final class DeliveryTracker {
         if (delivered.route() == BlockRoute.PULLED) {
           receiver.pulled.add(delivered.number());
         }
+      } else if (event instanceof GossipEvent.ChannelConfigured) {
+        // A restarted node must receive the blocks again that it was killed before storing.
+        receiver.deliveries.keySet().retainAll(receiver.received.keySet());
       }
     };
   }

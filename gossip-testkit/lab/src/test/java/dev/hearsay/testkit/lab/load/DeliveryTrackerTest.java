@@ -180,4 +180,16 @@ class DeliveryTrackerTest {
             "latencyMillis",
             value -> assertThat(value).hasToString("{p50=5.0, p90=5.0, p99=5.0, max=5.0}"));
   }
+
+  @Test
+  void blockThatAKilledNodeHadNotStoredIsNoDuplicateAfterItsRestart() {
+    publish(1, 0);
+    deliver("a1", 1, BlockRoute.PUSHED, 5);
+    delivered("a2", 1, BlockRoute.PUSHED);
+
+    tracker.listenerOf("a2").on(new GossipEvent.ChannelConfigured(ChannelId.of("c"), 0));
+    deliver("a2", 1, BlockRoute.PULLED, 9);
+
+    assertThat(tracker.report(0).isExact()).isTrue();
+  }
 }

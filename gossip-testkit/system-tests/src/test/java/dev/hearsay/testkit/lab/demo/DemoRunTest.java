@@ -178,7 +178,7 @@ class DemoRunTest {
     DemoResult result = run();
 
     assertThat(display.isDone()).isTrue();
-    assertThat(result.goalMet()).isTrue();
+    assertThat(result.goalMet()).as("%s", result.toJson()).isTrue();
   }
 
   @Test
