@@ -35,6 +35,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,13 +49,18 @@ class CallbacksTest {
 
   @TempDir private Path folder;
 
-  private final BlockMaker orderer = network.orderer();
+  private BlockMaker orderer;
   private final CompletableFuture<EmbeddedNode> self = new CompletableFuture<>();
   private final BlockingQueue<Long> consumed = new LinkedBlockingQueue<>();
 
   @BeforeAll
   static void generateKeys(@TempDir Path keys) {
     network = SampleChannel.create(keys);
+  }
+
+  @BeforeEach
+  void openOrderer() {
+    orderer = network.orderer();
   }
 
   private Bytes block() {
@@ -238,7 +244,7 @@ class CallbacksTest {
   void lossOfMembershipEventsIsReported() {
     CompletableFuture<Void> gate = new CompletableFuture<>();
     try (EmbeddedNode node = network.first().metrics(event -> gate.join()).start()) {
-node.service().metrics().on(new GossipEvent.BlocksWaiting(CHANNEL, 0));
+      node.service().metrics().on(new GossipEvent.BlocksWaiting(CHANNEL, 0));
       for (int i = 0; i < 3 * ListenerQueue.MAX_BACKLOG; i++) {
         node.service()
             .metrics()
