@@ -12,6 +12,7 @@ import dev.hearsay.domain.msgstore.FairShares;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.time.RateLimiter;
+import dev.hearsay.domain.time.SlowLink;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -44,7 +45,7 @@ public abstract class VerificationQueue<C extends Check, V> {
   private final String content;
   private final int maxChecks;
   private final long maxBytes;
-  private final FairShares<PkiId> shares;
+  private final FairShares<Owner> shares;
   private final FairShares<PkiId> copies;
   private final RateLimiter<PkiId> rateLimiter;
   private final GossipMetrics metrics;
@@ -72,12 +73,19 @@ public abstract class VerificationQueue<C extends Check, V> {
    */
   public record Completed<V>(Key key, VerificationResult<V> result, int signatures) {}
 
+  /** A peer has two shares, so that its large block does not shut out its small ones. */
+  record Owner(PkiId peer, boolean isLargeBlock) {}
+
   /** A request that is waiting for the result of a check. */
   record Waiter<C extends Check, V>(
       C check, PkiId from, Now asked, BiConsumer<VerificationResult<V>, Now> callback) {
 
     int weight() {
       return check.message().weight();
+    }
+
+    Owner owner() {
+      return new Owner(from, check instanceof BlockCheck && weight() >= SlowLink.LARGE_BYTES);
     }
   }
 
@@ -98,7 +106,7 @@ public abstract class VerificationQueue<C extends Check, V> {
       String content,
       int maxChecks,
       long maxBytes,
-      FairShares<PkiId> shares,
+      FairShares<Owner> shares,
       RateLimiter<PkiId> rateLimiter,
       GossipMetrics metrics) {
     this.content = content;
@@ -164,7 +172,7 @@ public abstract class VerificationQueue<C extends Check, V> {
   private boolean mayStart(Waiter<C, V> waiter, Now now) {
     return running.size() < maxChecks
         && shares.bytes() < maxBytes
-        && shares.permits(waiter.from(), 1, waiter.weight())
+        && shares.permits(waiter.owner(), 1, waiter.weight())
         && (!waiter.check().isRateLimited() || rateLimiter.permits(waiter.from(), now));
   }
 
@@ -172,7 +180,7 @@ public abstract class VerificationQueue<C extends Check, V> {
     List<Waiter<C, V>> waiters = new ArrayList<>(1);
     waiters.add(first);
     running.put(key, waiters);
-    shares.add(first.from(), first.weight());
+    shares.add(first.owner(), first.weight());
     int signatures = submit(key, first.check(), first.from(), now);
     if (first.check().isRateLimited()) {
       rateLimiter.take(first.from(), signatures, now);
@@ -196,7 +204,7 @@ public abstract class VerificationQueue<C extends Check, V> {
       return;
     }
     Waiter<C, V> first = waiters.getFirst();
-    shares.remove(first.from(), first.weight());
+    shares.remove(first.owner(), first.weight());
     waiters.subList(1, waiters.size()).forEach(copy -> copies.remove(copy.from(), copy.weight()));
     metrics.on(new GossipEvent.SignaturesChecked(completed.signatures()));
     if (outdated.remove(completed.key()) && !isValidAfterTrustChange(completed.result())) {

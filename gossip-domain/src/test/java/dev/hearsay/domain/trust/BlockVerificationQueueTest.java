@@ -134,6 +134,16 @@ class BlockVerificationQueueTest {
   }
 
   @Test
+  void largeBlockDoesNotShutOutTheSmallBlocksOfTheSamePeer() {
+    ask(Bytes.wrap(new byte[(int) MAX_SHARED_BYTES / 2]), 1);
+
+    ask(FORGED, 1);
+    ask(CountingCrypto.GOOD, 1);
+
+    assertThat(offload.waiting()).isEqualTo(3);
+  }
+
+  @Test
   void onePeerGetsAtMostHalfOfTheSharedChecks() {
     for (int i = 0; i < MOST_FOR_ONE; i++) {
       ask(Bytes.utf8("block " + i), 1);
