@@ -9,6 +9,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -28,6 +30,17 @@ public final class OffloadPool implements AutoCloseable {
 
   private final ExecutorService threads;
   private final List<Strand> strands;
+
+  /** Runs the jobs that may block, which would otherwise hold up the verification of heartbeats. */
+  private final ExecutorService blocking =
+      new ThreadPoolExecutor(
+          0,
+          Integer.MAX_VALUE,
+          10,
+          TimeUnit.SECONDS,
+          new SynchronousQueue<>(),
+          Thread.ofPlatform().daemon().name("hearsay-read-", 0).factory(),
+          new ThreadPoolExecutor.DiscardPolicy());
 
   /** Starts {@code threadCount} threads. */
   public OffloadPool(int threadCount) {
@@ -58,7 +71,11 @@ public final class OffloadPool implements AutoCloseable {
     return new Offload<>() {
       @Override
       public void submit(Object lane, Supplier<? extends A> job) {
-        strandOf(node, lane).run(() -> answer(job));
+        if (lane instanceof BlockingLane) {
+          blocking.execute(() -> answer(job));
+        } else {
+          strandOf(node, lane).run(() -> answer(job));
+        }
       }
 
       @Override
@@ -85,11 +102,13 @@ public final class OffloadPool implements AutoCloseable {
     return strands.get(Math.floorMod(mixed >>> 8, strands.size()));
   }
 
-  /** Drops queued jobs, and waits up to a second for the running ones. */
+  /** Drops queued jobs, and waits briefly for the running ones. */
   @Override
   public void close() {
+    blocking.shutdownNow();
     threads.shutdownNow();
     try {
+      blocking.awaitTermination(1, TimeUnit.SECONDS);
       threads.awaitTermination(1, TimeUnit.SECONDS);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

@@ -125,4 +125,23 @@ class OffloadPoolTest {
       Thread.currentThread().interrupt();
     }
   }
+
+  @Test
+  void blockedReadsOccupyNoThreadOfThePool() throws InterruptedException {
+    CountDownLatch release = new CountDownLatch(1);
+    for (int i = 0; i < 2; i++) {
+      offload.submit(
+          new Offload.BlockingLane() {},
+          () -> {
+            awaitQuietly(release);
+            return "read";
+          });
+    }
+
+    offload.submit("peer", () -> "heartbeat");
+
+    assertThat(take(1)).containsExactly("heartbeat");
+    release.countDown();
+    assertThat(take(2)).containsExactly("read", "read");
+  }
 }

@@ -99,7 +99,7 @@ public final class StateTransferResponder {
    * The offload lane for a peer's range requests. Using a separate lane keeps these requests from
    * delaying the peer's heartbeats.
    */
-  private record RangeFor(PkiId peer) {}
+  private record RangeFor(PkiId peer) implements Offload.BlockingLane {}
 
   /**
    * Creates a responder with no pending requests.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.port;
 
+import dev.hearsay.domain.InternalApi;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -17,6 +18,9 @@ import java.util.function.Supplier;
  * @param <A> the type of the results, which are delivered as inputs
  */
 public interface Offload<A> {
+  /** A lane that has one job at a time, which may block indefinitely, for example on a disk. */
+  @InternalApi
+  interface BlockingLane {}
 
   /**
    * Submits a job.
