@@ -206,7 +206,7 @@ final class SubscriptionQueue<T> implements Subscription<T> {
       } catch (SubscriptionCutOffException cutOff) {
         listener.failed(cutOff);
         return;
-      } catch (RuntimeException | Error thrown) {
+      } catch (Throwable thrown) {
         listener.failed(thrown);
       }
     }
