@@ -233,6 +233,7 @@ class LauncherTest {
     "JAVA_TOOL_OPTIONS, -XX:MaxRAM=1g -XX:InitialRAMPercentage=25, InitialHeapSize, 256",
     "HEARSAY_OPTS, -XX:MinHeapSize=64m, MinHeapSize, 64",
     "HEARSAY_OPTS, -XX:MaxNewSize=4m, MaxNewSize, 4",
+    "HEARSAY_OPTS, -Da=it's -XX:+UseG1GC -Db=it's -Xmx64m, MaxHeapSize, 64",
     "HEARSAY_OPTS, -Xmn100m -Xmx256m, MaxNewSize, 100",
     "HEARSAY_OPTS, -XX:MaxHeapSize=16384k, MaxHeapSize, 16"
   })
@@ -457,5 +458,11 @@ class LauncherTest {
         .text()
         .lines()
         .toList();
+  }
+
+  @Test
+  void limitOnTheYoungGenerationKeepsTheSmallInitialHeap() throws IOException {
+    assertThat(launch("21", Map.of("HEARSAY_OPTS", "-XX:MaxNewSize=16m"), "node"))
+        .contains("-Xms24m");
   }
 }
