@@ -14,7 +14,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -27,7 +29,10 @@ import org.slf4j.LoggerFactory;
  * Runs the application's block consumers and listeners on threads that do nothing else, so that
  * blocking or interrupting those threads cannot affect the node. They are platform threads, because
  * a callback that computes or holds a monitor would occupy a carrier that the node's virtual
- * threads need. Thread-safe.
+ * threads need.
+ *
+ * <p>If the application also supplies a channel's ledger, the consumer runs on the ledger's thread,
+ * because the two may share a transaction. Thread-safe.
  */
 final class Callbacks implements CommitListener, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
@@ -36,6 +41,7 @@ final class Callbacks implements CommitListener, AutoCloseable {
   static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
 
   private final Map<ChannelId, Consumer<LedgerBlock>> consumers;
+  private final Set<ChannelId> withOwnLedger;
   private final List<ListenerQueue> listeners;
   private final Duration closeTimeout;
   private final ExecutorService threads =
@@ -52,10 +58,12 @@ final class Callbacks implements CommitListener, AutoCloseable {
 
   Callbacks(
       Map<ChannelId, Consumer<LedgerBlock>> consumers,
+      Set<ChannelId> withOwnLedger,
       List<GossipMetrics> listeners,
       Duration closeTimeout) {
     this.consumers = Map.copyOf(consumers);
     this.listeners = listeners.stream().map(ListenerQueue::new).toList();
+    this.withOwnLedger = Set.copyOf(withOwnLedger);
     this.closeTimeout = closeTimeout;
   }
 
@@ -85,8 +93,9 @@ final class Callbacks implements CommitListener, AutoCloseable {
   @Override
   public void committing(ChannelId channel, long number, Bytes block) {
     CompletableFuture<Void> result = new CompletableFuture<>();
+    Executor executor = withOwnLedger.contains(channel) ? Runnable::run : threads;
     try {
-      threads.execute(() -> consume(new LedgerBlock(channel, number, block), result));
+      executor.execute(() -> consume(new LedgerBlock(channel, number, block), result));
     } catch (RejectedExecutionException closed) {
       result.completeExceptionally(new ClosingException());
     }
@@ -102,9 +111,10 @@ final class Callbacks implements CommitListener, AutoCloseable {
       Objects.requireNonNull(consumers.get(block.channel())).accept(block);
       result.complete(null);
     } catch (Throwable thrown) {
-      result.completeExceptionally(thrown);
+      result.completeExceptionally(new CompletionException(thrown));
     } finally {
       consuming.remove(Thread.currentThread());
+      Thread.interrupted();
     }
   }
 
@@ -129,6 +139,10 @@ final class Callbacks implements CommitListener, AutoCloseable {
     stopConsuming();
     flush();
     listeners.forEach(ListenerQueue::close);
+    // Consumers on other threads keep the pool from terminating too.
+    consuming
+        .values()
+        .forEach(result -> threads.execute(() -> result.exceptionally(failed -> null).join()));
     threads.shutdown();
     try {
       if (!threads.awaitTermination(closeTimeout.toNanos(), TimeUnit.NANOSECONDS)) {
@@ -141,6 +155,7 @@ final class Callbacks implements CommitListener, AutoCloseable {
     }
     // An interrupted consumer may return normally, but its block must not count as consumed.
     consuming.values().forEach(result -> result.completeExceptionally(new ClosingException()));
+    consuming.keySet().forEach(Thread::interrupt);
     threads.shutdownNow();
   }
 }

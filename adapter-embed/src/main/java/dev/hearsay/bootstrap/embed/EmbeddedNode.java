@@ -6,7 +6,6 @@ import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.LedgerPublisher;
-import dev.hearsay.application.loop.ThreadLoop;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.UnknownChannelException;
@@ -31,6 +30,8 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -56,11 +57,13 @@ public final class EmbeddedNode implements AutoCloseable {
   private final ChannelManager channels;
   private final Callbacks callbacks;
 
-  /** Releases the resources on a thread of its own, which the application cannot interrupt. */
-  private final Thread closer;
+  private final Closer resources;
+
+  /** The thread that is releasing the resources, which may call the application. */
+  private volatile @Nullable Thread closer;
 
   private final AtomicBoolean isClosing = new AtomicBoolean();
-  private final CompletableFuture<Void> released = new CompletableFuture<>();
+  private final CountDownLatch released = new CountDownLatch(1);
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
   /**
@@ -77,8 +80,7 @@ public final class EmbeddedNode implements AutoCloseable {
     this.publisher = node.publisher();
     this.channels = channels;
     this.callbacks = callbacks;
-    this.closer =
-        Thread.ofPlatform().daemon().name("hearsay-close").unstarted(() -> release(resources));
+    this.resources = resources;
     channels.all().forEach(channel -> failWith(channel.refusal()));
     callbacks.listeners().forEach(listener -> failWith(listener.failure()));
     var ignored =
@@ -179,8 +181,9 @@ public final class EmbeddedNode implements AutoCloseable {
    *     from a block consumer
    */
   public void publish(Bytes block) {
-    if (callbacks.isConsuming()) {
-      throw new IllegalStateException("a block consumer cannot publish: do it on another thread");
+    if (callbacks.isConsuming() || isLedgerThread()) {
+      throw new IllegalStateException(
+          "a block consumer or ledger cannot publish: do it on another thread");
     }
     if (isClosing.get()) {
       throw new IllegalStateException("the node has stopped");
@@ -238,44 +241,45 @@ public final class EmbeddedNode implements AutoCloseable {
    */
   @Override
   public void close() {
-    if (callbacks.isCurrentThread() || Thread.currentThread().equals(closer)) {
+    if (callbacks.isCurrentThread() || isLedgerThread()) {
       callbacks.listeners().forEach(ListenerQueue::close);
       closeInBackground();
-      return;
+    } else if (beginClosing()) {
+      release();
+    } else if (!Thread.currentThread().equals(closer)) {
+      // The wait is limited, because the caller may hold a lock that the closing thread needs.
+      try (Closer uninterrupted = new Closer()) {
+        uninterrupted.register(() -> released.await(1, TimeUnit.MINUTES));
+      }
     }
-    try {
-      ThreadLoop.join(beginClosing() ? released : released.exceptionally(reported -> null));
-    } finally {
-      ended.complete(null);
-    }
+  }
+
+  private boolean isLedgerThread() {
+    return channels.all().stream().anyMatch(ChannelLifecycle::isCurrentThread);
   }
 
   private void closeInBackground() {
     if (beginClosing()) {
-      var ignored =
-          released.handleAsync(
-              (done, failure) ->
-                  failure == null ? ended.complete(null) : ended.completeExceptionally(failure),
-              Thread::startVirtualThread);
+      var ignored = CompletableFuture.runAsync(this::release, Thread::startVirtualThread);
     }
   }
 
-  /** Starts closing the node, and returns false if an earlier call has done so. */
+  /** Returns false if an earlier call has begun to close the node. */
   private boolean beginClosing() {
     callbacks.stopConsuming();
-    boolean isFirst = !isClosing.getAndSet(true);
-    if (isFirst) {
-      closer.start();
-    }
-    return isFirst;
+    return !isClosing.getAndSet(true);
   }
 
-  private void release(Closer resources) {
+  private void release() {
+    closer = Thread.currentThread();
     try {
       resources.close();
-      released.complete(null);
     } catch (RuntimeException | Error failure) {
-      released.completeExceptionally(failure);
+      ended.completeExceptionally(failure);
+      throw failure;
+    } finally {
+      released.countDown();
+      ended.complete(null);
     }
   }
 }

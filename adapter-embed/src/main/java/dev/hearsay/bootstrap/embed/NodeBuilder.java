@@ -57,10 +57,12 @@ import java.security.PrivateKey;
 import java.security.Provider;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -103,9 +105,13 @@ public final class NodeBuilder {
    *
    * @param ledger the factory for the store that holds the channel's blocks
    * @param blocks the consumer of the channel's blocks
+   * @param hasOwnLedger whether the application supplied the ledger
    */
   private record Channel(
-      Path file, Function<CryptoAdapter, LedgerStore> ledger, Consumer<LedgerBlock> blocks) {}
+      Path file,
+      Function<CryptoAdapter, LedgerStore> ledger,
+      Consumer<LedgerBlock> blocks,
+      boolean hasOwnLedger) {}
 
   /** Loads a node's identity when the node starts. */
   @FunctionalInterface
@@ -213,7 +219,7 @@ public final class NodeBuilder {
    * @param file the file that contains the join block
    */
   public NodeBuilder channel(Path file, Consumer<LedgerBlock> blocks) {
-    channels.add(new Channel(file, crypto -> LedgerStore.none(), blocks));
+    channels.add(new Channel(file, crypto -> LedgerStore.none(), blocks, false));
     return this;
   }
 
@@ -237,19 +243,20 @@ public final class NodeBuilder {
   public NodeBuilder channel(Path file, Path blockLog, Consumer<LedgerBlock> blocks) {
     channels.add(
         new Channel(
-            file, crypto -> new BlockLogFile(blockLog, "blockLog", crypto, FORMAT), blocks));
+            file, crypto -> new BlockLogFile(blockLog, "blockLog", crypto, FORMAT), blocks, false));
     return this;
   }
 
   /**
    * Joins a channel like {@link #channel(Path, Path, Consumer)}, but stores the blocks in an
-   * application-provided ledger instead of in a file.
+   * application-provided ledger instead of in a file. A block is consumed and appended on the same
+   * thread.
    *
    * @param ledger a ledger that is empty or contains this channel's earlier blocks; the node closes
-   *     it
+   *     it, unless {@link #start} fails before using it
    */
   public NodeBuilder channel(Path file, Ledger ledger, Consumer<LedgerBlock> blocks) {
-    channels.add(new Channel(file, crypto -> channel -> ledger, blocks));
+    channels.add(new Channel(file, crypto -> channel -> ledger, blocks, true));
     return this;
   }
 
@@ -464,6 +471,7 @@ public final class NodeBuilder {
     Map<ChannelId, Consumer<LedgerBlock>> consumers = new LinkedHashMap<>();
     Map<ChannelId, LedgerStore> ledgers = new LinkedHashMap<>();
     List<ChannelFile> files = new ArrayList<>();
+    Set<ChannelId> withOwnLedger = new HashSet<>();
     for (Channel channel : channels) {
       ChannelFile file = ChannelFile.read(channel.file());
       if (consumers.putIfAbsent(file.channel(), channel.blocks()) != null) {
@@ -473,6 +481,9 @@ public final class NodeBuilder {
       }
       ledgers.put(file.channel(), channel.ledger().apply(own));
       files.add(file);
+      if (channel.hasOwnLedger()) {
+        withOwnLedger.add(file.channel());
+      }
     }
     NodeRuntime runtime = closer.register(new NodeRuntime());
     Transport links = transport == null ? serve(address) : transport;
@@ -483,7 +494,8 @@ public final class NodeBuilder {
             reached,
             Bytes.EMPTY,
             own.service().self());
-    Callbacks callbacks = new Callbacks(consumers, listeners, Callbacks.CLOSE_TIMEOUT);
+    Callbacks callbacks =
+        new Callbacks(consumers, withOwnLedger, listeners, Callbacks.CLOSE_TIMEOUT);
     NodePorts ports =
         new NodePorts(
             links.comm(),

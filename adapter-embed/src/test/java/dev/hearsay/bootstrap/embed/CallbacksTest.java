@@ -19,6 +19,7 @@ import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.testkit.simulation.SimulatedLedger;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,12 +27,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
@@ -63,8 +67,29 @@ class CallbacksTest {
     orderer = network.orderer();
   }
 
+  /**
+   * Returns a ledger that runs an action before each call of a method, once the node has started.
+   */
+  private Ledger ledger(String name, Runnable action) {
+    Ledger stored = new SimulatedLedger();
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          if (self.isDone() && method.getName().equals(name)) {
+            action.run();
+          }
+          return method.invoke(stored, arguments);
+        };
+    return (Ledger)
+        Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Ledger.class}, handler);
+  }
+
   private Bytes block() {
     return orderer.next("data").serialized();
+  }
+
+  private EmbeddedNode start(Ledger ledger, Consumer<LedgerBlock> consumer) {
+    self.complete(network.first().channel(network.genesis(), ledger, consumer).start());
+    return self.join();
   }
 
   private EmbeddedNode start(NodeBuilder builder, Consumer<LedgerBlock> consumer) {
@@ -140,6 +165,7 @@ class CallbacksTest {
                     LockSupport.park();
                   }
                 }),
+            Set.of(),
             List.of(),
             Duration.ZERO);
     CompletableFuture<Void> committing =
@@ -154,24 +180,68 @@ class CallbacksTest {
 
   @Test
   void ledgerThatFailsToCloseDoesNotKeepThePort() {
-    Ledger stored = new SimulatedLedger();
     Ledger failing =
-        (Ledger)
-            Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {Ledger.class},
-                (proxy, method, arguments) -> {
-                  if (method.getName().equals("close")) {
-                    throw new IllegalStateException("the disk is gone");
-                  }
-                  return method.invoke(stored, arguments);
-                });
-    EmbeddedNode node = network.first().channel(network.genesis(), failing, block -> {}).start();
+        ledger(
+            "close",
+            () -> {
+              throw new IllegalStateException("the disk is gone");
+            });
+    EmbeddedNode node = start(failing, block -> {});
 
     assertThatThrownBy(node::close).hasRootCauseMessage("the disk is gone");
+    assertThat(node.termination().toCompletableFuture()).isCompletedExceptionally();
 
     node.close();
     network.first().endpoint(node.endpoint()).start().close();
+  }
+
+  @Test
+  void callerOfCloseMayHoldALockThatItsLedgerAndStagesNeed() {
+    ReentrantLock lock = new ReentrantLock();
+    EmbeddedNode node = start(ledger("close", lock::lock), block -> {});
+    var ignored = node.service().termination().thenRun(lock::lock);
+
+    assertThat(lock.tryLock()).isTrue();
+    node.close();
+
+    assertThat(lock.getHoldCount()).isEqualTo(3);
+  }
+
+  @Test
+  void consumerSharesAThreadButNotItsInterruptWithTheApplicationsLedger() {
+    List<Object> seen = new CopyOnWriteArrayList<>();
+    Ledger ledger =
+        ledger("append", () -> seen.addAll(List.of(Thread.currentThread(), Thread.interrupted())));
+    try (EmbeddedNode node =
+        start(
+            ledger,
+            block -> {
+              seen.add(Thread.currentThread());
+              Thread.currentThread().interrupt();
+            })) {
+      node.publish(block());
+    }
+
+    assertThat(seen).containsExactly(seen.getFirst(), seen.getFirst(), false);
+  }
+
+  @Test
+  void ledgerThatPublishesGetsAnError() {
+    try (EmbeddedNode node =
+        start(ledger("append", () -> self.join().publish(block())), block -> {})) {
+      assertThatThrownBy(() -> node.publish(block()))
+          .hasMessageContaining("do it on another thread");
+    }
+  }
+
+  @Test
+  void ledgerMayCloseTheNode() {
+    EmbeddedNode node = start(ledger("append", () -> self.join().close()), block -> {});
+
+    var ignored =
+        CompletableFuture.runAsync(() -> node.publish(block()), Thread::startVirtualThread);
+
+    assertThat(node.termination().toCompletableFuture()).succeedsWithin(TIMEOUT);
   }
 
   @Test

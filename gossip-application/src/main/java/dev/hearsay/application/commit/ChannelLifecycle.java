@@ -56,6 +56,7 @@ public final class ChannelLifecycle {
 
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
   private static final Duration RETRY = Duration.ofSeconds(2);
+  private static final Duration MAX_BLOCKED = Duration.ofSeconds(30);
 
   /**
    * A gossip node, and what all of its channels share.
@@ -432,11 +433,16 @@ public final class ChannelLifecycle {
   /** Returns the most important reason why the channel is not receiving blocks, if there is one. */
   public Optional<String> obstacle() {
     Run current = run;
+    boolean hasLeft = current != null && current.gossip.view().channel(start.channel()).isEmpty();
     boolean hasPeers = current != null && !current.gossip.peers().isEmpty();
     return Stream.of(
             failure().map(cause -> "the channel has stopped: " + cause).orElse(""),
+            loop.blockedFor().compareTo(MAX_BLOCKED) < 0
+                ? ""
+                : "the block consumer or the ledger has not returned",
             waiting(),
             isAdmitted() ? "" : "the channel's configuration does not admit this node",
+            hasLeft ? "the node has left the channel" : "",
             delivery()
                 .map(DeliveryView::problem)
                 .orElse(hasPeers ? "" : "no peer in the channel is reachable"))
@@ -456,6 +462,13 @@ public final class ChannelLifecycle {
   /** Returns a stage that completes when the channel's loop has finished its current work. */
   public CompletionStage<Void> ping() {
     return CompletableFuture.runAsync(() -> {}, loop::execute);
+  }
+
+  /**
+   * Returns whether the caller is writing to the ledger, so that it cannot wait for the channel.
+   */
+  public boolean isCurrentThread() {
+    return loop.isCurrentThread() || historyLoop.isCurrentThread();
   }
 
   /** Returns the progress of backfilling. */

@@ -2,6 +2,7 @@
 
 package dev.hearsay.application.commit;
 
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.ledger.RefusedBlockException;
 import dev.hearsay.application.loop.ThreadLoop;
@@ -9,6 +10,7 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -267,18 +269,23 @@ public final class ChannelManager implements AutoCloseable {
   /** Closes the ledgers. A ledger whose write hangs is closed when that write returns. */
   @Override
   public void close() {
-    CompletableFuture<?>[] closing =
-        all().stream()
-            .map(channel ->
-                channel
-                    .detach()
-                    .whenComplete((done, failed) -> channel.close())
-                    .toCompletableFuture())
-            .toArray(CompletableFuture<?>[]::new);
-    opened.clear();
-    for (CompletableFuture<?> channel : closing) {
-      awaitLastBlock(channel.handle((done, failed) -> null));
+    Closer steps = new Closer();
+    List<CompletableFuture<Void>> stopping = new ArrayList<>();
+    for (ChannelLifecycle channel : all()) {
+      CompletableFuture<Void> stopped = channel.detach().toCompletableFuture();
+      stopping.add(stopped);
+      steps.register(() -> closeWhen(stopped, channel));
     }
-    ThreadLoop.join(CompletableFuture.allOf(closing));
+    steps.register(opened::clear);
+    steps.register(() -> stopping.forEach(ChannelManager::awaitLastBlock));
+    steps.close();
+  }
+
+  private static void closeWhen(CompletableFuture<Void> stopped, ChannelLifecycle channel) {
+    if (stopped.isDone()) {
+      channel.close();
+    } else {
+      var ignored = stopped.whenComplete((done, failed) -> channel.close());
+    }
   }
 }

@@ -31,6 +31,16 @@ public interface EventLoop {
   /** Runs an action as soon as no other action is running, and waits for it. Thread-safe. */
   void call(Runnable action);
 
+  /** Returns whether the calling thread is running an action, which must not wait for the loop. */
+  default boolean isCurrentThread() {
+    return false;
+  }
+
+  /** Returns how long the current action has blocked the loop. Thread-safe. */
+  default Duration blockedFor() {
+    return Duration.ZERO;
+  }
+
   /** Drops all delayed actions, including future ones, if keeping them would hold a thread. */
   default void cancelTimers() {}
 

@@ -40,6 +40,8 @@ public final class ThreadLoop implements EventLoop {
   /** The thread that is running an action, if any. */
   private volatile @Nullable Thread owner;
 
+  private volatile long beganNanos;
+
   /** Creates an idle loop whose threads have the given name. */
   public ThreadLoop(String name) {
     this.name = name;
@@ -74,6 +76,16 @@ public final class ThreadLoop implements EventLoop {
   }
 
   @Override
+  public boolean isCurrentThread() {
+    return Thread.currentThread().equals(owner);
+  }
+
+  @Override
+  public Duration blockedFor() {
+    return owner == null ? Duration.ZERO : now().since(beganNanos);
+  }
+
+  @Override
   public void cancelTimers() {
     timers.shutdownNow();
   }
@@ -81,7 +93,7 @@ public final class ThreadLoop implements EventLoop {
   /** {@inheritDoc} If the loop is idle, the action runs on the calling thread. */
   @Override
   public void call(Runnable action) {
-    if (Thread.currentThread().equals(owner)) {
+    if (isCurrentThread()) {
       action.run();
     } else if (unfinished.compareAndSet(0, 1)) {
       runThenHandOver(() -> run(action));
@@ -117,6 +129,7 @@ public final class ThreadLoop implements EventLoop {
   }
 
   private void run(Runnable action) {
+    beganNanos = now().elapsedNanos();
     owner = Thread.currentThread();
     action.run();
   }

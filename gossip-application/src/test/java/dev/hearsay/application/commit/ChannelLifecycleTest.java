@@ -211,4 +211,14 @@ class ChannelLifecycleTest extends ChannelFixture {
     assertThat(stored).succeedsWithin(Duration.ofSeconds(50)).isEqualTo(1L);
     assertThat(published).isNotDone();
   }
+
+  @Test
+  void writeThatHangsIsReportedAsAnObstacle() {
+    ChannelLifecycle channel = join(CHAIN, 0);
+    assertThat(channel.obstacle().orElse("")).doesNotContain("has not returned");
+
+    loop.block(Duration.ofSeconds(30));
+
+    assertThat(channel.obstacle()).contains("the block consumer or the ledger has not returned");
+  }
 }

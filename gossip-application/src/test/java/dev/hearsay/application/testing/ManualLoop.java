@@ -18,6 +18,7 @@ public final class ManualLoop implements EventLoop {
   private final TreeMap<Long, Queue<Runnable>> due = new TreeMap<>();
   private final Randomness randomness = new SeededRandomness(1);
   private long nanos;
+  private long beganNanos;
 
   /** Runs the actions that become due within the given time. Fails if the loop never goes idle. */
   public void advance(long seconds) {
@@ -27,6 +28,7 @@ public final class ManualLoop implements EventLoop {
       nanos = Math.max(nanos, due.firstKey());
       Runnable action = due.firstEntry().getValue().remove();
       due.values().removeIf(Queue::isEmpty);
+      beganNanos = nanos;
       action.run();
     }
     nanos = Math.max(nanos, until);
@@ -35,6 +37,11 @@ public final class ManualLoop implements EventLoop {
   /** Lets time pass within the running action, as a blocking call does. */
   public void block(Duration duration) {
     nanos += duration.toNanos();
+  }
+
+  @Override
+  public Duration blockedFor() {
+    return Duration.ofNanos(nanos - beganNanos);
   }
 
   @Override
