@@ -77,7 +77,13 @@ final class Callbacks implements CommitListener, AutoCloseable {
     for (ListenerQueue listener : listeners) {
       threads.execute(() -> {
         listening.add(Thread.currentThread());
-        listener.deliverUntilClosed(node::awaitCurrentView);
+        try {
+          listener.deliverUntilClosed(node::awaitCurrentView);
+        } catch (RuntimeException | Error fatal) {
+          node.fail(fatal);
+        } finally {
+          listening.remove(Thread.currentThread());
+        }
       });
     }
     return node;

@@ -110,6 +110,8 @@ final class ListenerQueue extends ForwardingMetrics {
       Thread.interrupted();
       try {
         next.accept(listener);
+      } catch (OutOfMemoryError fatal) {
+        throw fatal;
       } catch (Throwable thrown) {
         if (isWorthLogging(++exceptions)) {
           LOG.warn(

@@ -241,15 +241,7 @@ public final class RunningNode extends NodeApi implements GossipService {
 
     @Override
     public void fail(Throwable bug) {
-      markFailed();
-      if (externalFailure == null) {
-        externalFailure = bug;
-      }
-      try {
-        queue.putUrgent(STOP);
-      } catch (OutOfMemoryError notQueued) {
-        // The next timer will wake the node's thread, which will then notice the failure.
-      }
+      RunningNode.this.fail(bug);
     }
 
     @Override
@@ -281,6 +273,20 @@ public final class RunningNode extends NodeApi implements GossipService {
   }
 
   // ---- Stopping
+
+  /** Stops the node because of a failure on another thread. */
+  @InternalApi
+  public void fail(Throwable bug) {
+    markFailed();
+    if (externalFailure == null) {
+      externalFailure = bug;
+    }
+    try {
+      queue.putUrgent(STOP);
+    } catch (OutOfMemoryError notQueued) {
+      // The next timer will wake the node's thread, which will then notice the failure.
+    }
+  }
 
   /** Marks the node as failed without allocating memory. */
   private void markFailed() {
