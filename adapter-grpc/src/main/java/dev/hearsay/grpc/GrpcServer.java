@@ -30,11 +30,13 @@ final class GrpcServer {
   private static final int RESET_WINDOW_SECONDS = 30;
 
   private final Server server;
+  private final int port;
   private final ChannelGroup connections;
   private final GrpcTransports transports;
 
   private GrpcServer(Server server, ChannelGroup connections, GrpcTransports transports) {
     this.server = server;
+    this.port = server.getPort();
     this.connections = connections;
     this.transports = transports;
   }
@@ -117,7 +119,7 @@ final class GrpcServer {
   }
 
   int port() {
-    return server.getPort();
+    return port;
   }
 
   /**
