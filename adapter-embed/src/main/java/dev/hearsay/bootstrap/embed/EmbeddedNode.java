@@ -185,19 +185,28 @@ public final class EmbeddedNode implements AutoCloseable {
       throw new IllegalStateException(
           "a block consumer or ledger cannot publish: do it on another thread");
     }
-    if (isClosing.get()) {
-      throw new IllegalStateException("the node has stopped");
-    }
+    requireOpen();
     ChannelId channel =
         BlockHeadline.of(block, BlockLink.UNKNOWN)
             .map(BlockHeadline::channel)
             .orElseThrow(() -> new IllegalArgumentException("not a block, or a damaged one"));
-    publisher
-        .publish(channel, block)
-        .ifPresent(reason -> {
-          throw new IllegalArgumentException("channel " + channel + ": " + reason);
-        });
+    try {
+      publisher
+          .publish(channel, block)
+          .ifPresent(reason -> {
+            throw new IllegalArgumentException("channel " + channel + ": " + reason);
+          });
+    } catch (UnknownChannelException left) {
+      requireOpen();
+      throw left;
+    }
     callbacks.flush();
+  }
+
+  private void requireOpen() {
+    if (isClosing.get()) {
+      throw new IllegalStateException("the node has stopped");
+    }
   }
 
   /**
