@@ -89,10 +89,10 @@ final class Callbacks implements CommitListener, AutoCloseable {
     return node;
   }
 
-  /** Gives the listeners a moment to handle the events that have been reported so far. */
+  /** Gives all but slow listeners a moment to handle the events that have been reported so far. */
   void flush() {
     if (!isCurrentThread()) {
-      listeners.forEach(ListenerQueue::flush);
+      listeners.stream().filter(ListenerQueue::keepsUp).forEach(ListenerQueue::flush);
     }
   }
 
@@ -143,7 +143,7 @@ final class Callbacks implements CommitListener, AutoCloseable {
   @Override
   public void close() {
     stopConsuming();
-    flush();
+    listeners.forEach(ListenerQueue::flush);
     listeners.forEach(ListenerQueue::close);
     // Consumers on other threads keep the pool from terminating too.
     consuming

@@ -38,7 +38,7 @@ final class ListenerQueue extends ForwardingMetrics {
   private final AtomicLong dropped = new AtomicLong();
   private long exceptions;
 
-  /** The last flush that timed out. Nothing waits for the listener until it gets that far. */
+  /** The last flush that timed out. */
   private volatile CountDownLatch overdue = new CountDownLatch(0);
 
   private volatile boolean isClosed;
@@ -130,11 +130,14 @@ final class ListenerQueue extends ForwardingMetrics {
     return listener.getClass().getName();
   }
 
-  /**
-   * Waits briefly until the listener has handled the queued events, unless it is known to be slow.
-   */
+  /** Returns whether the listener has caught up since the last {@link #flush} that timed out. */
+  boolean keepsUp() {
+    return overdue.getCount() == 0;
+  }
+
+  /** Waits briefly until the listener has handled the queued events. */
   void flush() {
-    if (isClosed || overdue.getCount() > 0) {
+    if (isClosed) {
       return;
     }
     CountDownLatch reached = new CountDownLatch(1);
