@@ -168,6 +168,7 @@ class ElectedDeliveryTest {
     }
 
     awaitAllBlocks(group);
+    group.getFirst().ledger.force();
     assertThat(nodes.eventsOf(group.getFirst().node).count(GossipEvent.BlockCommitted.class))
         .isEqualTo(ordered);
   }

@@ -170,6 +170,7 @@ class OrdererDeliveryTest {
       order(5);
 
       awaitUntil(() -> ledger.height() == 8);
+      ledger.force();
       assertThat(nodes.eventsOf(alice).count(GossipEvent.BlockCommitted.class)).isEqualTo(7);
     }
   }
