@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.base;
+
+import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.Compressor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.DataFormatException;
+import java.util.zip.Deflater;
+import java.util.zip.Inflater;
+
+/** The JDK's deflate (RFC 1951) at its fastest level, without a header or checksum. */
+@InternalApi
+public final class Deflate implements Compressor {
+  /** The output of one native call. Garbage collection has to wait until such a call returns. */
+  private static final int CHUNK_BYTES = 32 << 10;
+
+  @Override
+  public Bytes compress(Bytes data) {
+    Deflater deflater = new Deflater(Deflater.BEST_SPEED, /* nowrap= */ true);
+    try {
+      deflater.setInput(data.asByteBuffer());
+      deflater.finish();
+      List<Bytes> chunks = new ArrayList<>();
+      while (!deflater.finished()) {
+        byte[] chunk = new byte[CHUNK_BYTES];
+        chunks.add(Bytes.wrap(chunk, 0, deflater.deflate(chunk)));
+      }
+      return Bytes.concat(chunks);
+    } finally {
+      deflater.end();
+    }
+  }
+
+  @Override
+  public Optional<Bytes> decompress(Bytes compressed, int length) {
+    Inflater inflater = new Inflater(/* nowrap= */ true);
+    try {
+      inflater.setInput(compressed.asByteBuffer());
+      // The extra byte reveals output that is too long.
+      byte[] output = new byte[length + 1];
+      int filled = 0;
+      int added;
+      do {
+        added = inflater.inflate(output, filled, Math.min(8 * CHUNK_BYTES, output.length - filled));
+        filled += added;
+      } while (added > 0 && !inflater.finished());
+      return inflater.finished() && filled == length
+          ? Optional.of(Bytes.wrap(output, 0, length))
+          : Optional.empty();
+    } catch (DataFormatException malformed) {
+      return Optional.empty();
+    } finally {
+      inflater.end();
+    }
+  }
+}
