@@ -42,7 +42,8 @@ final class DomainPackagesTest {
     allow("msgstore", "id", "message", "time");
     allow("privatedata", "id", "message", "port");
     allow("emitter", "id", "message", "port", "time");
-    allow("trust", "event", "id", "message", "msgstore", "port", "time");
+    allow("compression", "id", "message", "port", "time");
+    allow("trust", "compression", "event", "id", "message", "msgstore", "port", "time");
     allow("configupdate", "config", "id", "policy", "port");
     allow("delivery", "config", "id", "port", "time");
     allow("election", "id", "message", "port", "time");
@@ -75,9 +76,20 @@ final class DomainPackagesTest {
         "pull",
         "time",
         "trust");
-    allow("parts", "connection", "event", "id", "message", "msgstore", "port", "time", "trust");
+    allow(
+        "parts",
+        "compression",
+        "connection",
+        "event",
+        "id",
+        "message",
+        "msgstore",
+        "port",
+        "time",
+        "trust");
     allow(
         "block",
+        "compression",
         "connection",
         "event",
         "id",
