@@ -16,10 +16,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The blocks that this node offers to other peers, limited by total size, by age, and optionally by
  * count. The stores of all channels also share a {@link MemoryBudget}.
+ *
+ * <p>Blocks that are in the ledger leave the heap, except for the newest ones. The store continues
+ * to offer the last of these <em>released</em> blocks, which are then read from the ledger.
  *
  * <p>A peer that reports its height is offered the blocks it is missing, up to the number that fits
  * in one digest message. If the peer is missing more than that, half of the message lists the
@@ -35,13 +39,24 @@ final class BlockStore implements MemoryBudget.Holder {
    */
   private static final int MAX_OFFERED_TO_FABRIC = 11;
 
-  private record Item(long number, Bytes name, Envelope envelope) {}
+  /** The size of the store above which committed blocks are released. */
+  private static final int MAX_COMMITTED_BYTES = 4 << 20;
+
+  /** The approximate memory that a released block still uses. */
+  private static final int RELEASED_BYTES = 256;
+
+  /** A block, whose envelope is null once the block is released. */
+  private record Item(long number, Bytes name, int size, @Nullable Envelope envelope) {}
 
   private final BlockWindow<Item> window;
   private final BlockSettings.Store bounds;
   private final int maxNames;
   private final Randomness randomness;
   private final MemoryBudget budget;
+  private long ledgerHeight;
+
+  /** No block below this number is in memory. */
+  private long releasedBelow;
 
   BlockStore(BlockSettings settings, Randomness randomness, MemoryBudget budget) {
     BlockSettings.Store store = settings.store();
@@ -60,9 +75,39 @@ final class BlockStore implements MemoryBudget.Holder {
    */
   void add(long number, Envelope envelope, Now now) {
     Envelope own = envelope.compact();
-    window.add(number, new Item(number, BlockName.of(number), own), own.weight(), now);
-    budget.resize(this, window.bytes());
+    window.add(
+        number, new Item(number, BlockName.of(number), own.weight(), own), own.weight(), now);
+    releasedBelow = BlockNumbers.lower(releasedBelow, number);
+    releaseCommitted();
     budget.enforce(now);
+  }
+
+  /** Records that the blocks below the height can be read from the ledger. */
+  void ledgerHolds(long height) {
+    ledgerHeight = height;
+    releaseCommitted();
+  }
+
+  private void releaseCommitted() {
+    while (window.bytes() > MAX_COMMITTED_BYTES) {
+      List<Item> lowest = window.from(releasedBelow, 1);
+      if (lowest.isEmpty() || !BlockNumbers.isBelow(lowest.getFirst().number(), ledgerHeight)) {
+        break;
+      }
+      release(lowest.getFirst());
+    }
+    budget.resize(this, window.bytes());
+  }
+
+  /** Also forgets much older blocks, because a peer that is so far behind requests ranges. */
+  private void release(Item block) {
+    long number = block.number();
+    window.replace(
+        number,
+        new Item(number, block.name(), block.size(), null),
+        Math.min(block.size(), RELEASED_BYTES));
+    window.remove(0, number - BlockNumbers.lower(number, MissingBlocks.FAR));
+    releasedBelow = number + 1;
   }
 
   @Override
@@ -75,6 +120,12 @@ final class BlockStore implements MemoryBudget.Holder {
     return window.contains(number);
   }
 
+  /** Returns the size of a block, or 0 if the block is not offered. */
+  int sizeOf(long number) {
+    return window.get(number).map(Item::size).orElse(0);
+  }
+
+  /** Returns a block if it is in memory. */
   Optional<Envelope> get(long number) {
     return window.get(number).map(Item::envelope);
   }
@@ -84,7 +135,7 @@ final class BlockStore implements MemoryBudget.Holder {
     budget.resize(this, window.bytes());
   }
 
-  /** Returns the requested blocks that are in the store, keyed by block number. */
+  /** Returns the requested blocks that are in memory, keyed by block number. */
   Map<Long, Envelope> get(List<Long> numbers) {
     Map<Long, Envelope> found = new HashMap<>();
     numbers.forEach(number -> get(number).ifPresent(block -> found.put(number, block)));

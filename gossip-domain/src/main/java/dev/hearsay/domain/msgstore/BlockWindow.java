@@ -69,6 +69,13 @@ public final class BlockWindow<M> {
     return contains(number) ? AddResult.ADDED : AddResult.FULL;
   }
 
+  /** Replaces a stored block with a lighter value, which expires at the same time. */
+  public void replace(long number, M block, int weight) {
+    Slot<M> old = at(number);
+    slots.put(number, new Slot<>(block, weight, old.addedNanos()));
+    bytes += weight - old.weight();
+  }
+
   /**
    * Returns whether the block with this number is not yet stored and is not too far behind the
    * highest block. A result of true does not guarantee that there is room for the block.
