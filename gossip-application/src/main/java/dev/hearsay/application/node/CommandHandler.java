@@ -69,7 +69,12 @@ final class CommandHandler {
         components.channels.limitStoredBlocks(maxBytes, now);
         done(ticket);
       }
-      case Command.LimitMemory(long stateInfoBytes, long unreadBytes, long unsentBytes) -> {
+      case Command.LimitMemory(
+              long stateInfoBytes,
+              long unreadBytes,
+              long unsentBytes,
+              int responseBytes) -> {
+        components.blockFetches.limitResponses(responseBytes);
         components.connections.limitQueuedBlocks(unsentBytes);
         components.channels.limitStateInfos(stateInfoBytes, now);
         components.subscribers.limit(unreadBytes, now);
@@ -81,6 +86,10 @@ final class CommandHandler {
       }
       case Command.ListInServiceDiscovery(boolean listed) -> {
         components.channels.listInServiceDiscovery(listed, now);
+        done(ticket);
+      }
+      case Command.DisableCompression ignored -> {
+        components.compression.disable();
         done(ticket);
       }
       case Command.Gossip gossip -> gossip(ticket, gossip, now);

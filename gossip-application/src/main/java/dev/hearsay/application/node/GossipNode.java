@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
+import dev.hearsay.application.base.Deflate;
 import dev.hearsay.application.node.Input.Command;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.ResourceUsage;
@@ -11,6 +13,7 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.port.BlockReader;
+import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
@@ -69,12 +72,33 @@ public final class GossipNode implements DrivenNode {
       NodePorts ports,
       NodeEnvironment environment,
       Now created) {
+    this(settings, strategies, self, ports, environment, new Deflate(), created);
+  }
+
+  /** Creates a node with a different compression algorithm, which all of its peers must use too. */
+  @InternalApi
+  public GossipNode(
+      NodeSettings settings,
+      StrategyProvider strategies,
+      SelfDescription self,
+      NodePorts ports,
+      NodeEnvironment environment,
+      Compressor compressor,
+      Now created) {
     this.ports = ports;
     this.environment = environment;
     this.now = created;
     this.components =
         new NodeComponents(
-            settings, strategies, self, ports, environment, this::ledgerOf, created, () -> now);
+            settings,
+            strategies,
+            self,
+            ports,
+            environment,
+            compressor,
+            this::ledgerOf,
+            created,
+            () -> now);
     this.commands = new CommandHandler(components, ports, environment, this::stop);
     components.connectListeners(commands);
     this.view = snapshot();
@@ -140,6 +164,7 @@ public final class GossipNode implements DrivenNode {
       case Input.BlockVerified(var completed) ->
           components.blockVerifications.complete(completed, now);
       case Input.BlocksRead(var completed) -> components.transferResponder.complete(completed, now);
+      case Input.CompressionDone(var completed) -> components.compression.complete(completed, now);
       case Input.MessageSigned(var completed) -> components.signatures.complete(completed, now);
       case Input.Revalidated(var identity, var verdict) ->
           components.identities.revalidated(identity, verdict, now);

@@ -3,6 +3,7 @@ package dev.hearsay.application.node;
 
 import dev.hearsay.domain.block.StateTransferResponder;
 import dev.hearsay.domain.channel.ChannelTimer;
+import dev.hearsay.domain.compression.CompressionQueue;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.ConnectionJobResult;
 import dev.hearsay.domain.connection.ConnectionTimer;
@@ -99,6 +100,9 @@ public sealed interface Input {
    * The blocks that a peer requested have been read, or the peer is not allowed to receive them.
    */
   record BlocksRead(StateTransferResponder.Completed completed) implements Input {}
+
+  /** Blocks have been compressed or decompressed. */
+  record CompressionDone(CompressionQueue.Completed completed) implements Input {}
 
   /** The signing of an outgoing message has finished. */
   record MessageSigned(SigningQueue.Completed completed) implements Input {}
@@ -236,9 +240,15 @@ public sealed interface Input {
      * Limits the total size of the StateInfos in all channels, of the unread blocks in all
      * subscriptions, and of the blocks in all send queues. Initially, only the limits in the
      * settings apply.
+     *
+     * @param responseBytes the maximum size of a response to {@link FetchBlocks} after
+     *     decompression
      */
-    record LimitMemory(long stateInfoBytes, long unreadBytes, long unsentBytes)
+    record LimitMemory(long stateInfoBytes, long unreadBytes, long unsentBytes, int responseBytes)
         implements Command {}
+
+    /** Stops compressing the blocks that this node sends. */
+    record DisableCompression() implements Command {}
 
     /** Sets whether Fabric's service discovery lists this node. */
     record ListInServiceDiscovery(boolean listed) implements Command {}

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
+import dev.hearsay.domain.compression.BlockCompression;
 import dev.hearsay.domain.connection.ConnectionListener;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.GossipEvent.PurgeCause;
@@ -40,7 +41,8 @@ final class MessageRouter implements ConnectionListener {
   @Override
   public void received(ReceivedMessage message, Now now) {
     // As in Fabric, pass-through subscribers receive messages before the tag is checked.
-    boolean wasPassedThrough = components.subscribers.passThrough(message);
+    boolean wasPassedThrough =
+        !isCompressedRange(message) && components.subscribers.passThrough(message);
     if (!TagRules.isLegal(message.signed().message())) {
       reject(Rejection.ILLEGAL_TAG, message);
       return;
@@ -83,6 +85,12 @@ final class MessageRouter implements ConnectionListener {
       case Content.Acknowledgement ignored -> {}
       case Content.Empty ignored -> {}
     }
+  }
+
+  /** Only the node's own requests permit such a response, and an application could not read it. */
+  private static boolean isCompressedRange(ReceivedMessage message) {
+    return message.content() instanceof Content.RemoteStateResponse range
+        && range.payloads().stream().anyMatch(BlockCompression::isCompressed);
   }
 
   /**

@@ -7,6 +7,8 @@ import dev.hearsay.domain.block.LookAhead;
 import dev.hearsay.domain.block.StateTransferResponder;
 import dev.hearsay.domain.channel.ChannelNode;
 import dev.hearsay.domain.channel.ChannelState;
+import dev.hearsay.domain.compression.BlockCompression;
+import dev.hearsay.domain.compression.CompressionQueue;
 import dev.hearsay.domain.connection.ConnectionPorts;
 import dev.hearsay.domain.connection.Connections;
 import dev.hearsay.domain.connection.Messenger;
@@ -21,6 +23,7 @@ import dev.hearsay.domain.identity.CertStore;
 import dev.hearsay.domain.identity.IdentityMapper;
 import dev.hearsay.domain.parts.PartPeers;
 import dev.hearsay.domain.port.BlockReader;
+import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.domain.port.Offload;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.routing.GossipMessenger;
@@ -48,6 +51,7 @@ final class NodeComponents {
   final IdentityMapper identities;
   final MessageVerificationQueue verifications;
   final SigningQueue signatures;
+  final CompressionQueue compression;
   final Connections connections;
   final Discovery discovery;
   final PushGossip push;
@@ -70,6 +74,7 @@ final class NodeComponents {
       SelfDescription self,
       NodePorts ports,
       NodeEnvironment environment,
+      Compressor compressor,
       Function<ChannelId, BlockReader> ledgers,
       Now created,
       Supplier<Now> now) {
@@ -105,6 +110,10 @@ final class NodeComponents {
             BlockMemory.forMessageChecks(settings.channels().blocks().checks()));
     signatures =
         new SigningQueue(signer, Offload.mapping(environment.offload(), Input.MessageSigned::new));
+    compression =
+        new CompressionQueue(
+            new BlockCompression(compressor, ports.codec()),
+            Offload.mapping(environment.offload(), Input.CompressionDone::new));
     connections =
         new Connections(
             settings.connections(),
@@ -134,7 +143,9 @@ final class NodeComponents {
             connections::isWithinReach,
             connections::send);
     Messenger messenger = new GossipMessenger(connections, push);
-    blockFetches = new BlockFetches(messenger, randomness.fork("block-fetches"), outputs);
+    blockFetches =
+        new BlockFetches(
+            messenger, randomness.fork("block-fetches"), compression, rejections, outputs);
     NodeServices<Input.TimerDue> services =
         new NodeServices<>(
             messenger, ports.codec(), environment.timers(), randomness, ports.metrics());
@@ -160,6 +171,7 @@ final class NodeComponents {
     blockVerifications =
         new BlockVerificationQueue(
             verifier,
+            compression.format(),
             Offload.mapping(environment.offload(), Input.BlockVerified::new),
             ports.metrics(),
             settings.trust().checks().newLimiter(),
@@ -168,6 +180,7 @@ final class NodeComponents {
         new StateTransferResponder(
             services,
             ports.crypto(),
+            compression,
             ledgers,
             connections::unsentBytes,
             Offload.mapping(environment.offload(), Input.BlocksRead::new),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
+import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.Load;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.node.ServiceSettings;
@@ -8,6 +9,7 @@ import dev.hearsay.application.node.TrustSettings;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.channel.ChannelSettings;
+import dev.hearsay.domain.compression.BlockCompression;
 import dev.hearsay.domain.connection.ConnectionSettings;
 import dev.hearsay.domain.identity.CertStoreSettings;
 import dev.hearsay.domain.identity.IdentitySettings;
@@ -77,6 +79,12 @@ public record HeapLimits(long heapBytes) {
    */
   public int largestMessage(int configured) {
     return atMost(4, configured);
+  }
+
+  /** Returns the command that applies the limits that are not settings. */
+  public Input.Command.LimitMemory asCommand() {
+    return new Input.Command.LimitMemory(
+        stateInfos(), unreadBlocks(), unsentBlocks(), largestMessage(BlockCompression.MAX_BYTES));
   }
 
   /** Returns the settings with their limits lowered as needed to fit the heap. */

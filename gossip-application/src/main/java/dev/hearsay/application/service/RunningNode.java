@@ -121,8 +121,7 @@ public final class RunningNode extends NodeApi implements GossipService {
     RunningNode running =
         new RunningNode(heap.applyTo(settings), self, logged, runtime, maker, loop);
     running.commands.send(new Command.LimitStoredBlocks(heap.storedBlocks()));
-    running.commands.send(
-        new Command.LimitMemory(heap.stateInfos(), heap.unreadBlocks(), heap.unsentBlocks()));
+    running.commands.send(heap.asCommand());
     ports
         .comm()
         .start(new Ingress(ports.codec(), running::put, logged.metrics(), running::onDeliverCall));
@@ -270,6 +269,12 @@ public final class RunningNode extends NodeApi implements GossipService {
   @InternalApi
   public void ledgerGrew(Command.UpdateLedgerHeight update) {
     queue.putLazily(new Input.Commanded(0, update));
+  }
+
+  /** Stops compressing the blocks that this node sends. It still accepts compressed blocks. */
+  @InternalApi
+  public void disableCompression() {
+    commands.send(new Command.DisableCompression());
   }
 
   // ---- Stopping

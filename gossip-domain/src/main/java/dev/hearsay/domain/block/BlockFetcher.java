@@ -18,7 +18,6 @@ import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 
 /**
  * Fetches a channel's missing blocks using {@link LazyPush}, pull, or {@link StateTransfer}. See
@@ -100,7 +99,7 @@ public final class BlockFetcher {
       BlockStore store,
       BlockGate gate,
       BlockParts parts,
-      BiPredicate<PkiId, Long> isSending,
+      BlockServer server,
       Receiver receiver) {
     this.settings = settings;
     this.peers = peers;
@@ -141,7 +140,7 @@ public final class BlockFetcher {
             store,
             requests,
             gate.lookAhead(),
-            isSending,
+            server,
             new PulledBlocks());
     this.pull =
         new PullEngine(topic, settings.pull(), blocks, services.withTimers(BlockTimer.Pull::new));

@@ -75,7 +75,7 @@ final class BlockGate {
     if (rejection.isPresent() && !(copy.isAssembled() && delivered.isPast(copy.number()))) {
       return rejection;
     }
-    if (copy.envelope().weight() > maxBlockBytes) {
+    if (copy.size() > maxBlockBytes) {
       return Optional.of(Rejection.OVERSIZED_MESSAGE);
     }
     return pending.admit(copy, now);

@@ -22,7 +22,6 @@ import dev.hearsay.domain.time.Now;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -71,7 +70,7 @@ final class BlockPull implements PullMediator {
   private final BlockStore store;
   private final BlockRequests requests;
   private final LookAhead lookAhead;
-  private final BiPredicate<PkiId, Long> isSending;
+  private final BlockServer server;
   private final Receiver receiver;
 
   /** The number of wanted blocks in the digest that is being handled. */
@@ -87,7 +86,7 @@ final class BlockPull implements PullMediator {
       BlockStore store,
       BlockRequests requests,
       LookAhead lookAhead,
-      BiPredicate<PkiId, Long> isSending,
+      BlockServer server,
       Receiver receiver) {
     this.channel = channel;
     this.maxBlockBytes = settings.checks().maxBlockBytes();
@@ -101,7 +100,7 @@ final class BlockPull implements PullMediator {
     this.store = store;
     this.requests = requests;
     this.lookAhead = lookAhead;
-    this.isSending = isSending;
+    this.server = server;
     this.receiver = receiver;
   }
 
@@ -285,12 +284,23 @@ final class BlockPull implements PullMediator {
   @Override
   public Predicate<Bytes> disclosedTo(ConnectionInfo requester, Now now) {
     PkiId peer = requester.peer().pkiId();
-    return name -> BlockName.parse(name).stream().noneMatch(n -> isSending.test(peer, n));
+    return name -> BlockName.parse(name).stream().noneMatch(n -> server.isSending(peer, n));
   }
 
   @Override
   public Optional<Envelope> item(Bytes digest) {
     OptionalLong number = BlockName.parse(digest);
     return number.isPresent() ? store.get(number.getAsLong()) : Optional.empty();
+  }
+
+  @Override
+  public int sizeOf(Bytes digest) {
+    OptionalLong number = BlockName.parse(digest);
+    return number.isPresent() ? store.sizeOf(number.getAsLong()) : 0;
+  }
+
+  @Override
+  public boolean respondLater(ConnectionInfo requester, long nonce, List<Bytes> digests) {
+    return server.answerPull(requester, nonce, digests.stream().map(BlockPull::numberOf).toList());
   }
 }

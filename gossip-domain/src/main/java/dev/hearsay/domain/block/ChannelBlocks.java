@@ -5,18 +5,17 @@ import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.PendingBlocks.Copy;
+import dev.hearsay.domain.compression.BlockCompression;
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.event.ResourceUsage;
-import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.ReceivedMessage;
@@ -72,7 +71,7 @@ public final class ChannelBlocks {
   private final Messenger messenger;
   private final Scheduler<BlockTimer> timers;
   private final BlockVerificationQueue verifications;
-  private final StateTransferResponder responder;
+  private final BlockServer server;
   private final BiConsumer<BlockEvent, Now> listener;
   private final BlockReports reports;
   private final DeliveredBlocks delivered;
@@ -122,7 +121,7 @@ public final class ChannelBlocks {
     this.messenger = services.messenger();
     this.timers = services.timers();
     this.verifications = verifications;
-    this.responder = responder;
+
     this.listener = listener;
     this.reports = new BlockReports(channel, services);
     this.delivered = new DeliveredBlocks(settings.rememberedNumbers());
@@ -141,7 +140,9 @@ public final class ChannelBlocks {
             memory.parts(),
             services.withTimers(BlockTimer.Parts::new),
             partPeers,
+            responder.compression(),
             new Assembled());
+    this.server = new BlockServer(channel, store, parts, partPeers, messenger, responder);
     this.fetcher =
         new BlockFetcher(
             channel,
@@ -153,7 +154,7 @@ public final class ChannelBlocks {
             store,
             gate,
             parts,
-            this::isSending,
+            server,
             new Fetched());
     this.lazyPush = fetcher.lazyPush();
   }
@@ -210,6 +211,9 @@ public final class ChannelBlocks {
     }
     delivered.ledgerHolds(height);
     chain.ledgerEndsWith(height, lastHash);
+    if (!delivered.maySkip()) {
+      store.ledgerHolds(height);
+    }
   }
 
   /**
@@ -251,7 +255,11 @@ public final class ChannelBlocks {
     return problem;
   }
 
-  /** Sets whether the channel waits for missing blocks indefinitely instead of skipping them. */
+  /**
+   * Sets whether the channel has a ledger that stores every block. If so, the channel waits for
+   * missing blocks indefinitely instead of skipping them, and serves committed blocks from the
+   * ledger.
+   */
   public void requireEveryBlock(boolean required) {
     delivered.allowSkipping(!required);
   }
@@ -282,11 +290,8 @@ public final class ChannelBlocks {
             pushedAgain(number, message.signed(), from, now);
             if (reason == Rejection.KNOWN_BLOCK) {
               duplicatePushes.add();
-              store
-                  .get(number)
-                  .ifPresent(valid ->
-                      fetcher.pushedWhole(
-                          number, Math.min(valid.weight(), message.signed().weight()), from, now));
+              fetcher.pushedWhole(
+                  number, Math.min(store.sizeOf(number), message.signed().weight()), from, now);
             }
           });
     }
@@ -323,31 +328,11 @@ public final class ChannelBlocks {
     }
     long nonce = message.signed().message().nonce();
     switch (message.content()) {
-      case Content.RemoteStateRequest range ->
-          responder.answer(message.from(), () -> rangeOf(message.from(), nonce, range));
+      case Content.RemoteStateRequest range -> server.answerRange(message.from(), nonce, range);
       case Content.RemoteStateResponse response ->
           fetcher.receiveRange(nonce, response.payloads(), message.from().peer().pkiId(), now);
       default -> throw new IllegalArgumentException("no state transfer: " + message);
     }
-  }
-
-  /**
-   * Truncates the request at the first block that is already being sent to the peer. Returns empty
-   * if no blocks remain to be sent.
-   */
-  private Optional<RangeReader.Request> rangeOf(
-      ConnectionInfo from, long nonce, Content.RemoteStateRequest range) {
-    List<Long> all = RangeReader.numbersOf(range);
-    List<Long> unsent =
-        all.stream().takeWhile(number -> !isSending(from.peer().pkiId(), number)).toList();
-    if (unsent.isEmpty() && !all.isEmpty()) {
-      return Optional.empty();
-    }
-    return Optional.of(new RangeReader.Request(from, channel, nonce, unsent, store.get(unsent)));
-  }
-
-  private boolean isSending(PkiId peer, long number) {
-    return messenger.isSending(peer, new BlockId(number, channel)) || parts.isSending(peer, number);
   }
 
   /** Stops waiting for a peer whose link has closed or could not be opened. */
@@ -379,8 +364,16 @@ public final class ChannelBlocks {
   }
 
   private Copy copyOf(SignedMessage block, PkiId from, BlockRoute route, boolean isAssembled) {
-    long number = dataOf(block).payload().number();
-    return new Copy(number, block.envelope(), block.weight(), from, route, isAssembled);
+    Content.Payload payload = dataOf(block).payload();
+    int size = Math.max(block.envelope().weight(), BlockCompression.declaredBytes(payload));
+    return new Copy(
+        payload.number(),
+        block.envelope(),
+        size,
+        BlockCompression.weightOf(block),
+        from,
+        route,
+        isAssembled);
   }
 
   private void verified(Copy copy, VerificationResult<VerifiedBlock> result, Now now) {

@@ -34,6 +34,7 @@ final class PendingBlocks {
    * One copy of a block.
    *
    * @param number the unsigned block number that the copy claims to have
+   * @param size the size of the message, or its declared size if the block is compressed
    * @param weight the memory used by the decoded message, which is retained during verification
    * @param from the peer that sent the copy
    * @param route whether the copy was pushed or requested
@@ -43,6 +44,7 @@ final class PendingBlocks {
   record Copy(
       long number,
       Envelope envelope,
+      int size,
       int weight,
       PkiId from,
       BlockRoute route,

@@ -4,21 +4,25 @@ package dev.hearsay.domain.block;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import static dev.hearsay.domain.id.BlockNumbers.lower;
 
+import dev.hearsay.domain.compression.BlockCompression;
+import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.Content.DataMessage;
 import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
 import dev.hearsay.domain.message.Content.RemoteStateResponse;
 import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.TagRules;
+import dev.hearsay.domain.port.BlockMessages;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.ChannelAuthorizer;
 import dev.hearsay.domain.port.MessageCodec;
+import dev.hearsay.domain.pull.PullTopic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,32 +48,41 @@ final class RangeReader {
 
   private final ChannelAuthorizer crypto;
   private final MessageCodec codec;
+  private final BlockCompression compression;
   private final Function<ChannelId, BlockReader> ledgers;
   private final int maxBytes;
 
   /**
-   * A request for a range of blocks.
+   * How a request is answered.
+   *
+   * @param nonce the nonce to return in the response
+   * @param isPull whether the response is a pull update rather than a range. The channel has
+   *     already checked that the requester may pull
+   * @param compresses whether blocks are compressed if that makes them smaller
+   */
+  record Format(long nonce, boolean isPull, boolean compresses) {}
+
+  /**
+   * A request for blocks.
    *
    * @param from the requester
-   * @param nonce the nonce to return in the response
-   * @param numbers the numbers of the blocks to return, in ascending order
+   * @param numbers the numbers of the blocks to return
    * @param inMemory the blocks in the range that are in memory, keyed by block number
    */
   record Request(
       ConnectionInfo from,
       ChannelId channel,
-      long nonce,
+      Format format,
       List<Long> numbers,
       Map<Long, Envelope> inMemory) {
 
-    /** Returns a copy of this request that covers only its first block. */
-    Request forOneBlock() {
-      return new Request(from, channel, nonce, numbers.stream().limit(1).toList(), inMemory);
+    Optional<BlockId> first() {
+      return numbers.stream().findFirst().map(number -> new BlockId(number, channel));
     }
 
-    GossipMessage response(List<Payload> blocks) {
-      Content content = new RemoteStateResponse(blocks);
-      return new GossipMessage(nonce, channel, TagRules.tagFor(content), content);
+    /** Returns a copy of this request that covers only its first block. */
+    Request forOneBlock() {
+      return new Request(from, channel, format, numbers.stream().limit(1).toList(), inMemory);
     }
   }
 
@@ -81,10 +94,12 @@ final class RangeReader {
   RangeReader(
       ChannelAuthorizer crypto,
       MessageCodec codec,
+      BlockCompression compression,
       Function<ChannelId, BlockReader> ledgers,
       int maxMessageBytes) {
     this.crypto = crypto;
     this.codec = codec;
+    this.compression = compression;
     this.ledgers = ledgers;
     this.maxBytes = maxMessageBytes - OVERHEAD_BYTES;
   }
@@ -95,9 +110,49 @@ final class RangeReader {
    * block that is unavailable or does not fit.
    */
   Optional<SignedMessage> read(Request request) {
+    if (request.format().isPull()) {
+      return Optional.of(encoded(updateFor(request)));
+    }
     return crypto.isReader(request.channel(), request.from())
-        ? Optional.of(encoded(request.response(blocksOf(request))))
+        ? Optional.of(encoded(rangeFor(request)))
         : Optional.empty();
+  }
+
+  private GossipMessage rangeFor(Request request) {
+    Content content = new RemoteStateResponse(compress(request, blocksOf(request)));
+    return new GossipMessage(
+        request.format().nonce(), request.channel(), TagRules.tagFor(content), content);
+  }
+
+  private GossipMessage updateFor(Request request) {
+    List<Envelope> items =
+        compress(request, blocksOf(request)).stream()
+            .map(block -> messageFor(request, block).envelope())
+            .toList();
+    return PullTopic.blocksOf(request.channel())
+        .message(new Content.DataUpdate(request.format().nonce(), items, PullType.BLOCK));
+  }
+
+  /** Gives up at the first incompressible block, because the next blocks are probably similar. */
+  private List<Payload> compress(Request request, List<Payload> blocks) {
+    List<Payload> result = new ArrayList<>();
+    boolean compresses = request.format().compresses();
+    for (Payload block : blocks) {
+      Optional<Payload> compressed = Optional.empty();
+      if (compresses && block.block().length() >= BlockCompression.MIN_BYTES) {
+        compressed = compression.compress(messageFor(request, block));
+        compresses = compressed.isPresent();
+      }
+      result.add(compressed.orElse(block));
+    }
+    return result;
+  }
+
+  /** Returns the original message if it is in memory and has this payload, or else a new one. */
+  private SignedMessage messageFor(Request request, Payload block) {
+    return inMemory(request, block.number())
+        .filter(original -> BlockMessages.payloadOf(original).equals(block))
+        .orElseGet(() -> BlockMessages.encode(codec, request.channel(), block));
   }
 
   private SignedMessage encoded(GossipMessage response) {
@@ -139,15 +194,23 @@ final class RangeReader {
   }
 
   private Optional<Payload> blockOf(Request request, long number) {
-    Envelope inMemory = request.inMemory().get(number);
-    if (inMemory != null
-        && codec.decode(inMemory) instanceof Decoded.Value<SignedMessage>(var message)
-        && message.content() instanceof DataMessage data) {
-      return Optional.of(new Payload(number, data.payload().block(), List.of()));
-    }
-    return ledgers
-        .apply(request.channel())
-        .read(number)
-        .map(block -> new Payload(number, block, List.of()));
+    return inMemory(request, number)
+        .map(BlockMessages::payloadOf)
+        // Other organizations can request ranges, so a range never includes private data.
+        .map(block ->
+            request.format().isPull() ? block : new Payload(number, block.block(), List.of()))
+        .or(() ->
+            ledgers
+                .apply(request.channel())
+                .read(number)
+                .map(block -> new Payload(number, block, List.of())));
+  }
+
+  private Optional<SignedMessage> inMemory(Request request, long number) {
+    Envelope stored = request.inMemory().get(number);
+    return stored != null
+            && codec.decode(stored) instanceof Decoded.Value<SignedMessage>(var message)
+        ? Optional.of(message)
+        : Optional.empty();
   }
 }

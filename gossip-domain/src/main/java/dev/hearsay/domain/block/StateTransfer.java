@@ -4,19 +4,18 @@ package dev.hearsay.domain.block;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
 import dev.hearsay.domain.block.RangeRequests.Request;
+import dev.hearsay.domain.compression.BlockCompression;
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.Content.DataMessage;
 import dev.hearsay.domain.message.Content.Payload;
-import dev.hearsay.domain.message.Decoded;
-import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.TagRules;
+import dev.hearsay.domain.port.BlockMessages;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.port.Scheduler;
@@ -207,7 +206,7 @@ final class StateTransfer {
   }
 
   private void send(TransferPeers.Target target, Now now) {
-    long nonce = randomness.nextLong();
+    long nonce = BlockCompression.newNonce(randomness);
     requests.add(new Request(nonce, target.peer().pkiId(), target.range()));
     allRequests.sent(
         target.peer().pkiId(), RangeReader.numbersOf(target.range()), /* isPull= */ false, now);
@@ -323,13 +322,11 @@ final class StateTransfer {
 
   /** Wraps a block in a data message, dropping any private data that came with it. */
   private SignedMessage asMessage(Payload payload) {
-    GossipMessage message =
-        message(0, new DataMessage(new Payload(payload.number(), payload.block(), List.of())));
-    Envelope envelope = Envelope.unsigned(codec.encode(message));
-    // The decoded block refers to the envelope, whereas the original retains the whole response.
-    return codec.decode(envelope) instanceof Decoded.Value<SignedMessage>(var decoded)
-        ? decoded
-        : new SignedMessage(envelope, message);
+    boolean isCompressed = BlockCompression.isCompressed(payload);
+    return BlockMessages.encode(
+        codec,
+        channel,
+        isCompressed ? payload : new Payload(payload.number(), payload.block(), List.of()));
   }
 
   private GossipMessage message(long correlation, Content content) {

@@ -2,6 +2,7 @@
 package dev.hearsay.domain.block;
 
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.compression.CompressionQueue;
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.Rejections;
@@ -11,7 +12,6 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.ConnectionInfo;
-import dev.hearsay.domain.message.Content.RemoteStateResponse;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.BlockReader;
@@ -29,7 +29,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Serves range requests for all of a node's channels.
+ * Serves range requests for all of a node's channels, and those pull requests whose blocks must be
+ * read from a ledger or compressed.
  *
  * <p>A peer that is allowed to read the channel receives a response even if there are no blocks to
  * return, because the peer would otherwise wait for three seconds. As in Fabric, requests from any
@@ -54,11 +55,12 @@ public final class StateTransferResponder {
   static final int MAX_WAITING_PER_PEER = 50;
 
   private final RangeReader reader;
+  private final CompressionQueue compression;
   private final Messenger messenger;
   private final LongSupplier unsentBytes;
   private final Offload<Completed> offload;
   private final Rejections rejections;
-  private final Map<PkiId, ConnectionInfo> reading = new HashMap<>();
+  private final Map<PkiId, RangeReader.Request> reading = new HashMap<>();
   private final Queue<Waiting> waiting = new ArrayDeque<>();
 
   /** The first block of each response that may not have been sent completely. */
@@ -113,11 +115,14 @@ public final class StateTransferResponder {
   public StateTransferResponder(
       NodeServices<?> services,
       ChannelAuthorizer crypto,
+      CompressionQueue compression,
       Function<ChannelId, BlockReader> ledgers,
       LongSupplier unsentBytes,
       Offload<Completed> offload,
       int maxMessageBytes) {
-    this.reader = new RangeReader(crypto, services.codec(), ledgers, maxMessageBytes);
+    this.reader =
+        new RangeReader(crypto, services.codec(), compression.format(), ledgers, maxMessageBytes);
+    this.compression = compression;
     this.messenger = services.messenger();
     this.unsentBytes = unsentBytes;
     this.offload = offload;
@@ -137,6 +142,19 @@ public final class StateTransferResponder {
     } else {
       rejections.add(Rejection.OVERLOADED, peer, "too many requests for blocks");
     }
+  }
+
+  CompressionQueue compression() {
+    return compression;
+  }
+
+  /**
+   * Returns whether the block is the first one in a response that is being prepared for the peer.
+   */
+  boolean isReading(PkiId peer, BlockId block) {
+    return Optional.ofNullable(reading.get(peer))
+        .flatMap(RangeReader.Request::first)
+        .equals(Optional.of(block));
   }
 
   private boolean mayWait(PkiId peer) {
@@ -161,7 +179,7 @@ public final class StateTransferResponder {
 
   private void start(RangeReader.Request request) {
     PkiId peer = request.from().peer().pkiId();
-    reading.put(peer, request.from());
+    reading.put(peer, request);
     boolean isCrowded = unsentBytes.getAsLong() > MAX_UNSENT_BYTES;
     offload.submit(
         new RangeFor(peer),
@@ -174,24 +192,21 @@ public final class StateTransferResponder {
 
   /** Sends the result of a read, and starts reading the blocks for the next request. */
   public void complete(Completed completed, Now now) {
-    ConnectionInfo from = reading.remove(completed.requester());
-    if (from == null) {
+    RangeReader.Request request = reading.remove(completed.requester());
+    if (request == null) {
       throw new IllegalStateException("no read is in progress for " + completed.requester());
     }
     switch (completed) {
-      case Completed.Answered(var ignored, SignedMessage response) -> send(from, response, now);
+      case Completed.Answered(var ignored, SignedMessage response) -> send(request, response, now);
       case Completed.NotReader(PkiId peer, ChannelId channel) ->
           rejections.add(Rejection.READERS_RULE_NOT_MET, peer, channel + ": a block range request");
     }
     startReads();
   }
 
-  private void send(ConnectionInfo to, SignedMessage response, Now now) {
-    messenger.respond(to, response, now);
-    if (response.content() instanceof RemoteStateResponse(var blocks) && !blocks.isEmpty()) {
-      BlockId first = new BlockId(blocks.getFirst().number(), response.message().channel());
-      unsent.put(new Route(to), first);
-    }
+  private void send(RangeReader.Request request, SignedMessage response, Now now) {
+    messenger.respond(request.from(), response, now);
+    request.first().ifPresent(first -> unsent.put(new Route(request.from()), first));
   }
 
   /** Returns the number of queued requests and the queue's limit. */

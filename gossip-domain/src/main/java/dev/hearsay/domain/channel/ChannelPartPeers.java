@@ -50,6 +50,11 @@ final class ChannelPartPeers implements PartPeers {
     return members().stream().allMatch(member -> signals(member.pkiId(), ACCEPTS_LARGE_PARTS));
   }
 
+  @Override
+  public boolean acceptsCompression(PkiId member) {
+    return signals(member, ACCEPTS_COMPRESSION);
+  }
+
   private boolean signals(PkiId peer, long bit) {
     return node.members()
         .lookup(peer)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.parts;
 
+import dev.hearsay.domain.compression.CompressionQueue;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.event.ResourceUsage;
@@ -89,9 +90,11 @@ public final class BlockParts {
       PartBudgets budgets,
       NodeServices<Tick> node,
       PartPeers peers,
+      CompressionQueue compression,
       Owner owner) {
     PartCodec codec = new PartCodec(channel, node.codec(), maxBlockBytes);
-    this.services = new PartServices(channel, peers, codec, node.messenger(), node.metrics());
+    this.services =
+        new PartServices(channel, peers, codec, compression, node.messenger(), node.metrics());
     this.timers = node.timers();
     this.assembler =
         new Assembler(

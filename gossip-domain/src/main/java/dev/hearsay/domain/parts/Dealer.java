@@ -6,6 +6,7 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.msgstore.MemoryBudget;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -23,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The sending side of the protocol that distributes large blocks in parts. It queues blocks,
- * announces them, and starts dealing them (sending their parts) when the {@link DealWindow} has
- * room. If blocks are published faster than the network can carry them, they wait in the queue, and
- * the backlog slows down the publisher.
+ * compresses and announces them, and starts dealing them (sending their parts) when the {@link
+ * DealWindow} has room. If blocks are published faster than the network can carry them, they wait
+ * in the queue, and the backlog slows down the publisher.
  *
  * <p>Several sources may have the same block. This node yields to a source that announced the block
  * first or is already sending it. If two sources announce the block at the same time, the source
@@ -78,7 +80,7 @@ final class Dealer implements MemoryBudget.Holder {
   private final MemoryBudget budget;
   private final BiConsumer<Block, Now> pushWhole;
   private final SequencedMap<Long, Queued> queue = new LinkedHashMap<>();
-  private boolean isSigning;
+  private boolean isPreparing;
 
   /**
    * Whether to wait for competing announcements. This is true for the first block, because it is
@@ -193,28 +195,43 @@ final class Dealer implements MemoryBudget.Holder {
     }
     window.advance(now);
     for (Queued next : List.copyOf(queue.values())) {
-      if (next.prepared == null || !mayStart(next, now)) {
+      if (next.prepared == null || !mayStart(next, next.prepared, now)) {
         break;
       }
       start(next, next.prepared, now);
     }
     updateBudget();
     // Request one signature at a time, so that heartbeats do not queue up behind many manifests.
-    if (!isSigning) {
+    if (!isPreparing) {
       queue.values().stream()
           .filter(queued -> queued.prepared == null && !yields(queued, now))
           .findFirst()
-          .ifPresent(this::sign);
+          .ifPresent(this::prepare);
     }
   }
 
-  private void sign(Queued queued) {
-    Bytes whole = queued.block.whole();
+  private void prepare(Queued queued) {
+    isPreparing = true;
+    if (services.mayCompress(queued.block.number())) {
+      services
+          .compression()
+          .compress(queued.block.message(), (compressed, now) -> sign(queued, compressed));
+    } else {
+      sign(queued, Optional.empty());
+    }
+  }
+
+  private void sign(Queued queued, Optional<Content.Payload> compressed) {
+    Bytes whole = compressed.map(services.codec()::encode).orElse(queued.block.whole());
     Layout layout = window.layoutFor(whole.length(), queued.block.members());
     MerkleTree tree = new MerkleTree(layout.split(whole));
     Manifest manifest =
-        new Manifest(queued.block.number(), services.peers().self(), tree.root(), layout);
-    isSigning = true;
+        new Manifest(
+            queued.block.number(),
+            services.peers().self(),
+            tree.root(),
+            layout,
+            compressed.isPresent());
     services
         .peers()
         .sign(
@@ -228,11 +245,11 @@ final class Dealer implements MemoryBudget.Holder {
   }
 
   private void announce(Queued queued, Deal.Prepared prepared, Now now) {
-    isSigning = false;
+    isPreparing = false;
     if (isQueued(queued.block.number())) {
       queued.prepared = prepared;
       queued.announcedNanos = now.elapsedNanos();
-      for (Reachable member : services.membersWithout(queued.block.number())) {
+      for (Reachable member : services.recipientsOf(prepared.announcement().manifest())) {
         services.send(member, prepared.announcement().signed(), now);
       }
     }
@@ -240,7 +257,7 @@ final class Dealer implements MemoryBudget.Holder {
   }
 
   private void signingFailed(Queued queued, String detail, Now now) {
-    isSigning = false;
+    isPreparing = false;
     services.metrics().on(new GossipEvent.SigningFailed(detail));
     if (queue.remove(queued.block.number(), queued)) {
       updateBudget();
@@ -248,9 +265,9 @@ final class Dealer implements MemoryBudget.Holder {
     }
   }
 
-  private boolean mayStart(Queued queued, Now now) {
+  private boolean mayStart(Queued queued, Deal.Prepared prepared, Now now) {
     return (!isContested || now.hasPassed(CONTEST, queued.announcedNanos))
-        && window.hasRoomFor(queued.block.whole().length(), now)
+        && window.hasRoomFor(prepared.whole().length(), now)
         && !yields(queued, now);
   }
 
@@ -272,7 +289,7 @@ final class Dealer implements MemoryBudget.Holder {
     queue.remove(queued.block.number());
     isContested = false;
     List<Reachable> members =
-        services.membersWithout(queued.block.number()).stream()
+        services.recipientsOf(prepared.announcement().manifest()).stream()
             .filter(member -> !queued.acknowledged.contains(member.pkiId()))
             .toList();
     if (!members.isEmpty()) {

@@ -13,8 +13,9 @@ import dev.hearsay.domain.id.PkiId;
  *
  * @param number the unsigned block number
  * @param root the root of the {@link MerkleTree} of the parts
+ * @param isCompressed whether the parts form a compressed block, which not every member accepts
  */
-record Manifest(long number, PkiId source, Bytes root, Layout layout) {
+record Manifest(long number, PkiId source, Bytes root, Layout layout, boolean isCompressed) {
 
   /** Returns whether the given bytes are the part at {@code index}. */
   boolean covers(int index, Bytes part, Bytes proof) {

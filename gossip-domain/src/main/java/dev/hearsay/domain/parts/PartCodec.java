@@ -15,8 +15,10 @@ import dev.hearsay.domain.message.TagRules;
 import dev.hearsay.domain.parts.PartMessage.Announcement;
 import dev.hearsay.domain.parts.PartMessage.Part;
 import dev.hearsay.domain.parts.PartMessage.Status;
+import dev.hearsay.domain.port.BlockMessages;
 import dev.hearsay.domain.port.MessageCodec;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +34,9 @@ final class PartCodec {
   private static final long DEALT_PART = 2;
   private static final long PART = 3;
   private static final long STATUS = 4;
+
+  /** An extra field in the manifest. It makes older nodes reject the parts instead of the block. */
+  private static final Bytes COMPRESSED = Bytes.utf8("deflate");
 
   private static final int LAYOUT_BYTES = 3 * Integer.BYTES;
 
@@ -66,8 +71,17 @@ final class PartCodec {
     ByteBuffer numbers = ByteBuffer.allocate(LAYOUT_BYTES);
     numbers.putInt(layout.size()).putInt(layout.shares()).putInt(layout.rounds());
     List<Bytes> fields =
-        List.of(manifest.source().value(), manifest.root(), Bytes.wrap(numbers.array()));
+        new ArrayList<>(
+            List.of(manifest.source().value(), manifest.root(), Bytes.wrap(numbers.array())));
+    if (manifest.isCompressed()) {
+      fields.add(COMPRESSED);
+    }
     return message(ANNOUNCEMENT, new Content.DataDigest(manifest.number(), fields, PullType.BLOCK));
+  }
+
+  /** Returns the bytes from which the parts of a compressed block are cut. */
+  Bytes encode(Content.Payload compressed) {
+    return BlockMessages.encode(codec, channel, compressed).envelope().payload();
   }
 
   SignedMessage encode(Part part) {
@@ -143,25 +157,21 @@ final class PartCodec {
     if (message.nonce() != ANNOUNCEMENT
         || !message.channel().equals(channel)
         || !(message.content() instanceof Content.DataDigest(long number, var fields, var ignored))
-        || fields.size() != 3
+        || !(fields.size() == 3 || (fields.size() == 4 && fields.getLast().equals(COMPRESSED)))
         || fields.get(2).length() != LAYOUT_BYTES) {
       return Optional.empty();
     }
     ByteBuffer numbers = fields.get(2).asByteBuffer();
     Layout layout = new Layout(numbers.getInt(), numbers.getInt(), numbers.getInt());
     return layout.isValid() && layout.size() <= maxBlockBytes
-        ? Optional.of(new Manifest(number, new PkiId(fields.get(0)), fields.get(1), layout))
+        ? Optional.of(
+            new Manifest(
+                number, new PkiId(fields.get(0)), fields.get(1), layout, fields.size() == 4))
         : Optional.empty();
   }
 
   /** Decodes a reassembled message. Returns empty if it is not the block that was announced. */
   Optional<SignedMessage> block(Manifest manifest, Bytes whole) {
-    return codec.decode(Envelope.unsigned(whole)) instanceof Decoded.Value<SignedMessage>(var block)
-            && block.content() instanceof Content.DataMessage data
-            && data.payload().number() == manifest.number()
-            && block.message().channel().equals(channel)
-            && TagRules.isLegal(block.message())
-        ? Optional.of(block)
-        : Optional.empty();
+    return BlockMessages.decode(codec, whole, channel, manifest.number());
   }
 }

@@ -27,8 +27,11 @@ public interface PartPeers {
   /** The bit in the same nonce that shows that a node accepts parts of more than 64 KiB. */
   long ACCEPTS_LARGE_PARTS = 2;
 
+  /** The bit that shows that a node accepts compressed blocks, in parts and in pull responses. */
+  long ACCEPTS_COMPRESSION = 4;
+
   /** The nonce in the heartbeat messages of a node that accepts parts. */
-  long HEARTBEAT_NONCE = ACCEPTS_PARTS | ACCEPTS_LARGE_PARTS;
+  long HEARTBEAT_NONCE = ACCEPTS_PARTS | ACCEPTS_LARGE_PARTS | ACCEPTS_COMPRESSION;
 
   /** An implementation for a node that sends and accepts only whole blocks. */
   PartPeers NONE =
@@ -45,6 +48,11 @@ public interface PartPeers {
 
         @Override
         public boolean acceptLargeParts() {
+          return false;
+        }
+
+        @Override
+        public boolean acceptsCompression(PkiId member) {
           return false;
         }
 
@@ -83,6 +91,9 @@ public interface PartPeers {
 
   /** Returns whether all {@link #members} accept parts of more than 64 KiB. */
   boolean acceptLargeParts();
+
+  /** Returns whether a member accepts compressed blocks. */
+  boolean acceptsCompression(PkiId member);
 
   /** Returns the unsigned ledger height that a member claims. */
   long heightClaimedBy(PkiId member);

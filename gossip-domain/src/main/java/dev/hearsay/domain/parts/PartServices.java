@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.parts;
 
+import dev.hearsay.domain.compression.CompressionQueue;
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.connection.Rejections;
@@ -18,6 +19,7 @@ record PartServices(
     ChannelId channel,
     PartPeers peers,
     PartCodec codec,
+    CompressionQueue compression,
     Messenger messenger,
     GossipMetrics metrics) {
 
@@ -30,6 +32,21 @@ record PartServices(
     return peers.members().stream()
         .filter(member -> !BlockNumbers.isBelow(number, peers.heightClaimedBy(member.pkiId())))
         .toList();
+  }
+
+  /** Returns the members that need the block and can read its parts. */
+  List<Reachable> recipientsOf(Manifest manifest) {
+    return membersWithout(manifest.number()).stream()
+        .filter(member -> !manifest.isCompressed() || peers.acceptsCompression(member.pkiId()))
+        .toList();
+  }
+
+  /** Returns whether compression is on, and every member that needs the block accepts it. */
+  boolean mayCompress(long number) {
+    return compression.isEnabled()
+        && membersWithout(number).stream()
+            .map(Reachable::pkiId)
+            .allMatch(peers::acceptsCompression);
   }
 
   void sendStatus(Reachable source, Manifest manifest, BitSet missing, Now now) {

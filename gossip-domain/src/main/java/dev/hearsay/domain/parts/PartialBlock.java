@@ -74,7 +74,7 @@ final class PartialBlock {
     this.layout = announcement.manifest().layout();
     this.source = source;
     this.others =
-        services.membersWithout(announcement.manifest().number()).stream()
+        services.recipientsOf(announcement.manifest()).stream()
             .filter(member -> !member.pkiId().equals(source.pkiId()))
             .toList();
     long fairShare = Math.max(layout.size() / (others.size() + 1), 2 * Layout.MIN_PART_BYTES);

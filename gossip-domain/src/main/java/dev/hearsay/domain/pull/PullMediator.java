@@ -127,6 +127,20 @@ public interface PullMediator {
    */
   Predicate<Bytes> disclosedTo(ConnectionInfo requester, Now now);
 
-  /** Returns the original bytes of the item with this digest. */
+  /** Returns the original bytes of the item with this digest, if they are in memory. */
   Optional<Envelope> item(Bytes digest);
+
+  /** Returns the size of the item with this digest, or 0 if this node does not offer the item. */
+  default int sizeOf(Bytes digest) {
+    return item(digest).map(Envelope::weight).orElse(0);
+  }
+
+  /**
+   * Takes over a response that needs slow work, such as reading the items from disk.
+   *
+   * @return false if the engine should send each {@link #item} immediately
+   */
+  default boolean respondLater(ConnectionInfo requester, long nonce, List<Bytes> digests) {
+    return false;
+  }
 }

@@ -17,7 +17,6 @@ import dev.hearsay.domain.time.RateLimiter;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -129,27 +128,30 @@ final class PullResponder {
       return;
     }
     Predicate<Bytes> disclosed = mediator.disclosedTo(from, now);
-    List<Envelope> items = collect(new LinkedHashSet<>(request.digests()), disclosed);
-    if (!items.isEmpty()) {
-      byteLimiter.take(peer, items.stream().mapToLong(Envelope::weight).sum(), now);
-      respond(from, new Content.DataUpdate(request.nonce(), items, topic.type()), now);
-    } else if (request.digests().stream().allMatch(name -> mediator.item(name).isEmpty())) {
+    List<Bytes> names = collect(new LinkedHashSet<>(request.digests()), disclosed);
+    if (!names.isEmpty()) {
+      byteLimiter.take(peer, names.stream().mapToLong(mediator::sizeOf).sum(), now);
+      if (!mediator.respondLater(from, request.nonce(), names)) {
+        List<Envelope> items =
+            names.stream().map(name -> mediator.item(name).orElseThrow()).toList();
+        respond(from, new Content.DataUpdate(request.nonce(), items, topic.type()), now);
+      }
+    } else if (request.digests().stream().allMatch(name -> mediator.sizeOf(name) == 0)) {
       decline(request, from, now);
     }
   }
 
   /**
-   * Returns the items that fit in one response. The first item is always included, no matter how
-   * large it is.
+   * Returns the names of the items that fit in one response. The first item is always included, no
+   * matter how large it is.
    */
-  private List<Envelope> collect(Set<Bytes> names, Predicate<Bytes> disclosed) {
-    List<Envelope> items = new ArrayList<>();
+  private List<Bytes> collect(Set<Bytes> names, Predicate<Bytes> disclosed) {
+    List<Bytes> items = new ArrayList<>();
     long bytes = 0;
     for (Bytes name : names) {
-      Optional<Envelope> item = disclosed.test(name) ? mediator.item(name) : Optional.empty();
-      long weight = item.map(Envelope::weight).orElse(0);
-      if (item.isPresent() && (items.isEmpty() || bytes + weight <= limits.maxUpdateBytes())) {
-        items.add(item.get());
+      long weight = disclosed.test(name) ? mediator.sizeOf(name) : 0;
+      if (weight > 0 && (items.isEmpty() || bytes + weight <= limits.maxUpdateBytes())) {
+        items.add(name);
         bytes += weight;
       }
     }

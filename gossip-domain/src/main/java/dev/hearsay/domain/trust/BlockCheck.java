@@ -35,6 +35,12 @@ public record BlockCheck(
     return data.payload().block();
   }
 
+  /** Returns the same check for the decompressed message. */
+  BlockCheck with(SignedMessage original) {
+    return new BlockCheck(
+        channel, original, (Content.DataMessage) original.content(), route, ledgerHeight);
+  }
+
   @Override
   public ChannelId policyOf() {
     return channel;

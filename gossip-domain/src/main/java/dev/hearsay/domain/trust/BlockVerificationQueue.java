@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.trust;
 
+import dev.hearsay.domain.compression.BlockCompression;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.msgstore.FairShares;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.Offload;
@@ -12,6 +14,8 @@ import java.util.function.Supplier;
 /**
  * The verification queue for blocks. Blocks are large, so the queue is limited by bytes as well as
  * by count. Requested blocks are not rate-limited.
+ *
+ * <p>A compressed block counts with its declared size, and is decompressed as part of its check.
  */
 public class BlockVerificationQueue extends VerificationQueue<BlockCheck, VerifiedBlock> {
 
@@ -31,6 +35,7 @@ public class BlockVerificationQueue extends VerificationQueue<BlockCheck, Verifi
   private static final int SMALL_BLOCK_BYTES = 32 * 1024;
 
   private final MessageVerifier verifier;
+  private final BlockCompression compression;
   private final Offload<Completed<VerifiedBlock>> offload;
 
   /**
@@ -48,6 +53,7 @@ public class BlockVerificationQueue extends VerificationQueue<BlockCheck, Verifi
    */
   public BlockVerificationQueue(
       MessageVerifier verifier,
+      BlockCompression compression,
       Offload<Completed<VerifiedBlock>> offload,
       GossipMetrics metrics,
       RateLimiter<PkiId> pushLimiter,
@@ -60,19 +66,32 @@ public class BlockVerificationQueue extends VerificationQueue<BlockCheck, Verifi
         pushLimiter,
         metrics);
     this.verifier = verifier;
+    this.compression = compression;
     this.offload = offload;
   }
 
   @Override
   int submit(Key key, BlockCheck check, PkiId from, Now now) {
     BlocksFrom lane = new BlocksFrom(from);
-    Supplier<Completed<VerifiedBlock>> job = () -> new Completed<>(key, verifier.verify(check), 1);
-    if (check.block().length() <= SMALL_BLOCK_BYTES) {
+    Supplier<Completed<VerifiedBlock>> job = () -> new Completed<>(key, run(check), 1);
+    if (BlockCompression.weightOf(check.message()) <= SMALL_BLOCK_BYTES) {
       offload.submitShort(lane, job);
     } else {
       offload.submit(lane, job);
     }
     return 1;
+  }
+
+  private VerificationResult<VerifiedBlock> run(BlockCheck check) {
+    if (!BlockCompression.isCompressed(check.data().payload())) {
+      return verifier.verify(check);
+    }
+    return compression
+        .decompress(check.channel(), check.data().payload())
+        .map(original -> verifier.verify(check.with(original)))
+        .orElseGet(() ->
+            new VerificationResult.Failed<>(
+                Rejection.BAD_BLOCK, "it does not decompress to the declared block and size"));
   }
 
   /**

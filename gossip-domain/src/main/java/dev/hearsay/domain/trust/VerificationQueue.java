@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.trust;
 
+import dev.hearsay.domain.compression.BlockCompression;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.ChannelId;
@@ -81,7 +82,7 @@ public abstract class VerificationQueue<C extends Check, V> {
       C check, PkiId from, Now asked, BiConsumer<VerificationResult<V>, Now> callback) {
 
     int weight() {
-      return check.message().weight();
+      return BlockCompression.weightOf(check.message());
     }
 
     Owner owner() {

@@ -25,6 +25,7 @@ import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.testing.FakeCodec;
 import dev.hearsay.domain.testing.FakeCrypto;
 import dev.hearsay.domain.testing.FakeQueues;
+import dev.hearsay.domain.testing.NoCompressor;
 import dev.hearsay.domain.testing.PartialMessenger;
 import dev.hearsay.domain.testing.RecordedEvents;
 import dev.hearsay.domain.testing.TestIdentities;
@@ -207,6 +208,7 @@ final class BlockFixture {
           new StateTransferResponder(
               services,
               crypto,
+              NoCompressor.queue(),
               channel -> number -> Optional.ofNullable(ledger.get(number)),
               () -> unsentBytes,
               (lane, job) -> time.after(readDuration, now -> responder().complete(job.get(), now)),

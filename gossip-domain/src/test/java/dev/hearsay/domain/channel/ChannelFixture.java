@@ -29,6 +29,7 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.testing.FakeCodec;
 import dev.hearsay.domain.testing.FakeCrypto;
 import dev.hearsay.domain.testing.FakeQueues;
+import dev.hearsay.domain.testing.NoCompressor;
 import dev.hearsay.domain.testing.PartialMessenger;
 import dev.hearsay.domain.testing.RecordedEvents;
 import dev.hearsay.domain.testing.TestIdentities;
@@ -118,6 +119,7 @@ final class ChannelFixture extends PartialMessenger
         new StateTransferResponder(
             services,
             crypto,
+            NoCompressor.queue(),
             channel -> number -> Optional.empty(),
             () -> 0,
             (lane, job) -> time.after(CRYPTO, now -> responder().complete(job.get(), now)),

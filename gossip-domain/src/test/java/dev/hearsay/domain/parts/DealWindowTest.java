@@ -10,6 +10,7 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.parts.PartMessage.Announcement;
 import dev.hearsay.domain.parts.PartMessage.Status;
 import dev.hearsay.domain.parts.PartsFixture.Node;
+import dev.hearsay.domain.testing.NoCompressor;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
@@ -25,7 +26,8 @@ final class DealWindowTest {
   private final Node source = fixture.node();
   private final List<Node> members = List.of(fixture.node(), fixture.node());
   private final PartServices services =
-      new PartServices(PartsFixture.CHANNEL, source, fixture.codec, source, source.events);
+      new PartServices(
+          PartsFixture.CHANNEL, source, fixture.codec, NoCompressor.queue(), source, source.events);
   private DealWindow window = new DealWindow(services, Long.MAX_VALUE);
 
   /** Starts dealing a block, and returns its root hash. */

@@ -57,7 +57,8 @@ final class MisbehaviorTest {
 
   private void announce(Node from, long number) {
     Manifest manifest =
-        new Manifest(number, from.self(), Bytes.EMPTY, Layout.of(PartsFixture.BLOCK_BYTES, 4));
+        new Manifest(
+            number, from.self(), Bytes.EMPTY, Layout.of(PartsFixture.BLOCK_BYTES, 4), false);
     b.receive(from, from.signed(fixture.codec.draft(manifest)));
     fixture.advanceMillis(2);
   }
@@ -269,7 +270,7 @@ final class MisbehaviorTest {
     Manifest any = fixture.split(liar, 1, fixture.block(1)).getFirst().announcement().manifest();
 
     for (long number = 0; number < 520; number++) {
-      Manifest manifest = new Manifest(number, any.source(), any.root(), any.layout());
+      Manifest manifest = new Manifest(number, any.source(), any.root(), any.layout(), false);
       b.receive(liar, liar.signed(fixture.codec.draft(manifest)));
     }
     fixture.advanceMillis(5);
@@ -372,9 +373,9 @@ final class MisbehaviorTest {
             message(
                 4, new Content.DataRequest(1, List.of(Bytes.EMPTY, part.bytes()), PullType.BLOCK)),
             otherChannel.draft(manifest),
-            fixture.codec.draft(new Manifest(1, liar.self(), manifest.root(), tooLarge)),
+            fixture.codec.draft(new Manifest(1, liar.self(), manifest.root(), tooLarge, false)),
             fixture.codec.draft(
-                new Manifest(1, liar.self(), manifest.root(), new Layout(1, 0, 0))));
+                new Manifest(1, liar.self(), manifest.root(), new Layout(1, 0, 0), false)));
 
     malformed.forEach(message -> b.receive(liar, liar.signed(message)));
 

@@ -49,7 +49,7 @@ final class PartBudgetsTest {
     void announce(int count) {
       Layout layout = Layout.of(MAX_BYTES, 2);
       for (long number = 0; number < count; number++) {
-        Manifest manifest = new Manifest(number, liar.self(), Bytes.EMPTY, layout);
+        Manifest manifest = new Manifest(number, liar.self(), Bytes.EMPTY, layout, false);
         node.receive(liar, liar.signed(fixture.codec.draft(manifest)));
       }
       fixture.advanceMillis(2);

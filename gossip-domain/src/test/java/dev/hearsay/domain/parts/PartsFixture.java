@@ -3,6 +3,7 @@ package dev.hearsay.domain.parts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.domain.compression.CompressionQueue;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.connection.Reachable;
@@ -24,6 +25,7 @@ import dev.hearsay.domain.parts.PartMessage.Part;
 import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.testing.FakeCodec;
 import dev.hearsay.domain.testing.FakeCrypto;
+import dev.hearsay.domain.testing.NoCompressor;
 import dev.hearsay.domain.testing.PartialMessenger;
 import dev.hearsay.domain.testing.RecordedEvents;
 import dev.hearsay.domain.testing.TestIdentities;
@@ -127,7 +129,8 @@ final class PartsFixture {
     Layout layout = Layout.of(whole.length(), nodes.size() - 1);
     List<Bytes> pieces = layout.split(whole);
     MerkleTree tree = new MerkleTree(pieces);
-    Manifest manifest = new Manifest(number, source.self(), tree.root(), layout);
+    Manifest manifest =
+        new Manifest(number, source.self(), tree.root(), layout, source.acceptsCompression);
     Announcement announcement = new Announcement(manifest, source.signed(codec.draft(manifest)));
     return IntStream.range(0, pieces.size())
         .mapToObj(i -> new Part(announcement, i, pieces.get(i), tree.proofOf(i), true))
@@ -145,6 +148,12 @@ final class PartsFixture {
     long claimedHeight;
     boolean canSign = true;
     boolean acceptsLargeParts = true;
+    boolean acceptsCompression;
+    int compressionJobs;
+    private final CompressionQueue compression =
+        new CompressionQueue(
+            NoCompressor.FORMAT,
+            (lane, job) -> time.after(STEP, now -> compressed(job.get(), now)));
 
     /** How many more parts the send queues take. */
     int room = Integer.MAX_VALUE;
@@ -159,11 +168,17 @@ final class PartsFixture {
       Scheduler<BlockParts.Tick> timers = time.scheduler((tick, now) -> parts().tick(now));
       NodeServices<BlockParts.Tick> services =
           new NodeServices<>(this, messages, timers, new TestRandomness(1), events);
-      this.parts = new BlockParts(CHANNEL, MAX_BYTES, MAX_BYTES, budgets, services, this, this);
+      this.parts =
+          new BlockParts(CHANNEL, MAX_BYTES, MAX_BYTES, budgets, services, this, compression, this);
     }
 
     private BlockParts parts() {
       return parts;
+    }
+
+    private void compressed(CompressionQueue.Completed result, Now now) {
+      compressionJobs++;
+      compression.complete(result, now);
     }
 
     void has(long number) {
@@ -220,6 +235,11 @@ final class PartsFixture {
     @Override
     public boolean acceptLargeParts() {
       return nodes.stream().allMatch(node -> node.acceptsLargeParts);
+    }
+
+    @Override
+    public boolean acceptsCompression(PkiId member) {
+      return find(member).acceptsCompression;
     }
 
     @Override

@@ -64,7 +64,12 @@ public final class FakeQueues {
   public static BlockVerificationQueue blockVerifications(
       Verification<BlockCheck, VerifiedBlock> test) {
     return new BlockVerificationQueue(
-        VERIFIER, (lane, job) -> {}, event -> {}, RateLimiter.perSecond(1, 1, 1), 1) {
+        VERIFIER,
+        NoCompressor.FORMAT,
+        (lane, job) -> {},
+        event -> {},
+        RateLimiter.perSecond(1, 1, 1),
+        1) {
       @Override
       public void verify(
           BlockCheck check,

@@ -17,6 +17,7 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.testing.FakeCodec;
 import dev.hearsay.domain.testing.ManualOffload;
+import dev.hearsay.domain.testing.NoCompressor;
 import dev.hearsay.domain.testing.TestIdentities;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.time.RateLimiter;
@@ -47,6 +48,7 @@ class BlockVerificationQueueTest {
   private final BlockVerificationQueue queue =
       new BlockVerificationQueue(
           new MessageVerifier(crypto, new FakeCodec()),
+          NoCompressor.FORMAT,
           offload,
           events::add,
           RateLimiter.perSecond(4_000, BURST, 100),

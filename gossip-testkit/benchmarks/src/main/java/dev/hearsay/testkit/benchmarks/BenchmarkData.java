@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.benchmarks;
 
+import dev.hearsay.application.base.Deflate;
 import dev.hearsay.application.loop.SeededRandomness;
 import dev.hearsay.domain.block.StateTransferResponder;
+import dev.hearsay.domain.compression.BlockCompression;
+import dev.hearsay.domain.compression.CompressionQueue;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -38,6 +41,7 @@ final class BenchmarkData {
   static final ChannelId CHANNEL = ChannelId.of("mychannel");
   static final OrgId ORG = new OrgId("Org1MSP");
   static final MessageCodec CODEC = new ProtobufCodec();
+  static final BlockCompression COMPRESSION = new BlockCompression(new Deflate(), CODEC);
 
   private static final int CERTIFICATE_BYTES = 900;
   private static final int SIGNATURE_BYTES = 71;
@@ -124,6 +128,7 @@ final class BenchmarkData {
     return new StateTransferResponder(
         services(event -> {}),
         crypto,
+        new CompressionQueue(COMPRESSION, (lane, job) -> {}),
         channel -> number -> Optional.empty(),
         () -> 0,
         (lane, job) -> {},

@@ -45,6 +45,7 @@ public class DuplicateBlockBenchmark extends Microbenchmark {
   private final BlockVerificationQueue verifications =
       new BlockVerificationQueue(
           new MessageVerifier(crypto, BenchmarkData.CODEC),
+          BenchmarkData.COMPRESSION,
           (lane, job) -> jobs.add(job),
           events,
           RateLimiter.perSecond(1_000_000, 1_000_000, 1_000),

@@ -163,6 +163,7 @@ public class DuplicateStateInfoBenchmark extends Microbenchmark {
             new SigningQueue(new MessageSigner(crypto, BenchmarkData.CODEC), (lane, job) -> {}),
             new BlockVerificationQueue(
                 new MessageVerifier(crypto, BenchmarkData.CODEC),
+                BenchmarkData.COMPRESSION,
                 (lane, job) -> {},
                 events,
                 RateLimiter.perSecond(1, 1, 1),

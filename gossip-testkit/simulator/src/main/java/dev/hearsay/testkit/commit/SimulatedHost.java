@@ -78,9 +78,7 @@ public final class SimulatedHost {
       process = node.starts();
       backfillTurns = new Semaphore(1);
       node.command(new Input.Command.LimitStoredBlocks(heap.storedBlocks()));
-      node.command(
-          new Input.Command.LimitMemory(
-              heap.stateInfos(), heap.unreadBlocks(), heap.unsentBlocks()));
+      node.command(heap.asCommand());
     }
   }
 

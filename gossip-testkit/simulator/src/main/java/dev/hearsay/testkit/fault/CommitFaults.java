@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.fault;
 
+import dev.hearsay.domain.compression.BlockCompression;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.port.BlockMessages;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.testkit.commit.OrderedChain;
 import dev.hearsay.testkit.commit.SimulatedCommitter;
@@ -14,6 +17,7 @@ import dev.hearsay.testkit.commit.SimulatedHost;
 import dev.hearsay.testkit.crypto.KeylessBlock;
 import dev.hearsay.testkit.memory.LinkCondition;
 import dev.hearsay.testkit.memory.Passage;
+import dev.hearsay.testkit.memory.ZeroRunCompressor;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
@@ -226,7 +230,8 @@ final class CommitFaults {
           && !blocks.isEmpty()) {
 
         Content altered =
-            new Content.RemoteStateResponse(blocks.stream().map(this::alter).toList());
+            new Content.RemoteStateResponse(
+                blocks.stream().map(block -> alter(honest.channel(), block)).toList());
         GossipMessage lie =
             new GossipMessage(honest.nonce(), honest.channel(), honest.tag(), altered);
         return List.of(passage.replacedBy(simulation.unsigned(lie).envelope()));
@@ -234,7 +239,12 @@ final class CommitFaults {
       return List.of(passage);
     }
 
-    private Payload alter(Payload payload) {
+    private Payload alter(ChannelId channel, Payload sent) {
+      Payload payload =
+          new BlockCompression(new ZeroRunCompressor(), simulation.codec())
+              .decompress(channel, sent)
+              .map(BlockMessages::payloadOf)
+              .orElse(sent);
       Bytes block = KeylessBlock.withMetadata(payload.block(), metadata);
       return new Payload(payload.number(), block, payload.privateData());
     }

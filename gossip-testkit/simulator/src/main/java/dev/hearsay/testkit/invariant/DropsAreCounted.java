@@ -155,7 +155,9 @@ final class DropsAreCounted extends ReportingInvariant {
     }
     int received = receivedBlocks(input, account);
     account.pending += received;
-    if (received > 0 || input instanceof Input.BlockVerified) {
+    if (received > 0
+        || input instanceof Input.BlockVerified
+        || input instanceof Input.CompressionDone) {
       account.pending -= isWholeMessageRejected(input, account) ? received : account.decided();
       long assembled = Math.clamp(-account.pending, 0, account.mayAssemble);
       account.mayAssemble -= assembled;

@@ -32,6 +32,7 @@ import dev.hearsay.testkit.crypto.KeylessCrypto;
 import dev.hearsay.testkit.memory.ForwardingComm;
 import dev.hearsay.testkit.memory.ForwardingListener;
 import dev.hearsay.testkit.memory.MemoryComm;
+import dev.hearsay.testkit.memory.ZeroRunCompressor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -222,7 +223,8 @@ public final class SimulatedNode {
             certificates -> {},
             this::emitted);
     GossipNode created =
-        new GossipNode(settings, strategies, self, ports, environment, clock.now());
+        new GossipNode(
+            settings, strategies, self, ports, environment, new ZeroRunCompressor(), clock.now());
     created.readBlocksFrom(this::ledgerOf);
     return created;
   }
