@@ -124,6 +124,9 @@ final class PeerKeys {
   /** Whether blocks are stored even if no block log file is specified on the command line. */
   static final Key<String> LEDGER = key("hearsay.ledger", ValueParser.SWITCH, "on");
 
+  /** Whether the node compresses the blocks that it sends to other Hearsay nodes. */
+  static final Key<String> COMPRESSION = key("hearsay.compression", ValueParser.SWITCH, "on");
+
   /** Whether the stored blocks are backfilled to block 0. */
   static final Key<String> BACKFILL = key("hearsay.backfill", ValueParser.SWITCH, "on");
 

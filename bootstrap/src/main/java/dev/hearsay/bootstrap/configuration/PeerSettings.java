@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepsLedgers whether channel blocks are stored, in the same directory as private data
  * @param channelDirectory the directory that is watched for join blocks, or null if there is none
  * @param backfills whether the stored blocks are backfilled to block 0
+ * @param compresses whether the node compresses the blocks that it sends to other Hearsay nodes
  * @param operations the settings of the server for monitoring and log levels
  * @param admin the address and access settings of the admin API
  * @param adapters the names of the replaceable adapters
@@ -53,6 +54,7 @@ public record PeerSettings(
     PrivateData privateData,
     boolean keepsLedgers,
     boolean backfills,
+    boolean compresses,
     @Nullable Path channelDirectory,
     OperationsSettings operations,
     AdminSettings admin,

@@ -72,6 +72,7 @@ public final class PeerSettingsReader {
         privateData(values, listen, msp),
         isOn(values, PeerKeys.LEDGER),
         isOn(values, PeerKeys.BACKFILL),
+        isOn(values, PeerKeys.COMPRESSION),
         channelDirectory(values),
         operations.read(),
         operations.admin(),

@@ -153,6 +153,9 @@ public final class NodeProcess implements NodeLauncher.Launched {
         // Hide before the first StateInfo, because some SDKs never forget a discovered peer.
         var ignored = service.listInServiceDiscovery(false);
       }
+      if (!settings.compresses()) {
+        node.disableCompression();
+      }
       node.joinChannels();
       if (isFirst) {
         channels.check(node);

@@ -15,6 +15,7 @@ import dev.hearsay.application.delivery.SharedOrdererClient;
 import dev.hearsay.application.ledger.ServiceGossip;
 import dev.hearsay.application.participation.ChannelHost;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.id.ChannelId;
@@ -79,6 +80,12 @@ public final class FullNode implements ChannelHost, AutoCloseable {
    */
   public LedgerPublisher publisher() {
     return publisher;
+  }
+
+  /** Stops compressing the blocks that this node sends. Call this before {@link #joinChannels}. */
+  @InternalApi
+  public void disableCompression() {
+    ((RunningNode) service).disableCompression();
   }
 
   /** Completes the startup after {@link NodeStartup#serve} by joining the planned channels. */
