@@ -11,6 +11,7 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
 import dev.hearsay.testkit.crypto.KeylessConfig;
 import dev.hearsay.testkit.crypto.KeylessTransaction;
+import dev.hearsay.testkit.simulation.BlockContent;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -110,7 +111,7 @@ public final class OrderedChain {
    */
   public void add(Kind kind, int bytes) {
     switch (kind) {
-      case TRANSACTIONS -> append(Bytes.wrap(new byte[bytes]));
+      case TRANSACTIONS -> append(BlockContent.of(blocks.size(), bytes));
       case ANCHOR_PEERS -> {
         OrgId org = founders.getFirst();
         int count = 1 + blocks.size() % anchors.size();

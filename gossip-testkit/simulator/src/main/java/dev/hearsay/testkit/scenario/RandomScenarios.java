@@ -15,6 +15,7 @@ import dev.hearsay.testkit.scenario.ScenarioSettings.Faults;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Links;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Nodes;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Size;
+import dev.hearsay.testkit.simulation.BlockContent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -122,7 +123,7 @@ public final class RandomScenarios {
     ScenarioSettings small = withSmallBlocks(seed);
     Nodes nodes = small.nodes();
     Size size = small.size();
-    int bytes = blockBytes(randomness);
+    int bytes = withContent(seed, blockBytes(randomness));
     int late = size.largestOrg() > 3 && randomness.nextInt(4) == 0 ? 1 : 0;
     int publishers = randomness.nextInt(4) == 0 ? 2 : 1;
     ScenarioSettings singles =
@@ -180,7 +181,9 @@ public final class RandomScenarios {
     Randomness randomness = new SeededRandomness(seed).fork("large commits");
     ScenarioSettings small = withSmallCommits(seed);
     Nodes nodes = small.nodes();
-    int bytes = SMALLEST_COMMITTED_BLOCK + randomness.nextInt(SMALLEST_COMMITTED_BLOCK / 2);
+    int bytes =
+        withContent(
+            seed, SMALLEST_COMMITTED_BLOCK + randomness.nextInt(SMALLEST_COMMITTED_BLOCK / 2));
     int megabits = randomness.nextInt(2) == 0 ? 0 : megabits(randomness, bytes, nodes.faster());
     Size few = FEW_NODES.get(randomness.nextInt(FEW_NODES.size()));
     return small
@@ -206,6 +209,12 @@ public final class RandomScenarios {
         .withDuration(isLong ? DURATION_OF_LONG_FAULTS : DURATION_OF_COMMITS)
         .withSize(new Size(size.nodes(), size.orgs(), size.invisible(), insiders, late))
         .withCommits(new Faults(kinds, FAULTS + randomness.nextInt(10)));
+  }
+
+  /** Adjusts a block size so that half of the seeds have compressible transactions. */
+  private static int withContent(long seed, int bytes) {
+    boolean isCompressible = new SeededRandomness(seed).fork("block content").nextInt(2) == 0;
+    return isCompressible ? BlockContent.wholeTransactions(bytes) : bytes;
   }
 
   /** Chooses a block size. Smaller sizes are more likely, because they are faster to simulate. */

@@ -14,6 +14,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.message.Content;
+import dev.hearsay.testkit.simulation.BlockContent;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
@@ -201,7 +202,8 @@ final class ScenarioChannel implements ChannelUnderTest {
 
   /** Creates the next block and publishes it at the given nodes. */
   void createBlock(int bytes, List<SimulatedNode> at) {
-    blocks.add(simulation.authority().newBlock(name, newest() + 1, Bytes.wrap(new byte[bytes])));
+    long number = newest() + 1;
+    blocks.add(simulation.authority().newBlock(name, number, BlockContent.of(number, bytes)));
     at.forEach(this::publish);
   }
 

@@ -199,7 +199,8 @@ public record ScenarioSettings(
    * The blocks to publish.
    *
    * @param count the number of blocks per channel
-   * @param bytes the size of each block's data
+   * @param bytes the size of each block's data; a multiple of 4,297 consists of compressible
+   *     transactions, and any other size is incompressible
    * @param publishers the number of members per organization that publish each block simultaneously
    * @param warmup the number of initial blocks that are not measured
    * @param smallPercent the percentage of blocks, chosen at random or (with commits) in runs, that

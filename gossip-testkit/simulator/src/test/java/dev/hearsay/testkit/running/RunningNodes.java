@@ -34,6 +34,7 @@ import dev.hearsay.testkit.crypto.KeylessCrypto;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
 import dev.hearsay.testkit.memory.RecordingMetrics;
+import dev.hearsay.testkit.simulation.BlockContent;
 import dev.hearsay.wire.ProtobufCodec;
 import java.time.Duration;
 import java.time.Instant;
@@ -168,7 +169,7 @@ final class RunningNodes implements AutoCloseable {
   }
 
   GossipMessage block(long number, int size) {
-    return block(number, authority.newBlock(CHANNEL, number, Bytes.wrap(new byte[size])));
+    return block(number, authority.newBlock(CHANNEL, number, BlockContent.of(number, size)));
   }
 
   /** Serialized blocks of a chain, beginning with number 1. */

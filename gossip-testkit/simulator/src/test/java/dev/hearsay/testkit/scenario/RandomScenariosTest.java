@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.loop.SeededRandomness;
 import dev.hearsay.domain.routing.PushSettings;
+import dev.hearsay.testkit.simulation.BlockContent;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,16 @@ class RandomScenariosTest {
         .anyMatch(settings -> settings.blocks().publishers() > 1)
         .anyMatch(settings -> settings.blocks().bytes() > 800_000)
         .allMatch(settings -> settings.blocks().bytes() >= 70_000);
+  }
+
+  @Test
+  void halfOfTheSeedsWithLargeBlocksHaveTransactions() {
+    for (var scenarios :
+        List.of(LARGE, seeds().mapToObj(RandomScenarios::withLargeCommits).toList())) {
+      assertThat(scenarios)
+          .filteredOn(settings -> BlockContent.hasTransactions(settings.blocks().bytes()))
+          .hasSizeBetween(450, 550);
+    }
   }
 
   @Test

@@ -105,7 +105,7 @@ final class SimulatedChannel {
 
   /** A block with so many bytes of transactions. */
   SignedMessage block(long number, int size) {
-    return block(number, Bytes.wrap(new byte[size]));
+    return block(number, BlockContent.of(number, size));
   }
 
   private SignedMessage block(long number, Bytes transactions) {

@@ -7,6 +7,7 @@ import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Blocks;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Links;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Size;
+import dev.hearsay.testkit.simulation.BlockContent;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,13 @@ final class BlockOptions {
   private int blocks = 50;
 
   @Mixin private BlockSizeOption blockSize = new BlockSizeOption();
+
+  @Option(
+      names = "--transactions",
+      description =
+          "rounds --block-size up to whole transactions, which compress like real ones (default:"
+              + " incompressible blocks)")
+  private boolean transactions;
 
   @Option(
       names = "--small-blocks",
@@ -99,7 +107,7 @@ final class BlockOptions {
         "--load is a percentage of the uplink; specify one, such as --uplink 20");
     return new Blocks(
         blocks,
-        blockSize.bytes(),
+        transactions ? BlockContent.wholeTransactions(blockSize.bytes()) : blockSize.bytes(),
         publishers,
         warmupBlocks,
         percent("--small-blocks", smallBlocks, 0, 100),

@@ -9,6 +9,7 @@ import dev.hearsay.testkit.scenario.ScenarioSettings.Faults;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Links;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Nodes;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Size;
+import dev.hearsay.testkit.simulation.BlockContent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -79,6 +80,9 @@ final class SettingsText {
     }
     if (scenario.blocks().isStream()) {
       extras.add("a stream at " + scenario.blocks().loadPercent() + "% of the uplink");
+    }
+    if (BlockContent.hasTransactions(scenario.blocks().bytes())) {
+      extras.add("compressible transactions");
     }
     if (scenario.blocks().smallPercent() > 0) {
       extras.add(scenario.blocks().smallPercent() + "% small blocks");

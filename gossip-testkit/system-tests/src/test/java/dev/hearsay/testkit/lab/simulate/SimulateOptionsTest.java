@@ -235,4 +235,10 @@ class SimulateOptionsTest {
         .isInstanceOf(ParameterException.class)
         .hasMessageContaining(message);
   }
+
+  @Test
+  void transactionsRoundTheBlockSizeUp() {
+    assertThat(parse("--transactions", "--block-size", "40KB").scenario().blocks().bytes())
+        .isEqualTo(42_970);
+  }
 }
