@@ -21,11 +21,16 @@ import java.util.concurrent.TimeUnit;
 public final class TrainingRun {
   private static final int TIMEOUT_MINUTES = 5;
 
-  /** Small blocks travel whole and large blocks travel in parts, so they run different code. */
+  /**
+   * Small blocks travel whole and large blocks travel in parts, so they run different code. The
+   * blocks of transactions are large enough to be split even at a seventh of their size.
+   */
   private static final List<String> NETWORKS =
       List.of(
           "bench dissemination --nodes 4 --blocks 3000 --rate 400 --warmup 2s",
-          "bench dissemination --nodes 4 --blocks 150 --rate 20 --warmup 2s --block-size 1000000");
+          "bench dissemination --nodes 4 --blocks 60 --rate 25 --warmup 0 --block-size 1MB",
+          "bench dissemination --nodes 3 --blocks 100 --rate 25 --warmup 0 --block-size 700KB"
+              + " --clients 4 --ledger");
 
   private static final String CONFIGURATION =
       """

@@ -8,12 +8,14 @@ import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureProvider;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.wire.HashFunction;
 import dev.hearsay.wire.Transaction;
 import dev.hearsay.wire.TransactionPayloads;
+import dev.hearsay.wire.ZeroCopy;
 import dev.hearsay.wire.common.Block;
 import dev.hearsay.wire.common.BlockData;
 import dev.hearsay.wire.common.BlockHeader;
@@ -30,6 +32,7 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * A factory that creates signed blocks the way an orderer does, for demos and benchmarks that have
@@ -181,7 +184,7 @@ public final class BlockMaker {
    *     TransactionPayloads} to read it back
    */
   public MadeBlock next(Bytes payload) {
-    return create(transaction(payload));
+    return containing(transaction(payload));
   }
 
   /** Creates the next block like {@link #next(Bytes)}, with UTF-8 text as the payload. */
@@ -207,7 +210,7 @@ public final class BlockMaker {
    */
   public MadeBlock configuring(Bytes transaction) {
     lastConfiguration = nextNumber;
-    return create(transaction);
+    return containing(transaction);
   }
 
   /**
@@ -221,18 +224,23 @@ public final class BlockMaker {
     return configuring(transaction(Transaction.CONFIG, configuration.toByteString()));
   }
 
-  private MadeBlock create(Bytes transaction) {
+  /**
+   * Creates the next block from serialized envelopes, such as those of a {@link TransactionMaker}.
+   */
+  @InternalApi
+  public MadeBlock containing(Bytes... transactions) {
+    List<ByteString> data = Stream.of(transactions).map(ZeroCopy::toByteString).toList();
     BlockHeader header =
         BlockHeader.newBuilder()
             .setNumber(nextNumber)
             .setPreviousHash(toByteString(previousHash))
-            .setDataHash(toByteString(hash.hash(transaction)))
+            .setDataHash(toByteString(hash.hash(transactions)))
             .build();
     Bytes headerBytes = BlockHashes.headerBytes(header);
     Block block =
         Block.newBuilder()
             .setHeader(header)
-            .setData(BlockData.newBuilder().addData(toByteString(transaction)))
+            .setData(BlockData.newBuilder().addAllData(data))
             .setMetadata(metadata(headerBytes))
             .build();
     previousHash = hash.hash(headerBytes);

@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
 /** The signer of a block or configuration update. The private key can be stored anywhere. */
 record Signer(PeerIdentity identity, UnaryOperator<Bytes> key) {
 
-  private static final int NONCE_BYTES = 24;
+  static final int NONCE_BYTES = 24;
 
   static Signer of(SigningIdentity member) {
     return new Signer(member.identity().identity(), member.key()::sign);

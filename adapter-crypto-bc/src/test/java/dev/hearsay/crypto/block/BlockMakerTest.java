@@ -21,11 +21,13 @@ import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.wire.HashFunction;
 import dev.hearsay.wire.TransactionPayloads;
+import dev.hearsay.wire.ZeroCopy;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.hyperledger.fabric.protos.common.Block;
@@ -36,6 +38,12 @@ import org.hyperledger.fabric.protos.common.LastConfig;
 import org.hyperledger.fabric.protos.common.Metadata;
 import org.hyperledger.fabric.protos.common.OrdererBlockMetadata;
 import org.hyperledger.fabric.protos.common.Payload;
+import org.hyperledger.fabric.protos.ledger.rwset.TxReadWriteSet;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
+import org.hyperledger.fabric.protos.peer.ChaincodeAction;
+import org.hyperledger.fabric.protos.peer.ChaincodeActionPayload;
+import org.hyperledger.fabric.protos.peer.ProposalResponsePayload;
+import org.hyperledger.fabric.protos.peer.Transaction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,6 +89,42 @@ final class BlockMakerTest {
     OrdererBlockMetadata signed = OrdererBlockMetadata.parseFrom(signatures.getValue());
     assertThat(signed.getLastConfig()).isEqualTo(LastConfig.getDefaultInstance());
     assertThat(signed.hasLastConfig()).isTrue();
+  }
+
+  @Test
+  void fabricDecodesEndorsedTransactions() throws InvalidProtocolBufferException {
+    SigningIdentity endorser = org.signer("peer0", Role.PEER);
+    TransactionMaker transactions =
+        new TransactionMaker(
+            CHANNEL,
+            List.of(orderer),
+            List.of(endorser),
+            () -> Instant.EPOCH,
+            new SplittableRandom(7));
+
+    MadeBlock made = maker.containing(transactions.incompressible(10), transactions.endorsed());
+
+    assertThat(new SingleOrganizationPolicy(msp).verifier(CHANNEL).verify(1, made.serialized()))
+        .isEqualTo(new BlockVerdict.Valid());
+    var transaction =
+        Transaction.parseFrom(TransactionPayloads.in(made.serialized()).getLast().toArray());
+    var action =
+        ChaincodeActionPayload.parseFrom(transaction.getActions(0).getPayload()).getAction();
+    var endorsement = action.getEndorsements(0);
+    Bytes signed =
+        ZeroCopy.toBytes(action.getProposalResponsePayload().concat(endorsement.getEndorser()));
+    assertThat(
+            endorser
+                .key()
+                .verificationKey()
+                .verify(ZeroCopy.toBytes(endorsement.getSignature()), signed))
+        .isTrue();
+    var response = ProposalResponsePayload.parseFrom(action.getProposalResponsePayload());
+    var results =
+        TxReadWriteSet.parseFrom(ChaincodeAction.parseFrom(response.getExtension()).getResults());
+    KVRWSet changes = KVRWSet.parseFrom(results.getNsRwset(0).getRwset());
+    assertThat(changes.getWrites(0).getValue().toStringUtf8())
+        .contains("shipment-", changes.getReads(0).getKey());
   }
 
   @Test

@@ -40,6 +40,8 @@ final class CatchUpOptions {
       description = "the new node starts with the last block and backfills the others")
   boolean backfill;
 
+  @Mixin final ClientsOption clients = new ClientsOption();
+
   @Mixin private JsonOption json = new JsonOption();
 
   /**
@@ -48,6 +50,7 @@ final class CatchUpOptions {
    * @throws IllegalArgumentException with a one-line message that identifies the option
    */
   void check() {
+    clients.check();
     UsageCheck.requireRange("--peers", peers, 1, NetworkPlan.MAX_NODES - 1);
     UsageCheck.requireRange("--blocks", blocks, 1, Integer.MAX_VALUE);
     UsageCheck.requireRange("--block-size", blockSize.bytes(), 0, BlockMaker.MAX_PAYLOAD_BYTES);

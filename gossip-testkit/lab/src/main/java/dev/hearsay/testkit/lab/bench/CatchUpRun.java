@@ -87,6 +87,7 @@ final class CatchUpRun implements AutoCloseable {
       json.put("peers", options.peers);
       json.put("blocks", options.blocks);
       json.put("blockSize", options.blockSize.bytes());
+      json.put("clients", options.clients.count);
       json.put("backfill", options.backfill);
       json.put(
           "firstBlockMillis", runs.stream().map(run -> Math.round(run.firstMillis())).toList());
@@ -165,7 +166,7 @@ final class CatchUpRun implements AutoCloseable {
     for (String node : nodes) {
       open.add(BlockLog.open(network.blockLogOf(node), FIRST_BLOCK));
     }
-    IntFunction<Content.Payload> maker = network.blockMaker();
+    IntFunction<Content.Payload> maker = network.blockMaker(options.clients.count);
     Content.Payload last;
     do {
       Content.Payload block = maker.apply(options.blockSize.bytes());

@@ -54,6 +54,9 @@ final class DisseminationOptions {
               + " other nodes are measured")
   boolean stoppedMember;
 
+  @Option(names = "--ledger", description = "makes each node store its blocks on disk")
+  private boolean ledger;
+
   @Option(
       names = "--warmup",
       paramLabel = "TIME",
@@ -72,6 +75,8 @@ final class DisseminationOptions {
       description = "measures the idle network's CPU time for this long before the first block")
   Duration idle = Duration.ZERO;
 
+  @Mixin final ClientsOption clients = new ClientsOption();
+
   @Mixin private JsonOption json = new JsonOption();
 
   DisseminationOptions(LabHost host) {
@@ -86,6 +91,7 @@ final class DisseminationOptions {
    *     not available
    */
   void check() {
+    clients.check();
     workload();
     boolean inMemory = network.transport().equals(LabHost.MEMORY);
     boolean ofFabric = network.crypto().equals(LabHost.BC);
@@ -125,6 +131,7 @@ final class DisseminationOptions {
   /** Returns the plan for the network that will be started. */
   NetworkPlan plan() {
     NetworkPlan plan = network.plan(nodes / network.orgs(), nodeSettings());
+    plan = ledger ? plan.withBlockLogs() : plan;
     return stoppedMember ? plan.withMemberProcess() : plan;
   }
 

@@ -104,6 +104,7 @@ record DisseminationResult(
     json.put("strategy", options.network.strategy().name());
     json.put("stoppedMember", options.stoppedMember);
     json.put("blockSize", options.workload().blockBytes());
+    json.put("clients", options.clients.count);
     json.put("rate", options.workload().perSecond());
     json.put("lastNodeMillis", deliveries.latencies().lastNode().toJson());
     json.put("lastNodePushOnlyMillis", deliveries.latencies().lastNodePushOnly().toJson());

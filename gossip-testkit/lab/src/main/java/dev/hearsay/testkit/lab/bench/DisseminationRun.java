@@ -80,7 +80,7 @@ final class DisseminationRun {
     this.workload = options.workload();
     this.network = network;
     this.progress = progress;
-    this.maker = new TimedBlockMaker(network.blockMaker());
+    this.maker = new TimedBlockMaker(network.blockMaker(options.clients.count));
   }
 
   /**

@@ -75,6 +75,8 @@ public final class SoakCommand implements Callable<Integer> {
               + " block store (default: ${DEFAULT-VALUE})")
   private int warmupBlocks = 50;
 
+  @Mixin final ClientsOption clients = new ClientsOption();
+
   @Mixin private JsonOption json = new JsonOption();
 
   /** Creates the command. */
@@ -89,6 +91,7 @@ public final class SoakCommand implements Callable<Integer> {
   }
 
   private void check() {
+    clients.check();
     UsageCheck.requireRange("--nodes", nodes, 2, NetworkPlan.MAX_NODES);
     UsageCheck.requireRange("--warmup-blocks", warmupBlocks, 0, Integer.MAX_VALUE / 2);
     UsageCheck.requireRange("--blocks", blocks, PERIODS, Integer.MAX_VALUE / 2);
@@ -102,7 +105,7 @@ public final class SoakCommand implements Callable<Integer> {
     try (LocalNetwork network =
         new LocalNetwork(plan, host.wiring(LabHost.GRPC, LabHost.BC), slot -> List.of(), null)) {
       DisseminationRun.form(network);
-      IntFunction<Content.Payload> maker = network.blockMaker();
+      IntFunction<Content.Payload> maker = network.blockMaker(clients.count);
       List<Sample> samples = new ArrayList<>();
       long published = 0;
       boolean isComplete = true;

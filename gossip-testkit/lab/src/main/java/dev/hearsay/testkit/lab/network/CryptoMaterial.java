@@ -5,6 +5,7 @@ package dev.hearsay.testkit.lab.network;
 import dev.hearsay.cli.support.TemporaryDirectory;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
+import dev.hearsay.crypto.block.TransactionMaker;
 import dev.hearsay.crypto.generate.CryptoGenerator;
 import dev.hearsay.crypto.generate.GeneratedNetwork;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
@@ -18,21 +19,26 @@ import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.config.ChannelLevel;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.testkit.lab.load.TransactionFile;
 import dev.hearsay.wire.config.NewChannel;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A network's generated keys and certificates, stored in a temporary directory that is deleted on
@@ -131,15 +137,42 @@ final class CryptoMaterial implements AutoCloseable {
   /**
    * Returns a factory for the blocks that follow a channel's genesis block. The blocks are signed
    * by the orderer.
+   *
+   * @see LocalNetwork#blockMaker(int)
    */
-  IntFunction<Content.Payload> blockMaker(ChannelFile channel) {
+  IntFunction<Content.Payload> blockMaker(ChannelFile channel, int clients) {
     Member orderer = network.ordererOrganizations().getFirst().nodes().getFirst();
     SigningIdentity identity =
         SigningIdentity.open(orderer.mspFolder(), ORDERERS, signatures, Instant.now());
     BlockMaker maker =
         new BlockMaker(channel.channel(), identity, new SplittableRandom(BLOCK_SEED))
             .after(GENESIS, channel.headline().hash(), GENESIS);
-    return payloadBytes -> payload(maker.next(payloadBytes));
+    if (clients == 0) {
+      return payloadBytes -> payload(maker.next(payloadBytes));
+    }
+    TransactionMaker transactions = transactionMaker(channel.channel(), clients);
+    // Blocks reuse their transactions, because signing would take more CPU time than the nodes use.
+    Map<Integer, Bytes[]> bySize = new HashMap<>();
+    return bytes ->
+        payload(maker.containing(bySize.computeIfAbsent(bytes, size -> fill(size, transactions))));
+  }
+
+  private TransactionMaker transactionMaker(ChannelId channel, int clients) {
+    OrganizationPlan plan =
+        new OrganizationPlan(
+            "ClientMSP", "clients.example.com", TransactionFile.ENDORSERS + clients);
+    GeneratorSettings settings =
+        new GeneratorSettings(
+            folder().resolve("clients"), List.of(plan), List.of(), KeyAlgorithm.P256, List.of());
+    Organization org =
+        new CryptoGenerator(Clock.systemUTC()).generate(settings).peerOrganizations().getFirst();
+    return TransactionFile.maker(
+        channel, plan.mspId(), org.nodes().stream().map(Member::mspFolder));
+  }
+
+  private static Bytes[] fill(int bytes, TransactionMaker maker) {
+    int count = Math.max(1, bytes / maker.endorsed().length());
+    return Stream.generate(maker::endorsed).limit(count).toArray(Bytes[]::new);
   }
 
   private static Content.Payload payload(MadeBlock block) {

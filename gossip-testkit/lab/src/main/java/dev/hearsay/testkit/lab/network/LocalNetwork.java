@@ -379,7 +379,14 @@ public final class LocalNetwork implements AutoCloseable {
    * bytes. Numbering starts at 1.
    */
   public IntFunction<Content.Payload> blockMaker() {
-    return material.blockMaker(genesis);
+    return blockMaker(0);
+  }
+
+  /**
+   * Works like {@link #blockMaker()}, but uses endorsed transactions unless {@code clients} is 0.
+   */
+  public IntFunction<Content.Payload> blockMaker(int clients) {
+    return material.blockMaker(genesis, clients);
   }
 
   /**

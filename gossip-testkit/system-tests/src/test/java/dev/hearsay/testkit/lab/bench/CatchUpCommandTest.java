@@ -39,7 +39,7 @@ class CatchUpCommandTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"--peers,0", "--blocks,0", "--runs,0", "--block-size,-1"})
+  @CsvSource({"--peers,0", "--blocks,0", "--runs,0", "--clients,-1", "--block-size,-1"})
   void impossibleNumbersAreRefused(String option, String value) {
     assertThat(bench.usageError(option, value))
         .startsWith("hearsay: " + option + " " + value + " must be between");

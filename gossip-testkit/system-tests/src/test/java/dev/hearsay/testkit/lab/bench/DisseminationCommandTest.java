@@ -105,4 +105,12 @@ class DisseminationCommandTest {
     assertThat(bench.usageError("--warmup", "long")).contains("--warmup");
     assertThat(bench.usageError("--json", "absent/result.json")).contains("--json");
   }
+
+  @Test
+  void blocksOfTransactionsReachNodesWithLedgers() throws IOException {
+    LabCommand small = new LabCommand("bench dissemination --nodes 3 --blocks 3 --warmup 0");
+
+    assertThat(small.result("--block-size=700KB", "--clients=2", "--ledger"))
+        .containsEntry("clients", 2);
+  }
 }
