@@ -3,6 +3,7 @@ package dev.hearsay.testkit.simulation;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
+import java.util.Arrays;
 
 /**
  * The data of simulated blocks. A block whose size is a whole number of transactions compresses
@@ -16,8 +17,11 @@ public final class BlockContent {
    */
   private static final int TRANSACTION_BYTES = 4_297;
 
-  /** The bytes that differ between transactions. The rest stands for repeated certificates. */
-  private static final int UNIQUE_BYTES = 600;
+  /**
+   * The bytes that differ between transactions. The rest are zeros, which stand for repeated
+   * certificates.
+   */
+  private static final int UNIQUE_BYTES = 640;
 
   private BlockContent() {}
 
@@ -43,7 +47,7 @@ public final class BlockContent {
       data[i] = (byte) state;
     }
     for (int start = 0; hasTransactions(bytes) && start < bytes; start += TRANSACTION_BYTES) {
-      System.arraycopy(data, 0, data, start, TRANSACTION_BYTES - UNIQUE_BYTES);
+      Arrays.fill(data, start + UNIQUE_BYTES, start + TRANSACTION_BYTES, (byte) 0);
     }
     return Bytes.wrap(data);
   }

@@ -4,7 +4,7 @@ package dev.hearsay.testkit.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Bytes;
-import java.util.zip.Deflater;
+import dev.hearsay.testkit.memory.ZeroRunCompressor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,11 +32,6 @@ class BlockContentTest {
   }
 
   private static double compressionRatio(Bytes data) {
-    Deflater deflater = new Deflater(Deflater.BEST_SPEED);
-    deflater.setInput(data.toArray());
-    deflater.finish();
-    int compressed = deflater.deflate(new byte[2 * data.length()]);
-    deflater.end();
-    return (double) data.length() / compressed;
+    return (double) data.length() / new ZeroRunCompressor().compress(data).length();
   }
 }
