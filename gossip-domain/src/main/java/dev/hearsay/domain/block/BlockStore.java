@@ -39,8 +39,11 @@ final class BlockStore implements MemoryBudget.Holder {
    */
   private static final int MAX_OFFERED_TO_FABRIC = 11;
 
-  /** The size of the store above which committed blocks are released. */
-  private static final int MAX_COMMITTED_BYTES = 4 << 20;
+  /**
+   * The size of the store above which committed blocks are released. Larger blocks become garbage
+   * as soon as they are committed, usually before the collector has had to copy them.
+   */
+  private static final int MAX_COMMITTED_BYTES = 1 << 20;
 
   /** The approximate memory that a released block still uses. */
   private static final int RELEASED_BYTES = 256;

@@ -53,4 +53,23 @@ final class BlockStoreTest {
     store.expire(fixture.time.now());
     assertThat(budget.bytes()).isZero();
   }
+
+  @Test
+  void committedBlocksLeaveTheHeapButTheLastHundredAreStillOffered() {
+    for (long number = 20; number < 200; number++) {
+      store.add(number, fixture.block(number, 100_000).envelope(), fixture.time.now());
+    }
+
+    store.ledgerHolds(150);
+
+    assertThat(store.get(149)).isEmpty();
+    assertThat(store.get(150)).isPresent();
+    assertThat(store.sizeOf(49)).isGreaterThan(100_000);
+    assertThat(store.contains(48)).isFalse();
+
+    store.ledgerHolds(200);
+
+    assertThat(store.get(199)).isPresent();
+    assertThat(budget.bytes()).isLessThan(1 << 20);
+  }
 }

@@ -119,7 +119,7 @@ class CompressionTest extends SimulatedChannelFixture {
     assertThat(target.usages())
         .filteredOn(usage -> usage.name().equals("bytes of cached blocks"))
         .singleElement()
-        .matches(usage -> usage.used() < 5 * SIZE);
+        .matches(usage -> usage.used() < 2 * SIZE);
     assertThat(mallory.received(Content.DataDigest.class).getLast().digests()).hasSize(10);
     assertThat(mallory.received(Content.DataUpdate.class).getLast().data())
         .containsExactly(block(1, SIZE / 10).envelope());
