@@ -10,12 +10,13 @@ import javax.management.NotificationEmitter;
 /**
  * Keeps the serial collector's old generation in proportion to the live data.
  *
- * <p>A node stores each block for a while, so every block is promoted to the old generation before
- * it becomes garbage. In Java 25, the serial collector does not collect the old generation until it
- * has expanded to the maximum heap size, and no JVM option changes that. The maximum cannot be
- * lowered, because it determines the largest block that a node accepts. This class therefore
- * requests a full collection whenever the old generation has grown by half, and by at least 64 MiB.
- * Other collectors size their heaps themselves and are left alone.
+ * <p>Blocks that a node keeps for a while, such as small blocks and all blocks of a node without a
+ * ledger, are promoted to the old generation before they become garbage. In Java 25, the serial
+ * collector does not collect the old generation until it has expanded to the maximum heap size, and
+ * no JVM option changes that. The maximum cannot be lowered, because it determines the largest
+ * block that a node accepts. This class therefore requests a full collection whenever the old
+ * generation has grown by half, and by at least 64 MiB. Other collectors size their heaps
+ * themselves and are left alone.
  */
 final class HeapGrowth {
   private static final String SERIAL_OLD_GENERATION = "Tenured Gen";
@@ -43,18 +44,21 @@ final class HeapGrowth {
   private static void limit(MemoryPoolMXBean old) {
     NotificationEmitter thresholds = (NotificationEmitter) ManagementFactory.getMemoryMXBean();
     thresholds.addNotificationListener((notification, handback) -> collect(old), null, null);
+    // This reports every full collection, including those that the JVM starts when the heap is
+    // full.
+    old.setCollectionUsageThreshold(1);
     setThreshold(old);
   }
 
   private static void collect(MemoryPoolMXBean old) {
     if (old.isUsageThresholdExceeded()) {
       System.gc();
-      setThreshold(old);
     }
+    setThreshold(old);
   }
 
   private static void setThreshold(MemoryPoolMXBean old) {
-    long live = old.getUsage().getUsed();
+    long live = old.getCollectionUsage().getUsed();
     long threshold = live + Math.max(live / 2, MIN_GROWTH_BYTES);
     old.setUsageThreshold(Math.min(threshold, old.getUsage().getMax()));
   }

@@ -4,7 +4,10 @@ package dev.hearsay.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.fixtures.process.ChildProcess;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
@@ -33,5 +36,35 @@ final class HeapGrowthTest {
         ChildProcess.jvm(Store.class, "-Xms24m", "-Xmx3g", "-XX:NewSize=8m", "-XX:NewRatio=7");
 
     assertThat(store.run().expectSuccess().strip()).asInt().isLessThan(600);
+  }
+
+  /** Fills most of the heap once, and exits when the threshold is low again. */
+  static final class Spike {
+    private Spike() {}
+
+    public static void main(String[] args) {
+      MemoryPoolMXBean old =
+          ManagementFactory.getMemoryPoolMXBeans().stream()
+              .filter(pool -> pool.getName().equals("Tenured Gen"))
+              .findAny()
+              .orElseThrow();
+      Queue<byte[]> spike = new ArrayDeque<>(List.of(new byte[170 << 20]));
+      System.gc();
+      HeapGrowth.limit();
+      System.out.println(old.getUsageThreshold() == old.getUsage().getMax());
+
+      spike.clear();
+      while (old.getUsageThreshold() > 100 << 20) {
+        System.gc();
+      }
+      System.out.println(spike.size());
+    }
+  }
+
+  @Test
+  void thresholdFallsAgainAfterASpike() {
+    ChildProcess spike = ChildProcess.jvm(Spike.class, "-Xmx256m", "-XX:NewRatio=7");
+
+    assertThat(spike.run().expectSuccess().lines()).containsExactly("true", "0");
   }
 }
