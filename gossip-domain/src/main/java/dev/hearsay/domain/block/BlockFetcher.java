@@ -379,9 +379,13 @@ public final class BlockFetcher {
   /** Tells the pull mechanism which blocks are wanted, and receives the pulled blocks. */
   private final class PulledBlocks implements BlockPull.Receiver {
 
+    /** A pushed copy under verification does not count, because any peer can push a forged one. */
     @Override
     public boolean wants(long number, Now now) {
-      return gate.wants(number) && !stateTransfer.isDelivering() && !isInTransit(number, now);
+      return gate.wants(number)
+          && !pending.containsRequested(number)
+          && !stateTransfer.isDelivering()
+          && !isInTransit(number, now);
     }
 
     @Override

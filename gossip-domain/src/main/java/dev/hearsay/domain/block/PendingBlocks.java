@@ -92,6 +92,12 @@ final class PendingBlocks {
     return byNumber.containsKey(number);
   }
 
+  /** Returns whether a copy that this node has requested is being verified. */
+  boolean containsRequested(long number) {
+    return byNumber.getOrDefault(number, Copies.NONE).copies().stream()
+        .anyMatch(copy -> !copy.isPushed());
+  }
+
   /** Returns the lowest pending block number above the given number. */
   Optional<Long> firstAbove(long number) {
     return byNumber.keySet().stream()
