@@ -5,6 +5,7 @@ package dev.hearsay.bootstrap.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.TestReporter;
 
@@ -24,6 +25,33 @@ class StateTransferInteropTest {
       late.start();
 
       late.awaitHeight(FabricNetwork.CHANNEL, network.height());
+    }
+  }
+
+  /** State transfer is off in Fabric's sample configuration, so such a peer can only pull. */
+  @FabricTest
+  void lateFabricPeerPullsLargeBlocksThatANodeHasOnlyInItsLedger(FabricNetwork network) {
+    network.restore();
+    FabricPeer late = network.peer(1, 1);
+    try (HearsayPeer node = HearsayPeer.of(network, 1)) {
+      late.awaitHeight(FabricNetwork.CHANNEL, network.height());
+      late.stop();
+      for (int i = 0; i < 3; i++) {
+        network.orderLargeBlock(2_000_000);
+      }
+      network.awaitHeightOf(node);
+      network.peers().forEach(FabricPeer::stop);
+
+      late.start(
+          Map.of(
+              "CORE_PEER_GOSSIP_STATE_ENABLED",
+              "false",
+              "CORE_PEER_GOSSIP_BOOTSTRAP",
+              node.endpoint().text()));
+
+      late.awaitHeight(FabricNetwork.CHANNEL, network.height());
+      late.stop();
+      late.start(Map.of());
     }
   }
 

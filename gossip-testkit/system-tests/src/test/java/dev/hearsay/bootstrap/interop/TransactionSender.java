@@ -14,6 +14,7 @@ import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Sha256;
+import dev.hearsay.testkit.simulation.BlockContent;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Header;
@@ -44,6 +46,7 @@ final class TransactionSender implements AutoCloseable {
   private static final int UNKNOWN_FIELD = 15;
 
   private final SecureRandom random = new SecureRandom();
+  private final AtomicLong created = new AtomicLong();
   private final ManagedChannel orderer;
   private final SigningPeer client;
 
@@ -114,10 +117,19 @@ final class TransactionSender implements AutoCloseable {
   /** A transaction without actions, padded by an unknown field. */
   private Transaction emptyTransaction(int bytes) {
     UnknownFieldSet.Field padding =
-        UnknownFieldSet.Field.newBuilder().addLengthDelimited(randomBytes(bytes)).build();
+        UnknownFieldSet.Field.newBuilder()
+            .addLengthDelimited(
+                ByteString.copyFrom(content(created.incrementAndGet(), bytes).toArray()))
+            .build();
     return Transaction.newBuilder()
         .setUnknownFields(UnknownFieldSet.newBuilder().addField(UNKNOWN_FIELD, padding).build())
         .build();
+  }
+
+  /** Returns data that compresses like a real block unless the number is a multiple of 3. */
+  static Bytes content(long number, int bytes) {
+    return BlockContent.of(number, number % 3 == 0 ? bytes : BlockContent.wholeTransactions(bytes))
+        .slice(0, bytes);
   }
 
   private static String transactionId(ByteString nonceAndCreator) {

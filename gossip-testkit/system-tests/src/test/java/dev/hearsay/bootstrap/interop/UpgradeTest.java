@@ -101,7 +101,7 @@ class UpgradeTest {
 
     @Override
     public void addBlock(HearsayPeer node) throws InterruptedException {
-      node.publish(orderer.next(blockBytes).serialized());
+      node.publish(orderer.next(TransactionSender.content(height, blockBytes)).serialized());
       height++;
     }
 
