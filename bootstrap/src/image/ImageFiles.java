@@ -3,6 +3,7 @@
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -54,13 +57,16 @@ public final class ImageFiles {
           + "regex:/java.base/sun/security/tools/keytool/(Main|Resources).*";
 
   /**
-   * Library classes that Hearsay does not need: Netty's codecs and Bouncy Castle's classes for
-   * other protocols, protobuf's compiler plugin API, and Prometheus's optional protobuf format. A
-   * scraper that prefers that format gets the text format instead.
+   * Library classes that Hearsay does not need: the parts of Netty that gRPC does not use, Bouncy
+   * Castle's classes for other protocols, protobuf's compiler plugin API, and Prometheus's optional
+   * protobuf format. A scraper that prefers that format gets the text format instead.
    */
   private static final Pattern UNUSED_CLASSES =
       Pattern.compile(
           "io/grpc/netty/shaded/io/netty/handler/codec/(compression|rtsp|spdy|http/websocketx)/.+"
+              + "|io/grpc/netty/shaded/io/netty/handler/codec/(socksx?|http/(cookie|cors|multipart))/.+"
+              + "|io/grpc/netty/shaded/io/netty/handler/(codec/serialization|ipfilter|pcap|traffic)/.+"
+              + "|io/grpc/netty/shaded/io/netty/channel/(oio|pool|socket/oio)/.+"
               + "|org/bouncycastle/(cades|cbor|cmc|cms/jcajce|dvcs|eac|est|its|mime|mozilla|oer|tsp)/.+"
               + "|org/bouncycastle/(asn1|cert)/(c509|cmc|cmp|crmf|dane|dvcs|esf|est|plants)/.+"
               + "|com/google/protobuf/compiler/.+"
@@ -170,7 +176,9 @@ public final class ImageFiles {
     if (linked != 0) {
       throw new IllegalStateException("jlink exited with " + linked);
     }
-    strip(runtime.resolve("lib/server/libjvm.so"));
+    for (Path library : sharedLibraries(runtime)) {
+      strip(library);
+    }
     for (String unused :
         List.of("bin/keytool", "bin/jwebserver", "lib/jrt-fs.jar", "lib/libsimdsort.so")) {
       Files.deleteIfExists(runtime.resolve(unused));
@@ -376,7 +384,9 @@ public final class ImageFiles {
             nativeLibrary(Path.of(each.getName()).getFileName(), content);
           } else {
             to.putNextEntry(entry(each.getName(), each));
-            content.transferTo(to);
+            byte[] bytes = content.readAllBytes();
+            String name = each.getName();
+            to.write(name.endsWith(".class") ? new ClassStripper(name, bytes).strip() : bytes);
           }
         }
       }
@@ -459,5 +469,123 @@ public final class ImageFiles {
   private static void copy(Path from, Path to) throws IOException {
     Files.createDirectories(to.getParent());
     Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  /**
+   * Removes debug information from a class file (JVMS chapter 4), because it takes up space both in
+   * the JARs and in the ahead-of-time cache. Hearsay's own classes keep their line numbers for
+   * stack traces. The JDK's class file API is not an option, because the test kit also runs this
+   * program on Java 21.
+   */
+  private static final class ClassStripper {
+    private static final byte UTF8 = 1;
+    private static final byte[] EMPTY_UTF8 = {UTF8, 0, 0};
+
+    private final List<String> removed =
+        new ArrayList<>(List.of("LocalVariableTable", "LocalVariableTypeTable"));
+    private final ByteBuffer in;
+    private final ByteBuffer body;
+    private final Map<Integer, byte[]> constants = new TreeMap<>();
+
+    ClassStripper(String name, byte[] file) {
+      if (!name.startsWith("dev/hearsay/")) {
+        removed.addAll(List.of("LineNumberTable", "SourceFile"));
+      }
+      this.in = ByteBuffer.wrap(file);
+      this.body = ByteBuffer.allocate(file.length);
+    }
+
+    byte[] strip() {
+      ByteBuffer out =
+          ByteBuffer.allocate(in.capacity()).put(read(10)); // magic, version, pool size
+      readConstants(in.getChar(8));
+      body.put(read(6)); // flags, name, superclass
+      copyTable(() -> body.put(read(2))); // interfaces
+      copyTable(this::copyMember); // fields
+      copyTable(this::copyMember); // methods
+      copyAttributes();
+
+      // Unused strings are emptied instead of removed, so that no index changes.
+      BitSet used = new BitSet();
+      markIndexes(body.array(), used);
+      constants.values().stream()
+          .filter(each -> each[0] != UTF8)
+          .forEach(each -> markIndexes(each, used));
+      constants.forEach(
+          (index, each) -> out.put(each[0] != UTF8 || used.get(index) ? each : EMPTY_UTF8));
+      out.put(body.flip());
+      return Arrays.copyOf(out.array(), out.position());
+    }
+
+    /** Treats any two adjacent bytes as an index, which is safe even for unknown attributes. */
+    private static void markIndexes(byte[] bytes, BitSet used) {
+      ByteBuffer buffer = ByteBuffer.wrap(bytes);
+      for (int i = 0; i + 1 < bytes.length; i++) {
+        used.set(buffer.getChar(i));
+      }
+    }
+
+    private void readConstants(int count) {
+      int index = 1;
+      while (index < count) {
+        byte tag = in.get(in.position());
+        int length =
+            switch (tag) {
+              case UTF8 -> 2 + in.getChar(in.position() + 1);
+              case 7, 8, 16, 19, 20 -> 2;
+              case 15 -> 3;
+              case 3, 4, 9, 10, 11, 12, 17, 18 -> 4;
+              case 5, 6 -> 8;
+              default -> throw new IllegalStateException("unknown constant pool tag " + tag);
+            };
+        constants.put(index, read(1 + length));
+        index += tag == 5 || tag == 6 ? 2 : 1; // A long or a double takes two slots.
+      }
+    }
+
+    private void copyMember() {
+      body.put(read(6)); // flags, name, descriptor
+      copyAttributes();
+    }
+
+    private void copyAttributes() {
+      int countAt = body.position();
+      copyTable(() -> {
+        byte[] constant = constants.get((int) in.getChar(in.position()));
+        int length = 6 + in.getInt(in.position() + 2);
+        String name = new String(constant, 3, constant.length - 3, StandardCharsets.UTF_8);
+        if (removed.contains(name)) {
+          in.position(in.position() + length);
+          body.putChar(countAt, (char) (body.getChar(countAt) - 1));
+        } else if (name.equals("Code")) {
+          copyCode();
+        } else {
+          body.put(read(length));
+        }
+      });
+    }
+
+    private void copyCode() {
+      int start = body.position();
+      body.put(read(10)); // name, length, stack size, number of local variables
+      body.put(read(4 + in.getInt(in.position()))); // instructions
+      copyTable(() -> body.put(read(8))); // exception handlers
+      copyAttributes();
+      body.putInt(start + 2, body.position() - start - 6);
+    }
+
+    private void copyTable(Runnable copyEntry) {
+      char count = in.getChar();
+      body.putChar(count);
+      for (int i = 0; i < count; i++) {
+        copyEntry.run();
+      }
+    }
+
+    private byte[] read(int length) {
+      byte[] bytes = new byte[length];
+      in.get(bytes);
+      return bytes;
+    }
   }
 }

@@ -63,6 +63,19 @@ final class ImageFilesIT {
   }
 
   @Test
+  void ownClassesKeepLineNumbersButNotVariableNames() {
+    String javap = Path.of(ChildProcess.JAVA).resolveSibling("javap").toString();
+    String jar = root().resolve("opt/hearsay/hearsay.jar").toString();
+
+    assertThat(
+            ChildProcess.of(javap, "-c", "-l", "-cp", jar, "dev.hearsay.bootstrap.Main")
+                .run()
+                .expectSuccess())
+        .contains("Main.java", "LineNumberTable")
+        .doesNotContain("LocalVariableTable");
+  }
+
+  @Test
   void everyLibraryOfEnvIsIncluded() throws IOException {
     List<String> needed =
         ChildProcess.of("ldd", BASH.toString())
