@@ -3,6 +3,8 @@
 package dev.hearsay.cli.doctor;
 
 import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.delivery.DeliveryClientSettings;
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.cli.node.ConfigurationOptions;
 import dev.hearsay.cli.node.JdkBugs;
 import dev.hearsay.cli.node.LocalCertificate;
@@ -97,7 +99,11 @@ public final class DoctorCommand implements Callable<Integer> {
         options.read(launcher, spec.commandLine().getErr()::println);
     Result result = examine(definition, options.channels(launcher));
     Optional<String> jdkBugs = JdkBugs.describe(java);
-    print(result, jdkBugs, OutputTarget.report(spec.commandLine(), target));
+    print(
+        result,
+        definition.profile().delivery(),
+        jdkBugs,
+        OutputTarget.report(spec.commandLine(), target));
     target.writeJson(result.toJson(jdkBugs), spec.commandLine().getOut());
     return result.findings().isEmpty() ? ExitCodes.GOAL_MET : ExitCodes.GOAL_MISSED;
   }
@@ -135,10 +141,11 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   /**
-   * Prints the result. JDK bugs and the node's listing are reported but do not affect the exit
-   * code, because they are not configuration problems.
+   * Prints the result. JDK bugs, block gossip and the node's listing are reported but do not affect
+   * the exit code, because they are not configuration problems.
    */
-  private static void print(Result result, Optional<String> jdkBugs, PrintWriter out) {
+  private static void print(
+      Result result, DeliveryClientSettings delivery, Optional<String> jdkBugs, PrintWriter out) {
     int count = result.findings().size();
     out.println(
         result.node()
@@ -149,6 +156,12 @@ public final class DoctorCommand implements Callable<Integer> {
         "contacted: "
             + (result.contacts().isEmpty() ? "none" : String.join(", ", result.contacts())));
     out.println("service discovery: " + result.listing().description());
+    if (delivery.leadership() == Leadership.STATIC && delivery.gossipsBlocks()) {
+      out.println(
+          "block gossip: the node pushes every block to its organization. If all peers there have"
+              + " orgLeader: true, as in Fabric's sample configuration, the extra copies can slow"
+              + " them down: set peer.deliveryclient.blockGossipEnabled to false");
+    }
     jdkBugs.ifPresent(bugs -> out.println("update Java: " + bugs));
     for (Finding finding : result.findings()) {
       out.println();

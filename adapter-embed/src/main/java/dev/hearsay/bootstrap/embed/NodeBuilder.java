@@ -95,6 +95,7 @@ public final class NodeBuilder {
   private Leadership leadership = Leadership.NONE;
   private ElectionSettings election = ElectionSettings.defaults();
   private boolean backfills = true;
+  private boolean gossipsBlocks = true;
   private boolean started;
 
   /** A transport that the application supplied, or that runs on the application's server. */
@@ -271,8 +272,8 @@ public final class NodeBuilder {
 
   /**
    * Makes the node fetch the blocks of all channels from their orderers, like a static leader in
-   * Fabric, and publish them to the local organization. By default, the node receives blocks only
-   * from other peers.
+   * Fabric, and publish them to the local organization, unless you call {@link
+   * #withoutBlockGossip}. By default, the node receives blocks only from other peers.
    */
   public NodeBuilder fetchFromOrderers() {
     leadership = Leadership.STATIC;
@@ -290,6 +291,17 @@ public final class NodeBuilder {
   public NodeBuilder fetchFromOrderersIfElected(ElectionSettings times) {
     leadership = Leadership.ELECTED;
     election = times;
+    return this;
+  }
+
+  /**
+   * Keeps the node from pushing the blocks that it fetches from orderers, like {@code
+   * blockGossipEnabled: false} on a Fabric peer. Call this method if every peer in the organization
+   * fetches its own blocks. The node still serves its block logs on request, and forwards blocks
+   * that other peers push or that the application publishes.
+   */
+  public NodeBuilder withoutBlockGossip() {
+    gossipsBlocks = false;
     return this;
   }
 
@@ -525,7 +537,7 @@ public final class NodeBuilder {
 
   private DeliveryClientSettings delivery() {
     return new DeliveryClientSettings(
-        leadership, election, DeliverySettings.defaults(), List.of(), true);
+        leadership, election, DeliverySettings.defaults(), List.of(), gossipsBlocks);
   }
 
   private OrdererClient ordererClient(MessageCryptoService crypto, GossipMetrics metrics) {

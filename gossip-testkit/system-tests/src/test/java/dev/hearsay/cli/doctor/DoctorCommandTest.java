@@ -115,6 +115,20 @@ class DoctorCommandTest {
     assertListing("not listed, because peer.gossip.externalEndpoint is empty", false);
   }
 
+  @ParameterizedTest
+  @CsvSource({"orgLeader, true, true", "orgLeader, false, false", "useLeaderElection, true, false"})
+  void pointsOutAStaticLeaderThatPushesBlocks(String role, String gossips, boolean isPointedOut) {
+    configuration().with("peer.gossip." + role, "true");
+    configuration().with("peer.deliveryclient.blockGossipEnabled", gossips);
+
+    Diagnosis diagnosis = examineWithoutChannel();
+
+    diagnosis.assertHealthy();
+    assertThat(diagnosis.text().contains("blockGossipEnabled to false"))
+        .as(diagnosis.text())
+        .isEqualTo(isPointedOut);
+  }
+
   private static void assertListing(String text, boolean isListed) {
     Diagnosis diagnosis = examineWithoutChannel();
     diagnosis.assertHealthy();

@@ -39,6 +39,8 @@ final class TwoOrganizations implements AutoCloseable {
           "peer.tls.clientCert.file",
           "peer.tls.clientKey.file",
           "peer.gossip.orgLeader",
+          "peer.gossip.useLeaderElection",
+          "peer.deliveryclient.blockGossipEnabled",
           "peer.maxRecvMsgSize",
           "peer.deliveryclient.addressOverrides");
 
