@@ -87,9 +87,12 @@ class ElectedDeliveryTest {
         ElectionSettings times) {
       this.node = node;
       this.ledger = done(LedgerFollower.join(node, config(1), sink));
+      // A pause of the machine must not make a leader give up on a working orderer.
+      DeliverySettings settings =
+          reachable.equals(broken) ? IMPATIENT : DeliverySettings.defaults();
       this.delivery =
           new OrdererDelivery(
-              node, nodes.cryptoOf(node), orderers.newClient(), IMPATIENT, gossipsBlocks);
+              node, nodes.cryptoOf(node), orderers.newClient(), settings, gossipsBlocks);
       this.elected = new ElectedDelivery(node, delivery, times);
       elected.start(ledger, () -> orderers.configuration(reachable));
       candidates.add(this);
