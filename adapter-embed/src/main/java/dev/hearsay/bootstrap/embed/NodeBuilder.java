@@ -95,6 +95,7 @@ public final class NodeBuilder {
   private Leadership leadership = Leadership.NONE;
   private ElectionSettings election = ElectionSettings.defaults();
   private boolean backfills = true;
+  private boolean compresses = true;
   private boolean gossipsBlocks = true;
   private boolean started;
 
@@ -267,6 +268,14 @@ public final class NodeBuilder {
    */
   public NodeBuilder withoutBackfill() {
     backfills = false;
+    return this;
+  }
+
+  /**
+   * Keeps the node from compressing the blocks that it sends. It still accepts compressed blocks.
+   */
+  public NodeBuilder withoutCompression() {
+    compresses = false;
     return this;
   }
 
@@ -529,6 +538,9 @@ public final class NodeBuilder {
             service -> ordererClient(own.service(), service.metrics()),
             (service, resources) -> List.of(callbacks));
     FullNode node = closer.register(startup.serve(maker));
+    if (!compresses) {
+      node.disableCompression();
+    }
     closer.register(callbacks);
     node.joinChannels();
     callbacks.flush();
