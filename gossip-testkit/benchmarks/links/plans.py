@@ -1,0 +1,55 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Defines what is measured (scenarios) and what is compared (contenders)."""
+from dataclasses import dataclass
+from pathlib import Path
+
+from programs import CHECKOUT
+
+
+@dataclass(frozen=True)
+class Scenario:
+    nodes: int = 8
+    rate: float = 20  # Mbit/s
+    singles: int = 5
+    load: tuple = ()
+    seconds: float = 20
+    late: bool = False
+
+    def copy_seconds(self, size):
+        return size * 8 / (self.rate * 1e6)
+
+    def stream_blocks(self, size, load):
+        return max(4, round(self.seconds * load / self.copy_seconds(size)))
+
+    def blocks(self, size):
+        return self.singles + sum(self.stream_blocks(size, load) for load in self.load)
+
+
+MEASURES = {"A": Scenario(), "B": Scenario(nodes=4, rate=1000, singles=1, load=(0.016,) * 3)}
+
+
+@dataclass(frozen=True)
+class Contender:
+    title: str
+    checkout: Path | None = None  # None if all nodes are Fabric peers
+    settings: dict | None = None  # the `hearsay` section of core.yaml
+    direct: bool = False  # Every node fetches from the orderer, and only node 0 can be a Hearsay node.
+    hearsay_gossips: bool = True
+
+    def is_fabric(self, node):
+        return self.checkout is None or self.direct and node > 0
+
+    def gossips(self, node):
+        return not self.direct if self.is_fabric(node) else self.hearsay_gossips
+
+
+def contenders(baseline=None, settings=None):
+    return {
+        "hearsay": Contender("Hearsay", CHECKOUT, settings),
+        "baseline": Contender("Hearsay, baseline", baseline),
+        "fabric": Contender("Fabric, gossip"),
+        "fabric-direct": Contender("Fabric, direct", direct=True),
+        "among-direct": Contender("Hearsay among direct peers", CHECKOUT, settings, direct=True),
+        "among-direct-quiet": Contender("Hearsay among direct peers, no block gossip", CHECKOUT, settings,
+                                        direct=True, hearsay_gossips=False),
+    }

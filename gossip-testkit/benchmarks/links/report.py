@@ -1,0 +1,50 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Formats results as a Markdown table. Each figure is the median over the rounds."""
+from statistics import median
+
+
+def rows(measure, scenario, result):
+    """Yields the label, format, and values of each row for one trial. Measures A and B omit some rows."""
+    singles, streams, late = result["singles"], result["streams"], result["late"]
+    if singles and measure != "B":
+        seconds = median(singles["lastNodeSeconds"])
+        yield "Time until the last node has a block", "{:.2f} T ({:,.0f} ms)", (seconds / result["T"], 1e3 * seconds)
+        yield "Copies sent on the busiest uplink", "{:.2f}", (max(singles["copiesOfEachUplink"]),)
+    for index, (load, stream) in enumerate(zip(scenario.load, streams)):
+        phase, times = f"phase {index + 1} at {load * scenario.rate / 8:g} MB/s", stream["lastNodeSeconds"]
+        yield (f"Time until the last node has a block, {phase}, p50 / max", "{:,.0f} / {:,.0f} ms",
+               (1e3 * median(times), 1e3 * max(times)))
+        if measure != "B":
+            yield f"Copies sent on the busiest uplink, {phase}", "{:.2f}", (max(stream["copiesOfEachUplink"]),)
+            yield f"Throughput as a share of uplink bandwidth, {phase}", "{:.1%}", (stream["carried"],)
+    if streams:
+        yield "CPU time per MB and node, last phase", "{:.0f} ms", (streams[-1]["cpuMillisPerMB"],)
+    if late:
+        yield "Time for a late node to start and catch up", "{:.1f} s", (late["seconds"],)
+        yield "Copies sent to the late node", "{:.2f}", (late["copies"],)
+    if measure != "A":
+        yield "Peak memory of a node", "{:.0f} MB", (max(result["peakMB"]),)
+
+
+def summary(measure, scenario, result):
+    return "; ".join(form.format(*values) for _, form, values in rows(measure, scenario, result))
+
+
+def _column(measure, scenario, results):
+    cells = {}
+    for same_row in zip(*(rows(measure, scenario, result) for result in results)):
+        labels, forms, values = zip(*same_row)
+        cells[labels[0]] = forms[0].format(*map(median, zip(*values)))
+    return cells
+
+
+def table(block_bytes, scenarios, contenders, results):
+    """`results[measure][contender]` lists the trials that succeeded."""
+    lines = [[f"{block_bytes / 1e6:.2g} MB blocks", *(contender.title for contender in contenders.values())]]
+    for measure, scenario in scenarios.items():
+        columns = [_column(measure, scenario, results[measure][name]) for name in contenders]
+        for index, label in enumerate(max(columns, key=len)):
+            heading = f"**{scenario.nodes} nodes, {scenario.rate:,g} Mbit/s uplinks**: {label[0].lower()}{label[1:]}"
+            lines.append([label if index else heading, *(column.get(label, "Failed") for column in columns)])
+    header, *body = (f"| {' | '.join(line)} |" for line in lines)
+    return "\n".join([header, "|---" * len(lines[0]) + "|", *body])
