@@ -24,10 +24,10 @@ class CommitScenarioTest {
 
   /** If these seeds lose their coverage, {@code hearsay simulate} shows the events of others. */
   @Test
-  void fourSeedsCoverTheCommitPathAndViolateNoInvariant() {
+  void fiveSeedsCoverTheCommitPathAndViolateNoInvariant() {
     Set<CommitEvent> events = EnumSet.noneOf(CommitEvent.class);
     Set<FaultKind> faults = EnumSet.noneOf(FaultKind.class);
-    for (long seed : new long[] {7, 16, 23, 33}) {
+    for (long seed : new long[] {7, 16, 23, 24, 33}) {
       Scenario scenario = new Scenario(RandomScenarios.withCommits(seed), new ProtobufCodec());
       ScenarioReport report = scenario.run();
       assertThat(report.violations()).isEmpty();
