@@ -51,7 +51,8 @@ final class HeapGrowth {
   }
 
   private static void collect(MemoryPoolMXBean old) {
-    if (old.isUsageThresholdExceeded()) {
+    // isUsageThresholdExceeded() can remain true for a moment after a collection.
+    if (old.getUsage().getUsed() >= old.getUsageThreshold()) {
       System.gc();
     }
     setThreshold(old);
