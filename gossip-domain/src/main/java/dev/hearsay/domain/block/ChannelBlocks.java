@@ -250,7 +250,7 @@ public final class ChannelBlocks {
       seenHeight = BlockNumbers.higher(seenHeight, number + 1);
       reports.delivered(number, payload.block(), BlockRoute.PUBLISHED, PkiId.NONE, Duration.ZERO);
       lazyPush.held(number, BlockRoute.PUBLISHED, now);
-      lazyPush.advertise(now);
+      advertise(number, now);
     }
     return problem;
   }
@@ -446,7 +446,17 @@ public final class ChannelBlocks {
     } else {
       pusher.ifPresent(peer -> forward(block.message(), number, peer, now));
     }
-    lazyPush.advertise(now);
+    advertise(number, now);
+  }
+
+  /**
+   * A block that is about to be split has its own announcement. A digest would arrive before that
+   * announcement, and make members request the block.
+   */
+  private void advertise(long number, Now now) {
+    if (!parts.isQueued(number)) {
+      lazyPush.advertise(now);
+    }
   }
 
   /** Marks a new, trusted block as delivered, and offers it to other peers. */

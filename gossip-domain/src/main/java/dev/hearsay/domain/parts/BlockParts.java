@@ -109,10 +109,6 @@ public final class BlockParts {
         new PartAuthenticator(services, assembler, budgets.parts(), this::announced);
   }
 
-  private boolean isQueued(long number) {
-    return dealer.isQueued(number);
-  }
-
   /**
    * Returns whether a message belongs to the protocol for block parts. Such messages have the same
    * format as pull messages.
@@ -220,6 +216,11 @@ public final class BlockParts {
   /** Returns whether a block is arriving in parts, in which case fetching it would be wasteful. */
   public boolean isInTransit(long number) {
     return assembler.expects(number);
+  }
+
+  /** Returns whether this node is about to send the block in parts. */
+  public boolean isQueued(long number) {
+    return dealer.isQueued(number);
   }
 
   /** Returns whether this node is sending, or is about to send, the block's parts to the peer. */
