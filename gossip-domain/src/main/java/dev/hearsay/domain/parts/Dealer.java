@@ -223,7 +223,8 @@ final class Dealer implements MemoryBudget.Holder {
 
   private void sign(Queued queued, Optional<Content.Payload> compressed) {
     Bytes whole = compressed.map(services.codec()::encode).orElse(queued.block.whole());
-    Layout layout = window.layoutFor(whole.length(), queued.block.members());
+    Layout usual = window.layoutFor(whole.length(), queued.block.members());
+    Layout layout = compressed.isPresent() ? usual.compressed() : usual;
     MerkleTree tree = new MerkleTree(layout.split(whole));
     Manifest manifest =
         new Manifest(

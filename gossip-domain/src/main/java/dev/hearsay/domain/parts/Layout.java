@@ -63,6 +63,15 @@ record Layout(int size, int shares, int rounds) {
   }
 
   /**
+   * Returns the layout for a compressed block. Such a block takes much CPU time relative to its
+   * size, so more than two rounds would cost more time than they save.
+   */
+  Layout compressed() {
+    int needed = Math.ceilDiv(Math.ceilDiv(size, shares), COMPATIBLE_PART_BYTES);
+    return new Layout(size, shares, Math.min(rounds, Math.max(needed, 2)));
+  }
+
+  /**
    * Returns whether the part length is within the allowed range. The other methods require a valid
    * layout.
    */

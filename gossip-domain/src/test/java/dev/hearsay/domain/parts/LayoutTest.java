@@ -73,4 +73,11 @@ final class LayoutTest {
   void layoutWithoutPartsOrWithTinyOrHugePartsIsInvalid(int size, int shares, int rounds) {
     assertThat(new Layout(size, shares, rounds).isValid()).isFalse();
   }
+
+  @Test
+  void compressedBlockHasTwoRoundsUnlessItsPartsWouldBeTooLarge() {
+    assertThat(Layout.of(300_000, 7).compressed()).isEqualTo(new Layout(300_000, 7, 2));
+    assertThat(Layout.of(3_000_000, 7).compressed()).isEqualTo(Layout.of(3_000_000, 7));
+    assertThat(Layout.of(4_096, 7).compressed().isValid()).isTrue();
+  }
 }
