@@ -200,8 +200,7 @@ public final class ImageFiles {
     String options =
         "-XX:-UsePerfData -Xlog:disable -Xlog:all=warning:stderr"
             // Unlike -Xms, these options yield to a user's InitialRAMPercentage.
-            + " -XX:InitialRAMPercentage=0 -XX:MinHeapSize=32m -XX:NewSize=16m"
-            + " -XX:SurvivorRatio=2 -XX:Tier2InvokeNotifyFreqLog=15"
+            + " -XX:InitialRAMPercentage=0 -XX:MinHeapSize=32m -XX:NewSize=8m"
             + " -XX:NewRatio=7 -XX:MetaspaceSize=64m -XX:CompileThresholdScaling=3"
             + " -XX:MaxInlineLevel=6 -XX:FreqInlineSize=150 -XX:InlineSmallCode=1000"
             + " -Dio.grpc.netty.shaded.io.netty.leakDetection.level=disabled"

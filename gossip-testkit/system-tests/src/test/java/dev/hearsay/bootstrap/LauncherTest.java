@@ -155,7 +155,7 @@ class LauncherTest {
   void otherCollectorSizesItsOwnHeap() throws Exception {
     assertThat(launch("25", Map.of("HEARSAY_OPTS", "-XX:+UseG1GC"), "node"))
         .contains("-XX:MetaspaceSize=64m")
-        .doesNotContain("-XX:+UseSerialGC", "-Xms24m", "-XX:NewSize=16m");
+        .doesNotContain("-XX:+UseSerialGC", "-Xms24m", "-XX:NewSize=8m");
   }
 
   @ParameterizedTest
@@ -306,7 +306,7 @@ class LauncherTest {
     String trim = "-XX:TrimNativeHeapInterval=10000";
 
     assertThat(launch("25", Map.of(), "node"))
-        .contains("-XX:+UseSerialGC", "-Xms24m", "-XX:NewSize=16m", trim);
+        .contains("-XX:+UseSerialGC", "-Xms24m", "-XX:NewSize=8m", trim);
     assertThat(launch("21", Map.of(), "node"))
         .contains("-XX:+UseSerialGC", "-Xms24m")
         .doesNotContain(trim);

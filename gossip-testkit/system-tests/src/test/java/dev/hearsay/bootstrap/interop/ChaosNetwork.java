@@ -80,13 +80,7 @@ final class ChaosNetwork implements NetworkPerClass.TestNetwork {
    * Returns Hearsay with the heap that the launcher sets up under the Helm chart's memory limit.
    */
   static ChildProcess withChartHeap() {
-    return ChildProcess.jvm(
-        Main.class,
-        "-Xmx256m",
-        "-Xms24m",
-        "-XX:NewSize=16m",
-        "-XX:SurvivorRatio=2",
-        "-XX:NewRatio=7");
+    return ChildProcess.jvm(Main.class, "-Xmx256m", "-Xms24m", "-XX:NewSize=8m", "-XX:NewRatio=7");
   }
 
   private void addNode(List<ChannelId> channels) {
