@@ -379,11 +379,11 @@ public final class BlockFetcher {
   /** Tells the pull mechanism which blocks are wanted, and receives the pulled blocks. */
   private final class PulledBlocks implements BlockPull.Receiver {
 
-    /** A pushed copy under verification does not count, because any peer can push a forged one. */
+    /** A copy that was pushed whole does not count, because any peer can push a forged one. */
     @Override
     public boolean wants(long number, Now now) {
       return gate.wants(number)
-          && !pending.containsRequested(number)
+          && !pending.containsExpected(number)
           && !stateTransfer.isDelivering()
           && !isInTransit(number, now);
     }

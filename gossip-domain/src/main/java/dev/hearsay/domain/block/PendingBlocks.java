@@ -92,10 +92,10 @@ final class PendingBlocks {
     return byNumber.containsKey(number);
   }
 
-  /** Returns whether a copy that this node has requested is being verified. */
-  boolean containsRequested(long number) {
+  /** Returns whether a copy that this node has requested or assembled is being verified. */
+  boolean containsExpected(long number) {
     return byNumber.getOrDefault(number, Copies.NONE).copies().stream()
-        .anyMatch(copy -> !copy.isPushed());
+        .anyMatch(copy -> !copy.isPushed() || copy.isAssembled());
   }
 
   /** Returns the lowest pending block number above the given number. */
