@@ -43,7 +43,9 @@ record BlockServer(
             && numbers.stream()
                 .anyMatch(number -> store.sizeOf(number) >= BlockCompression.MIN_BYTES)
             && peers.acceptsCompression(from.peer().pkiId());
-    if (!compresses && numbers.stream().allMatch(number -> store.get(number).isPresent())) {
+    // Blocks in memory do not wait for a reader, which may be stuck on the ledger of any channel.
+    if (!(compresses && responder.hasReaderFor(from.peer().pkiId()))
+        && numbers.stream().allMatch(number -> store.get(number).isPresent())) {
       return false;
     }
     answer(from, new RangeReader.Format(nonce, /* isPull= */ true, compresses), numbers);

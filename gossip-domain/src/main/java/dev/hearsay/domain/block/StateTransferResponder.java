@@ -157,6 +157,10 @@ public final class StateTransferResponder {
         .equals(Optional.of(block));
   }
 
+  boolean hasReaderFor(PkiId peer) {
+    return reading.size() < MAX_READS && !reading.containsKey(peer);
+  }
+
   private boolean mayWait(PkiId peer) {
     return waiting.size() < MAX_WAITING
         && waiting.stream().filter(other -> other.peer().equals(peer)).count()

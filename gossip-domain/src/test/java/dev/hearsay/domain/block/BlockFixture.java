@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
+import dev.hearsay.domain.compression.CompressionQueue;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.connection.Reachable;
@@ -66,6 +67,8 @@ final class BlockFixture {
 
   /** How long a message takes in addition to the latency. */
   Function<Sent, Duration> delay = message -> Duration.ZERO;
+
+  PartPeers partPeers = PartPeers.NONE;
 
   private int messages;
   private final Map<PkiId, Node> nodes = new LinkedHashMap<>();
@@ -208,7 +211,7 @@ final class BlockFixture {
           new StateTransferResponder(
               services,
               crypto,
-              NoCompressor.queue(),
+              new CompressionQueue(NoCompressor.FORMAT, (lane, job) -> {}),
               channel -> number -> Optional.ofNullable(ledger.get(number)),
               () -> unsentBytes,
               (lane, job) -> time.after(readDuration, now -> responder().complete(job.get(), now)),
@@ -220,7 +223,7 @@ final class BlockFixture {
               settings,
               services,
               this,
-              PartPeers.NONE,
+              partPeers,
               FakeQueues.blockVerifications(this::verify),
               responder,
               memory,
