@@ -37,10 +37,6 @@ public final class TransactionMaker {
   private static final ByteString CHAINCODE =
       field(2, NAMESPACE).concat(field(3, copyFromUtf8("1")));
   private static final int UNKNOWN_FIELD = 15;
-  private static final String RECORD =
-      """
-      {"carrier":"%s","documentHash":"%s","id":"%s","owner":"%s","price":%s,"quantity":%s,"updated":"%s"}\
-      """;
 
   private final ChannelId channel;
   private final List<Signer> clients;
@@ -96,14 +92,17 @@ public final class TransactionMaker {
     String id = "shipment-" + randomName();
     ByteString record =
         copyFromUtf8(
-            RECORD.formatted(
-                randomName(),
-                randomBytes(32).toHex(),
-                id,
-                randomName(),
-                random.nextDouble(1_000),
-                random.nextInt(10_000),
-                clock.instant()));
+            """
+            {"carrier":"%s","documentHash":"%s","id":"%s","owner":"%s","price":%s,"quantity":%s,"updated":"%s"}\
+            """
+                .formatted(
+                    randomName(),
+                    randomBytes(32).toHex(),
+                    id,
+                    randomName(),
+                    random.nextDouble(1_000),
+                    random.nextInt(10_000),
+                    clock.instant()));
     ByteString input = field(3, field(1, copyFromUtf8("Update")), field(1, record));
     ByteString proposal = field(1, field(1, field(2, CHAINCODE), input));
     Bytes proposalHash = HashFunction.SHA256.hash(toBytes(header.concat(creator).concat(proposal)));

@@ -11,6 +11,7 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.BlockMessages;
 import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.wire.ProtobufCodec;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -36,7 +37,8 @@ class BlockCompressionTest {
   @Test
   void headerIsAMagicNumberAndTheSize() {
     assertThat(compressed.privateData())
-        .containsExactly(Bytes.hex("0048535a%08x".formatted(original.envelope().weight())));
+        .containsExactly(
+            Bytes.hex("0048535a" + HexFormat.of().toHexDigits(original.envelope().weight())));
   }
 
   @Test

@@ -29,6 +29,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
@@ -204,7 +205,7 @@ class CompressionTest extends SimulatedChannelFixture {
   }
 
   private Payload stored(long number) {
-    return new Payload(number, ledger.get(number), List.of());
+    return new Payload(number, Objects.requireNonNull(ledger.get(number)), List.of());
   }
 
   private SignedMessage publish(long number, int randomBytes) {
@@ -238,6 +239,6 @@ class CompressionTest extends SimulatedChannelFixture {
   }
 
   private double copiesSentToTarget() {
-    return receivedBytes.get(target.name()) / (double) SIZE;
+    return receivedBytes.getOrDefault(target.name(), 0L) / (double) SIZE;
   }
 }
