@@ -2,6 +2,7 @@
 
 package dev.hearsay.bootstrap.wiring;
 
+import dev.hearsay.application.node.DrivenNode;
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
@@ -11,6 +12,7 @@ import dev.hearsay.application.service.LoopPorts;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.discovery.SelfDescription;
+import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.provider.CryptoAdapter;
 
@@ -24,18 +26,21 @@ public final class AssembledNode {
   private final NodePorts ports;
   private final NodeRuntime runtime;
   private final LoopPorts loop;
+  private final Compressor compressor;
 
   AssembledNode(
       NodeSettings settings,
       SelfDescription self,
       NodePorts ports,
       NodeRuntime runtime,
-      LoopPorts loop) {
+      LoopPorts loop,
+      Compressor compressor) {
     this.settings = settings;
     this.self = self;
     this.ports = ports;
     this.runtime = runtime;
     this.loop = loop;
+    this.compressor = compressor;
   }
 
   /** Returns the node's description of itself. */
@@ -71,10 +76,18 @@ public final class AssembledNode {
   /** Starts the node like {@link #start()}, using {@code maker} to create it. */
   public GossipService start(NodeMaker maker) {
     try {
-      return RunningNode.start(settings, self, ports, runtime, maker, loop);
+      return RunningNode.start(settings, self, ports, runtime, withCompressor(maker), loop);
     } catch (RuntimeException e) {
       ports.comm().close();
       throw e;
     }
+  }
+
+  private NodeMaker withCompressor(NodeMaker maker) {
+    return (limited, description, adapters, environment, created) -> {
+      DrivenNode node = maker.make(limited, description, adapters, environment, created);
+      node.compressWith(compressor);
+      return node;
+    };
   }
 }

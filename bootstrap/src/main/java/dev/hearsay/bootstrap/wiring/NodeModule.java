@@ -7,6 +7,7 @@ import com.google.inject.Provides;
 import com.google.inject.Singleton;
 import com.google.inject.multibindings.Multibinder;
 import com.google.inject.multibindings.OptionalBinder;
+import dev.hearsay.application.base.Deflate;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.service.LoopPorts;
 import dev.hearsay.application.service.NodeRuntime;
@@ -14,6 +15,7 @@ import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
+import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.MessageCryptoService;
@@ -50,6 +52,7 @@ public final class NodeModule extends AbstractModule {
   @Override
   protected void configure() {
     Multibinder.newSetBinder(binder(), GossipMetrics.class);
+    bind(Compressor.class).toInstance(new Deflate());
     // HearsayModule binds LoopPorts and EventSink. NodeModule must not bind them, because
     // applications that use it without HearsayModule may have their own bindings for the underlying
     // ports.
@@ -86,8 +89,14 @@ public final class NodeModule extends AbstractModule {
    */
   @Provides
   @Singleton
-  AssembledNode node(NodePorts ports, SelfDescription self, Optional<LoopPorts> loop) {
+  AssembledNode node(
+      NodePorts ports, SelfDescription self, Optional<LoopPorts> loop, Compressor compressor) {
     return new AssembledNode(
-        plan.settings(), self, ports, runtime, loop.orElseGet(() -> LoopPorts.defaults(runtime)));
+        plan.settings(),
+        self,
+        ports,
+        runtime,
+        loop.orElseGet(() -> LoopPorts.defaults(runtime)),
+        compressor);
   }
 }

@@ -39,6 +39,7 @@ public final class GossipNode implements DrivenNode {
   private final NodeComponents components;
   private final CommandHandler commands;
   private Function<ChannelId, BlockReader> ledgers = channel -> number -> Optional.empty();
+  private Compressor compressor;
   private final NodePorts ports;
   private final NodeEnvironment environment;
   private volatile NodeView view;
@@ -85,6 +86,7 @@ public final class GossipNode implements DrivenNode {
       NodeEnvironment environment,
       Compressor compressor,
       Now created) {
+    this.compressor = compressor;
     this.ports = ports;
     this.environment = environment;
     this.now = created;
@@ -95,7 +97,7 @@ public final class GossipNode implements DrivenNode {
             self,
             ports,
             environment,
-            compressor,
+            new CurrentCompressor(),
             this::ledgerOf,
             created,
             () -> now);
@@ -226,6 +228,24 @@ public final class GossipNode implements DrivenNode {
   @Override
   public void readBlocksFrom(Function<ChannelId, BlockReader> source) {
     ledgers = source;
+  }
+
+  @InternalApi
+  @Override
+  public void compressWith(Compressor replacement) {
+    compressor = replacement;
+  }
+
+  private final class CurrentCompressor implements Compressor {
+    @Override
+    public Bytes compress(Bytes data) {
+      return compressor.compress(data);
+    }
+
+    @Override
+    public Optional<Bytes> decompress(Bytes compressed, int length) {
+      return compressor.decompress(compressed, length);
+    }
   }
 
   @Override

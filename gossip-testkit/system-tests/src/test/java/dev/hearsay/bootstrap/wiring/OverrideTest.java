@@ -38,16 +38,19 @@ import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureProvider;
+import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
+import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.port.MessageCodec;
@@ -59,6 +62,7 @@ import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.port.TransientStore;
+import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.grpc.GrpcOrdererSettings;
 import dev.hearsay.grpc.GrpcSettings;
 import dev.hearsay.grpc.GrpcTransports;
@@ -101,6 +105,7 @@ class OverrideTest {
           Binding.of(Comm.class),
           Binding.of(TlsTrust.class),
           Binding.of(MessageCodec.class),
+          Binding.of(Compressor.class),
           Binding.of(MessageCryptoService.class),
           Binding.of(SecurityAdvisor.class),
           Binding.of(ChannelConfigurations.class),
@@ -157,11 +162,14 @@ class OverrideTest {
 
   @BeforeEach
   void openKeys() {
-    crypto =
-        BcCrypto.open(
-            CryptoSettings.of(network.peer(0).mspFolder(), "Org1MSP"),
-            SignatureProvider.select(ProviderPreference.AUTO),
-            Instant.now());
+    crypto = keysOf(0);
+  }
+
+  private static BcCrypto keysOf(int peer) {
+    return BcCrypto.open(
+        CryptoSettings.of(network.peer(peer).mspFolder(), "Org1MSP"),
+        SignatureProvider.select(ProviderPreference.AUTO),
+        Instant.now());
   }
 
   @AfterEach
@@ -211,12 +219,17 @@ class OverrideTest {
             : Assembly.injector(node(Leadership.NONE)).getInstance(binding.key());
     Module replacement = binder -> bindObserved(binder, binding.key(), adapter);
 
-    FullNode node =
-        start(
+    Injector injector =
+        Assembly.injector(
             Modules.override(node(isOrderer ? Leadership.STATIC : Leadership.NONE))
                 .with(replacement));
-
+    FullNode node = closer.register(injector.getInstance(NodeStartup.class).start());
     assertThat(node.publisher().publish(CHANNEL, firstBlock())).isEmpty();
+    if (binding.port() == Compressor.class) {
+      int port = injector.getInstance(TransportAdapter.class).port().getAsInt();
+      fetchFirstBlock(
+          new PeerAddress(crypto.service().self().pkiId(), Endpoint.of("127.0.0.1", port)));
+    }
     await()
         .atMost(TIMEOUT)
         .until(() ->
@@ -316,13 +329,23 @@ class OverrideTest {
             new MetricsModule(new PrometheusGossipMetrics())));
   }
 
+  /** Starts a second node, because a node compresses blocks only for its peers. */
+  private void fetchFirstBlock(PeerAddress source) {
+    crypto = keysOf(1);
+    GossipService peer =
+        closer.register(
+            Assembly.injector(node(Leadership.NONE)).getInstance(AssembledNode.class).start());
+    assertThat(peer.fetchBlocks(CHANNEL, source, new Content.RemoteStateRequest(1, 1)))
+        .succeedsWithin(TIMEOUT);
+  }
+
   private FullNode start(Module node) {
     return closer.register(Assembly.injector(node).getInstance(NodeStartup.class).start());
   }
 
   private static Bytes firstBlock() {
     return BlockMaker.open("OrdererMSP", network.orderer().resolveSibling(""), genesis.file())
-        .next(10)
+        .next(20_000)
         .serialized();
   }
 
