@@ -207,9 +207,8 @@ final class PullRound {
   /**
    * Assigns missing items to owners, in the order in which the items were offered. An item is
    * assigned only to an owner that has not been asked for it and has no outstanding request. Each
-   * owner is given an equal share of the items, so that large items travel in parallel and an
-   * unresponsive owner does not delay everything. Nothing is assigned while many items are being
-   * verified.
+   * owner is given only a share of the items, so that an unresponsive owner does not delay
+   * everything. Nothing is assigned while many items are being verified.
    *
    * @param quota the limits on how much may be requested
    * @param pick a function that selects an index into a list of owners
@@ -225,10 +224,7 @@ final class PullRound {
     while (!room.isEmpty() && missing.hasNext()) {
       Bytes digest = missing.next();
       Wanted item = Objects.requireNonNull(wanted.get(digest));
-      int most =
-          item.untried.stream().mapToInt(owner -> room.getOrDefault(owner, 1)).max().orElse(1);
-      List<Asked> free =
-          item.untried.stream().filter(owner -> room.getOrDefault(owner, 0) == most).toList();
+      List<Asked> free = item.untried.stream().filter(room::containsKey).toList();
       if (!free.isEmpty()) {
         Asked owner = free.get(pick.applyAsInt(free));
         assign(digest, item, owner);

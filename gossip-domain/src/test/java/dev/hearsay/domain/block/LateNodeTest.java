@@ -20,10 +20,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node that has missed a few large blocks gets one copy of each, from all peers in parallel. */
+/** A node that has missed a few large blocks gets one copy of each. */
 class LateNodeTest {
   private final BlockFixture fixture = new BlockFixture();
 
@@ -37,21 +35,6 @@ class LateNodeTest {
 
     assertThat(late.delivered).containsExactly(0L);
     assertThat(fixture.sent(DataRequest.class)).hasSize(1);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"a", "b", "c", "d", "e"})
-  void blocksAreSpreadEvenlyOverTheirOwners(String name) {
-    fixture
-        .node(name)
-        .knows(fixture.node("first").has(0, 1), fixture.node("second").has(0, 1))
-        .started();
-
-    fixture.advance(Duration.ofSeconds(5));
-
-    assertThat(fixture.sent(DataRequest.class))
-        .extracting(request -> request.digests().size())
-        .containsExactly(1, 1);
   }
 
   @Test
