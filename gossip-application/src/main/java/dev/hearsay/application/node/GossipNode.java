@@ -154,11 +154,11 @@ public final class GossipNode implements DrivenNode {
           components.connections.receiving(link, bytes, now);
       case Input.Writable(var link) -> {
         components.connections.writable(link, now);
-        components.transferResponder.startReads();
+        components.transferResponder.startReads(now);
       }
       case Input.LinkDown(var link, var cause, String detail) -> {
         components.connections.linkDown(link, cause, detail, now);
-        components.transferResponder.startReads();
+        components.transferResponder.startReads(now);
       }
       case Input.Pinged(long token, boolean answered, String detail) ->
           components.connections.pinged(token, answered, detail, now);

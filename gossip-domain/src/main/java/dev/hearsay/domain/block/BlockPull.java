@@ -300,7 +300,8 @@ final class BlockPull implements PullMediator {
   }
 
   @Override
-  public boolean respondLater(ConnectionInfo requester, long nonce, List<Bytes> digests) {
-    return server.answerPull(requester, nonce, digests.stream().map(BlockPull::numberOf).toList());
+  public boolean respondLater(ConnectionInfo requester, long nonce, List<Bytes> digests, Now now) {
+    return server.answerPull(
+        requester, nonce, digests.stream().map(BlockPull::numberOf).toList(), now);
   }
 }

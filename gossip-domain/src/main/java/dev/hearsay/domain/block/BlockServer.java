@@ -10,6 +10,7 @@ import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
 import dev.hearsay.domain.parts.BlockParts;
 import dev.hearsay.domain.parts.PartPeers;
+import dev.hearsay.domain.time.Now;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,29 +27,30 @@ record BlockServer(
     StateTransferResponder responder) {
 
   /** Answers a request for a range of blocks. */
-  void answerRange(ConnectionInfo from, long nonce, RemoteStateRequest range) {
+  void answerRange(ConnectionInfo from, long nonce, RemoteStateRequest range, Now now) {
     answer(
         from,
         new RangeReader.Format(
             nonce,
             /* isPull= */ false,
             BlockCompression.isPermittedBy(nonce) && responder.compression().isEnabled()),
-        RangeReader.numbersOf(range));
+        RangeReader.numbersOf(range),
+        now);
   }
 
   /** Answers a pull request, or returns false if its blocks can be sent from memory as they are. */
-  boolean answerPull(ConnectionInfo from, long nonce, List<Long> numbers) {
+  boolean answerPull(ConnectionInfo from, long nonce, List<Long> numbers, Now now) {
     boolean compresses =
         responder.compression().isEnabled()
             && numbers.stream()
                 .anyMatch(number -> store.sizeOf(number) >= BlockCompression.MIN_BYTES)
             && peers.acceptsCompression(from.peer().pkiId());
-    // Blocks in memory do not wait for a reader, which may be stuck on the ledger of any channel.
-    if (!(compresses && responder.hasReaderFor(from.peer().pkiId()))
+    // Blocks in memory do not wait for a reader, which may be stuck on a ledger.
+    if (!(compresses && responder.hasReaderFor(from.peer().pkiId(), channel, now))
         && numbers.stream().allMatch(number -> store.get(number).isPresent())) {
       return false;
     }
-    answer(from, new RangeReader.Format(nonce, /* isPull= */ true, compresses), numbers);
+    answer(from, new RangeReader.Format(nonce, /* isPull= */ true, compresses), numbers, now);
     return true;
   }
 
@@ -56,9 +58,11 @@ record BlockServer(
    * Truncates the request at the first block that is already being sent to the peer. There is no
    * response if no blocks remain.
    */
-  private void answer(ConnectionInfo from, RangeReader.Format format, List<Long> numbers) {
+  private void answer(ConnectionInfo from, RangeReader.Format format, List<Long> numbers, Now now) {
     responder.answer(
         from,
+        channel,
+        now,
         () -> {
           List<Long> unsent =
               numbers.stream()

@@ -328,7 +328,8 @@ public final class ChannelBlocks {
     }
     long nonce = message.signed().message().nonce();
     switch (message.content()) {
-      case Content.RemoteStateRequest range -> server.answerRange(message.from(), nonce, range);
+      case Content.RemoteStateRequest range ->
+          server.answerRange(message.from(), nonce, range, now);
       case Content.RemoteStateResponse response ->
           fetcher.receiveRange(nonce, response.payloads(), message.from().peer().pkiId(), now);
       default -> throw new IllegalArgumentException("no state transfer: " + message);

@@ -18,9 +18,11 @@ import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.ChannelAuthorizer;
 import dev.hearsay.domain.port.Offload;
 import dev.hearsay.domain.time.Now;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -44,12 +46,19 @@ import java.util.function.Supplier;
  * waiting, a new request is dropped, as in Fabric. As long as a large backlog of data is waiting to
  * be sent to slow peers, each response contains only one block.
  *
+ * <p>A read that has stalled delays only the requests for its own channel.
+ *
  * <p>Owned by the node loop.
  */
 @InternalApi
 public final class StateTransferResponder {
 
-  static final int MAX_READS = 2;
+  private static final int MAX_READS = 2;
+
+  /** Also counts stalled reads, which all need memory when a hung disk recovers. */
+  private static final int MAX_READS_WITH_STALLED = 2 * MAX_READS;
+
+  static final Duration UNTIL_STALLED = Duration.ofSeconds(5);
   static final int MAX_WAITING = 1_000;
   static final long MAX_UNSENT_BYTES = 64L * 1024 * 1024;
   static final int MAX_WAITING_PER_PEER = 50;
@@ -60,7 +69,7 @@ public final class StateTransferResponder {
   private final LongSupplier unsentBytes;
   private final Offload<Completed> offload;
   private final Rejections rejections;
-  private final Map<PkiId, RangeReader.Request> reading = new HashMap<>();
+  private final Map<RangeFor, Read> reading = new HashMap<>();
   private final Queue<Waiting> waiting = new ArrayDeque<>();
 
   /** The first block of each response that may not have been sent completely. */
@@ -79,8 +88,16 @@ public final class StateTransferResponder {
     /** Returns the peer that sent the request. */
     PkiId requester();
 
+    /** Returns the channel of the request. */
+    ChannelId channel();
+
     /** The response is ready to be sent. */
-    record Answered(PkiId requester, SignedMessage response) implements Completed {}
+    record Answered(PkiId requester, SignedMessage response) implements Completed {
+      @Override
+      public ChannelId channel() {
+        return response.message().channel();
+      }
+    }
 
     /** The peer does not satisfy the channel's Readers policy. */
     record NotReader(PkiId requester, ChannelId channel) implements Completed {}
@@ -90,7 +107,8 @@ public final class StateTransferResponder {
    * A queued request. The requested blocks are not looked up in memory until the request is
    * dequeued.
    */
-  private record Waiting(ConnectionInfo from, Supplier<Optional<RangeReader.Request>> request) {
+  private record Waiting(
+      ConnectionInfo from, ChannelId channel, Supplier<Optional<RangeReader.Request>> request) {
 
     PkiId peer() {
       return from.peer().pkiId();
@@ -101,7 +119,13 @@ public final class StateTransferResponder {
    * The offload lane for a peer's range requests. Using a separate lane keeps these requests from
    * delaying the peer's heartbeats.
    */
-  private record RangeFor(PkiId peer) implements Offload.BlockingLane {}
+  private record RangeFor(PkiId peer, ChannelId channel) implements Offload.BlockingLane {}
+
+  private record Read(RangeReader.Request request, long startedNanos) {
+    boolean isStalled(Now now) {
+      return now.hasPassed(UNTIL_STALLED, startedNanos);
+    }
+  }
 
   /**
    * Creates a responder with no pending requests.
@@ -134,11 +158,16 @@ public final class StateTransferResponder {
    *
    * @param request supplies the request when it is dequeued, or empty if no response is needed
    */
-  void answer(ConnectionInfo from, Supplier<Optional<RangeReader.Request>> request) {
+  void answer(
+      ConnectionInfo from,
+      ChannelId channel,
+      Now now,
+      Supplier<Optional<RangeReader.Request>> request) {
     PkiId peer = from.peer().pkiId();
-    if (mayWait(peer)) {
-      waiting.add(new Waiting(from, request));
-      startReads();
+    // Requests that waited for a stalled ledger would fill the queue.
+    if (mayWait(peer) && (hasReaderFor(peer, channel, now) || !isStalled(channel, now))) {
+      waiting.add(new Waiting(from, channel, request));
+      startReads(now);
     } else {
       rejections.add(Rejection.OVERLOADED, peer, "too many requests for blocks");
     }
@@ -152,13 +181,26 @@ public final class StateTransferResponder {
    * Returns whether the block is the first one in a response that is being prepared for the peer.
    */
   boolean isReading(PkiId peer, BlockId block) {
-    return Optional.ofNullable(reading.get(peer))
-        .flatMap(RangeReader.Request::first)
+    return Optional.ofNullable(reading.get(new RangeFor(peer, block.channel())))
+        .flatMap(read -> read.request().first())
         .equals(Optional.of(block));
   }
 
-  boolean hasReaderFor(PkiId peer) {
-    return reading.size() < MAX_READS && !reading.containsKey(peer);
+  boolean hasReaderFor(PkiId peer, ChannelId channel, Now now) {
+    List<PkiId> served =
+        reading.entrySet().stream()
+            .filter(
+                read -> read.getKey().channel().equals(channel) || !read.getValue().isStalled(now))
+            .map(read -> read.getKey().peer())
+            .toList();
+    return served.size() < MAX_READS
+        && !served.contains(peer)
+        && reading.size() < MAX_READS_WITH_STALLED;
+  }
+
+  private boolean isStalled(ChannelId channel, Now now) {
+    return reading.values().stream()
+        .anyMatch(read -> read.request().channel().equals(channel) && read.isStalled(now));
   }
 
   private boolean mayWait(PkiId peer) {
@@ -168,25 +210,26 @@ public final class StateTransferResponder {
   }
 
   /** Starts the reads that are possible now. Call this when a link becomes writable or closes. */
-  public void startReads() {
+  public void startReads(Now now) {
     unsent.entrySet().removeIf(each -> !messenger.isSending(each.getKey().peer(), each.getValue()));
     Iterator<Waiting> next = waiting.iterator();
-    while (reading.size() < MAX_READS && next.hasNext()) {
+    while (next.hasNext()) {
       Waiting candidate = next.next();
-      if (!reading.containsKey(candidate.peer())
+      if (hasReaderFor(candidate.peer(), candidate.channel(), now)
           && !unsent.containsKey(new Route(candidate.from()))) {
         next.remove();
-        candidate.request().get().ifPresent(this::start);
+        candidate.request().get().ifPresent(request -> start(request, now));
       }
     }
   }
 
-  private void start(RangeReader.Request request) {
+  private void start(RangeReader.Request request, Now now) {
     PkiId peer = request.from().peer().pkiId();
-    reading.put(peer, request);
+    RangeFor lane = new RangeFor(peer, request.channel());
+    reading.put(lane, new Read(request, now.elapsedNanos()));
     boolean isCrowded = unsentBytes.getAsLong() > MAX_UNSENT_BYTES;
     offload.submit(
-        new RangeFor(peer),
+        lane,
         () ->
             reader
                 .read(isCrowded ? request.forOneBlock() : request)
@@ -196,16 +239,17 @@ public final class StateTransferResponder {
 
   /** Sends the result of a read, and starts reading the blocks for the next request. */
   public void complete(Completed completed, Now now) {
-    RangeReader.Request request = reading.remove(completed.requester());
-    if (request == null) {
+    Read read = reading.remove(new RangeFor(completed.requester(), completed.channel()));
+    if (read == null) {
       throw new IllegalStateException("no read is in progress for " + completed.requester());
     }
     switch (completed) {
-      case Completed.Answered(var ignored, SignedMessage response) -> send(request, response, now);
+      case Completed.Answered(var ignored, SignedMessage response) ->
+          send(read.request(), response, now);
       case Completed.NotReader(PkiId peer, ChannelId channel) ->
           rejections.add(Rejection.READERS_RULE_NOT_MET, peer, channel + ": a block range request");
     }
-    startReads();
+    startReads(now);
   }
 
   private void send(RangeReader.Request request, SignedMessage response, Now now) {

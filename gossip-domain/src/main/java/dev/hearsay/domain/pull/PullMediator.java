@@ -140,7 +140,7 @@ public interface PullMediator {
    *
    * @return false if the engine should send each {@link #item} immediately
    */
-  default boolean respondLater(ConnectionInfo requester, long nonce, List<Bytes> digests) {
+  default boolean respondLater(ConnectionInfo requester, long nonce, List<Bytes> digests, Now now) {
     return false;
   }
 }

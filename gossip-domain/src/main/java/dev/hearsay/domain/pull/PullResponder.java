@@ -131,7 +131,7 @@ final class PullResponder {
     List<Bytes> names = collect(new LinkedHashSet<>(request.digests()), disclosed);
     if (!names.isEmpty()) {
       byteLimiter.take(peer, names.stream().mapToLong(mediator::sizeOf).sum(), now);
-      if (!mediator.respondLater(from, request.nonce(), names)) {
+      if (!mediator.respondLater(from, request.nonce(), names, now)) {
         List<Envelope> items =
             names.stream().map(name -> mediator.item(name).orElseThrow()).toList();
         respond(from, new Content.DataUpdate(request.nonce(), items, topic.type()), now);

@@ -20,8 +20,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node that has missed a few large blocks gets one copy of each. */
+/** A node that has missed a few large blocks gets one copy of each, from all peers in parallel. */
 class LateNodeTest {
   private final BlockFixture fixture = new BlockFixture();
 
@@ -35,6 +37,21 @@ class LateNodeTest {
 
     assertThat(late.delivered).containsExactly(0L);
     assertThat(fixture.sent(DataRequest.class)).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "b", "c", "d", "e"})
+  void blocksAreSpreadEvenlyOverTheirOwners(String name) {
+    fixture
+        .node(name)
+        .knows(fixture.node("first").has(0, 1), fixture.node("second").has(0, 1))
+        .started();
+
+    fixture.advance(Duration.ofSeconds(5));
+
+    assertThat(fixture.sent(DataRequest.class))
+        .extracting(request -> request.digests().size())
+        .containsExactly(1, 1);
   }
 
   @Test

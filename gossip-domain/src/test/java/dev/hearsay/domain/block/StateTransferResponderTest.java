@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.block.BlockFixture.Node;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
 import dev.hearsay.domain.message.Content.RemoteStateResponse;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.Tag;
+import dev.hearsay.domain.testing.TestIdentities;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Which blocks a node returns to peers that request a range. */
@@ -104,7 +108,7 @@ final class StateTransferResponderTest {
     assertThat(answers()).containsExactly(List.of(0L), List.of(2L));
 
     owner.sending.clear();
-    owner.responder.startReads();
+    owner.responder.startReads(fixture.time.now());
     fixture.advance(Duration.ofMillis(5));
 
     assertThat(answers()).containsExactly(List.of(0L), List.of(2L), List.of(1L));
@@ -135,6 +139,47 @@ final class StateTransferResponderTest {
     request(requester, 2, 3);
 
     assertThat(answers()).containsExactly(List.of(1L), List.of(2L, 3L));
+  }
+
+  @Test
+  void hungLedgerDoesNotDelayOtherChannels() {
+    store(0, 1);
+    hangReadsOf(BlockFixture.OTHER);
+    for (int i = 0; i < StateTransferResponder.MAX_WAITING_PER_PEER; i++) {
+      hangRead(requester, BlockFixture.OTHER);
+    }
+
+    request(requester, 1, 1);
+
+    assertThat(answers()).containsExactly(List.of(1L));
+  }
+
+  @Test
+  void numberOfHungReadsIsLimited() {
+    store(0, 1);
+    hangReadsOf(BlockFixture.OTHER);
+    hangReadsOf(ChannelId.of("third"));
+
+    request(requester, 1, 1);
+    assertThat(answers()).isEmpty();
+
+    fixture.advance(Duration.ofHours(1));
+    assertThat(answers()).contains(List.of(1L));
+  }
+
+  private void hangReadsOf(ChannelId channel) {
+    hangRead(requester, channel);
+    hangRead(fixture.node("other"), channel);
+    fixture.advance(StateTransferResponder.UNTIL_STALLED);
+  }
+
+  private void hangRead(Node peer, ChannelId channel) {
+    var from = TestIdentities.connectionTo(peer.identity);
+    var format = new RangeReader.Format(1, /* isPull= */ false, /* compresses= */ false);
+    var request = new RangeReader.Request(from, channel, format, List.of(0L), Map.of());
+    owner.readDuration = Duration.ofHours(1);
+    owner.responder.answer(from, channel, fixture.time.now(), () -> Optional.of(request));
+    owner.readDuration = Duration.ofMillis(1);
   }
 
   private void store(long... numbers) {
