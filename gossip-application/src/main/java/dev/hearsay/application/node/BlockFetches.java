@@ -41,6 +41,9 @@ final class BlockFetches {
   private final OutputBuffer outputs;
   private int maxResponseBytes = BlockCompression.MAX_BYTES;
 
+  /** The declared size of all responses that are being decompressed. */
+  private long reservedBytes;
+
   /** The unanswered requests, keyed by nonce, oldest first. */
   private final SequencedMap<Long, Waiting> waiting = new LinkedHashMap<>();
 
@@ -106,9 +109,17 @@ final class BlockFetches {
           blocks,
           Rejection.OVERSIZED_MESSAGE,
           "its range has " + declaredBytes + " bytes");
+    } else if (reservedBytes + declaredBytes > maxResponseBytes) {
+      reject(request, blocks, Rejection.OVERLOADED, "no memory to decompress its range");
     } else {
+      reservedBytes += declaredBytes;
       compression.decompress(
-          request.channel(), blocks, (result, now) -> decompressed(request, blocks, result));
+          request.channel(),
+          blocks,
+          (result, now) -> {
+            reservedBytes -= declaredBytes;
+            decompressed(request, blocks, result);
+          });
     }
     return true;
   }

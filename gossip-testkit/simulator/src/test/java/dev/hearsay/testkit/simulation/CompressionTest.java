@@ -14,6 +14,7 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
 import dev.hearsay.domain.message.Content.RemoteStateResponse;
+import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.message.PullType;
@@ -155,21 +156,27 @@ class CompressionTest extends SimulatedChannelFixture {
   }
 
   @Test
-  void rangeWithAWrongDeclaredSizeIsRejected() {
-    long ticket =
-        target.command(
-            new Command.FetchBlocks(
-                CHANNEL,
-                new PeerAddress(idOf(mallory), new Endpoint("mallory:7051")),
-                new RemoteStateRequest(1, 1)));
-    await(() -> !mallory.received(RemoteStateRequest.class).isEmpty());
+  void rangesShareTheMemoryForDecompression() {
+    execute(target, new Command.LimitMemory(1 << 30, 1 << 30, 1 << 30, 2 * SIZE));
+    fetchFromMallory();
+    Envelope first = responseWith(declaringMore(0));
+    fetchFromMallory();
+    Envelope second = responseWith(declaringMore(0));
 
-    mallory.send(
-        new GossipMessage(
-            mallory.received().getLast().nonce(),
-            CHANNEL,
-            Tag.CHAN_OR_ORG,
-            new RemoteStateResponse(List.of(declaringMore(1)))));
+    mallory.sendAtOnce(first);
+    mallory.send(second);
+    long later = fetchFromMallory();
+    mallory.send(responseWith(declaringMore(0)));
+
+    assertRejected(mallory, Rejection.OVERLOADED);
+    assertThat(target.replies().to(later)).contains(new Reply.Fetched(List.of(stored(1))));
+  }
+
+  @Test
+  void rangeWithAWrongDeclaredSizeIsRejected() {
+    long ticket = fetchFromMallory();
+
+    mallory.send(responseWith(declaringMore(1)));
 
     assertRejected(mallory, Rejection.BAD_BLOCK);
     assertThat(target.replies().to(ticket)).contains(new Reply.Disconnected(idOf(mallory)));
@@ -184,6 +191,26 @@ class CompressionTest extends SimulatedChannelFixture {
 
     assertRejected(mallory, Rejection.BAD_BLOCK, Rejection.BAD_BLOCK, Rejection.OVERSIZED_MESSAGE);
     assertThat(blocksAt(target)).containsExactly(1L);
+  }
+
+  private long fetchFromMallory() {
+    int earlier = mallory.received(RemoteStateRequest.class).size();
+    long ticket =
+        target.command(
+            new Command.FetchBlocks(
+                CHANNEL,
+                new PeerAddress(idOf(mallory), new Endpoint("mallory:7051")),
+                new RemoteStateRequest(1, 1)));
+    await(() -> mallory.received(RemoteStateRequest.class).size() > earlier);
+    return ticket;
+  }
+
+  private Envelope responseWith(Payload block) {
+    long nonce = mallory.received().getLast().nonce();
+    Content range = new RemoteStateResponse(List.of(block));
+    return simulation
+        .unsigned(new GossipMessage(nonce, CHANNEL, Tag.CHAN_OR_ORG, range))
+        .envelope();
   }
 
   private Payload declaringMore(int extraBytes) {
