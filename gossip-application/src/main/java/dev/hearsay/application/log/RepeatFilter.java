@@ -19,7 +19,7 @@ import java.util.Optional;
  *
  * @param <K> the subject type, which must have value equality
  */
-final class RepeatFilter<K> {
+public final class RepeatFilter<K> {
   static final int MAX_INTERVALS = 64;
 
   private final long intervalNanos;
@@ -35,7 +35,7 @@ final class RepeatFilter<K> {
    *
    * @throws IllegalArgumentException if the interval or the capacity is not positive
    */
-  RepeatFilter(Duration interval, int capacity) {
+  public RepeatFilter(Duration interval, int capacity) {
     if (!interval.isPositive() || capacity < 1) {
       throw new IllegalArgumentException(
           "interval " + interval + " and capacity " + capacity + " must be positive");
@@ -51,7 +51,7 @@ final class RepeatFilter<K> {
    * @param others the occurrences of subjects that the filter had no room to track, counted since
    *     any subject last passed
    */
-  record Suppressed(long same, long others) {}
+  public record Suppressed(long same, long others) {}
 
   private static final class LastPass {
     private final long atNanos;
@@ -74,7 +74,7 @@ final class RepeatFilter<K> {
    * @return the counts of previously suppressed occurrences, or empty if this occurrence is
    *     suppressed
    */
-  synchronized Optional<Suppressed> tryPass(K subject, long elapsedNanos) {
+  public synchronized Optional<Suppressed> tryPass(K subject, long elapsedNanos) {
     LastPass last = passed.get(subject);
     if (last == null) {
       if (tryMakeRoom(elapsedNanos)) {

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
+import dev.hearsay.application.log.RepeatFilter;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockReader;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,6 +18,7 @@ final class Ledgers {
   private static final Logger LOG = LoggerFactory.getLogger(Ledgers.class);
 
   private final Map<ChannelId, BlockReader> readers = new ConcurrentHashMap<>();
+  private final RepeatFilter<ChannelId> warnings = new RepeatFilter<>(Duration.ofMinutes(1), 100);
 
   void put(ChannelId channel, BlockReader ledger) {
     readers.put(channel, ledger);
@@ -30,15 +33,17 @@ final class Ledgers {
     return number -> read(ledger, channel, number);
   }
 
-  private static Optional<Bytes> read(BlockReader ledger, ChannelId channel, long number) {
+  private Optional<Bytes> read(BlockReader ledger, ChannelId channel, long number) {
     try {
       return ledger.read(number);
     } catch (RuntimeException unreadable) {
-      LOG.warn(
-          "cannot serve block {} of channel '{}' to a peer because the block cannot be read",
-          Long.toUnsignedString(number),
-          channel,
-          unreadable);
+      if (warnings.tryPass(channel, System.nanoTime()).isPresent()) {
+        LOG.warn(
+            "cannot serve block {} of channel '{}' to a peer because the block cannot be read",
+            Long.toUnsignedString(number),
+            channel,
+            unreadable);
+      }
       return Optional.empty();
     }
   }
