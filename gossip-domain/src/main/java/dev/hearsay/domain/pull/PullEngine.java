@@ -12,6 +12,7 @@ import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
+import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.Randomness;
@@ -408,8 +409,18 @@ public final class PullEngine {
 
   private void assign(PullRound active, Now now) {
     active
-        .assignMissing(quota(), owners -> randomness.nextInt(owners.size()), now)
+        .assignMissing(quota(), this::pickOwner, now)
         .forEach((owner, names) -> request(owner, names, now));
+  }
+
+  /** Spreads blocks evenly, so that large ones travel over several uplinks in parallel. */
+  private int pickOwner(List<Asked> owners) {
+    int least = owners.stream().mapToInt(Asked::requestedCount).min().orElseThrow();
+    List<Asked> candidates =
+        owners.stream()
+            .filter(owner -> topic.type() != PullType.BLOCK || owner.requestedCount() == least)
+            .toList();
+    return owners.indexOf(candidates.get(randomness.nextInt(candidates.size())));
   }
 
   private void request(Asked owner, List<Bytes> names, Now now) {
