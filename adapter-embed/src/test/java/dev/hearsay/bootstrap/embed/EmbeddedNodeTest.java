@@ -18,6 +18,7 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.fixtures.LogCapture;
@@ -45,6 +46,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -100,6 +102,32 @@ class EmbeddedNodeTest {
           .containsExactly("1 one", "2 two", "3 three");
       assertThat(published).hasSize(3);
     }
+  }
+
+  @Test
+  void largeBlockIsCompressedUnlessThatIsTurnedOff() throws InterruptedException {
+    Bytes block = block("certificate ".repeat(20_000));
+
+    assertThat(bytesSentFor(block, network.first())).isLessThan(block.length());
+    assertThat(bytesSentFor(block, network.first().withoutCompression()))
+        .isGreaterThan(block.length());
+  }
+
+  private long bytesSentFor(Bytes block, NodeBuilder source) throws InterruptedException {
+    AtomicLong bytes = new AtomicLong();
+    source.metrics(event -> {
+      if (event instanceof GossipEvent.MessageSent sent && sent.lane() == Lane.BLOCKS) {
+        bytes.addAndGet(sent.bytes());
+      }
+    });
+    try (EmbeddedNode first = source.channel(network.genesis()).start()) {
+      first.publish(block);
+      try (EmbeddedNode _ =
+          network.second(first).channel(network.genesis(), this::receive).start()) {
+        received.take();
+      }
+    }
+    return bytes.get();
   }
 
   @Test
