@@ -21,6 +21,7 @@ import dev.hearsay.domain.port.BlockFormat.SignedUpdate;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -119,6 +120,7 @@ public abstract class BlockFormatContract {
   }
 
   @Test
+  @DisplayName("applying an update's changes produces the new configuration")
   public void changesOfAnUpdateLeadToItsElements() {
     Chain chain = chain();
     ConfigElements before = transaction(chain.genesis()).elements();
@@ -132,6 +134,7 @@ public abstract class BlockFormatContract {
   }
 
   @Test
+  @DisplayName("each organization's group has its MSP ID")
   public void groupOfEachMemberHasItsMspId() {
     Bytes genesis = chain().genesis();
     ConfigTransaction transaction = transaction(genesis);
@@ -157,6 +160,7 @@ public abstract class BlockFormatContract {
   }
 
   @Test
+  @DisplayName("a corrupt block causes only InvalidConfigException")
   public void damagedBlockFailsOnlyAsAnInvalidConfiguration() {
     Bytes block = chain().update();
     for (int at = 0; at < block.length(); at += at < 200 ? 1 : block.length() / 200 + 1) {

@@ -32,7 +32,7 @@ public abstract class BlockReaderContract {
   }
 
   @Test
-  void eachBlockIsReturnedAsItWasStored() {
+  void storedBlocksAreReturnedUnchanged() {
     Map<Long, Bytes> blocks = blocks(LongStream.range(1, BLOCKS));
     BlockReader ledger = ledger(blocks);
 
@@ -40,7 +40,7 @@ public abstract class BlockReaderContract {
   }
 
   @Test
-  void blocksThatAreNotInTheLedgerAreAbsent() {
+  void readingAMissingBlockReturnsEmpty() {
     BlockReader ledger = ledger(blocks(LongStream.of(5, 6, 9)));
 
     assertThat(LongStream.of(0, 4, 7, 8, 10, Long.MAX_VALUE, -1))
@@ -54,7 +54,7 @@ public abstract class BlockReaderContract {
   }
 
   @Test
-  void severalThreadsReadAtATime() {
+  void blocksCanBeReadConcurrently() {
     Map<Long, Bytes> blocks = blocks(LongStream.range(0, BLOCKS));
     BlockReader ledger = ledger(blocks);
     List<CompletableFuture<Void>> readers = new ArrayList<>();

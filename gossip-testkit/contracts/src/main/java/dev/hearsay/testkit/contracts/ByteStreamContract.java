@@ -122,12 +122,12 @@ abstract class ByteStreamContract extends CommContract {
 
       ByteChannel second = dial(server).result().bytes();
 
-      call("read behind a silent client", () -> read(second, 1)).result();
+      call("read while another client is silent", () -> read(second, 1)).result();
     }
   }
 
   @Test
-  void remoteAddressIsThatOfTheTcpClient() {
+  void remoteAddressIdentifiesTheTcpClient() {
     Server server = listenOnTcp();
     Call<Connection> accept = accept(server);
     dial(server).result();
@@ -211,7 +211,7 @@ abstract class ByteStreamContract extends CommContract {
 
     reads.getFirst().endsWithin(byteStreamTimeout()); // A slow transport needs the extra time.
     for (Call<byte[]> read : reads) {
-      assertThat(Arrays.mismatch(read.result(), sent)).as("the first wrong byte").isNegative();
+      assertThat(Arrays.mismatch(read.result(), sent)).as("first mismatch index").isNegative();
     }
     writes.forEach(Call::result);
   }
@@ -338,7 +338,7 @@ abstract class ByteStreamContract extends CommContract {
   }
 
   private Call<Connection> accept(Server server) {
-    return call("accept of a client that has sent nothing", () -> streams().accept(server));
+    return call("accept with a silent client", () -> streams().accept(server));
   }
 
   private Call<Connection> dial(Server server) {
@@ -417,7 +417,7 @@ abstract class ByteStreamContract extends CommContract {
 
   private static void assertProgress(String method, int result, int moved) {
     assertThat(result)
-        .as("the result of %s, which must advance the buffer by as many bytes", method)
+        .as("the result of %s, which must advance the buffer by that many bytes", method)
         .isPositive()
         .isEqualTo(moved);
   }

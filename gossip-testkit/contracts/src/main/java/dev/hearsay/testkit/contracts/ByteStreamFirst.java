@@ -42,7 +42,7 @@ final class ByteStreamFirst implements MethodOrderer, TestWatcher, ExecutionCond
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
     return broken && context.getTestMethod().filter(test -> !testsTheStream(test)).isPresent()
-        ? ConditionEvaluationResult.disabled("fix the failed tests of the byte stream first")
+        ? ConditionEvaluationResult.disabled("fix the failing byte stream tests first")
         : ConditionEvaluationResult.enabled("the test can run");
   }
 }

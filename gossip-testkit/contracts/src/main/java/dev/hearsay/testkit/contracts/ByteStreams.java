@@ -73,7 +73,7 @@ final class ByteStreams {
       if (e.getCause() instanceof IOException declared) {
         throw declared;
       }
-      throw new AssertionError(method + " may only throw an IOException", e.getCause());
+      throw new AssertionError(method + " must throw only IOException", e.getCause());
     } catch (ReflectiveOperationException e) {
       throw new LinkageError("use the same version of adapter-socket and of the contracts", e);
     }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -76,6 +77,7 @@ public abstract class ChannelConfigurationsContract {
   protected abstract World world();
 
   @Test
+  @DisplayName("an organization is trusted while any channel lists it")
   public void anOrganizationIsTrustedFromItsFirstChannelToItsLast() {
     World world = world();
     assertForeign(world);
@@ -92,6 +94,7 @@ public abstract class ChannelConfigurationsContract {
   }
 
   @Test
+  @DisplayName("members can read only their organization's channels")
   public void membersReadTheChannelsOfTheirOrganizationOnly() {
     World world = world();
     assertThat(world.reads(CHANNEL)).isFalse();
@@ -104,6 +107,7 @@ public abstract class ChannelConfigurationsContract {
   }
 
   @Test
+  @DisplayName("a new configuration replaces the previous one")
   public void aNewConfigurationTakesThePlaceOfTheFormerOne() {
     World world = world();
     world.accept(CHANNEL, 1, world.own(), world.foreign());
@@ -125,6 +129,7 @@ public abstract class ChannelConfigurationsContract {
   }
 
   @Test
+  @DisplayName("a forgotten channel has no readers until it is accepted again")
   public void aForgottenChannelIsReadByNobodyUntilItIsAcceptedAgain() {
     World world = world();
     world.accept(CHANNEL, 1, world.own(), world.foreign());
@@ -159,6 +164,7 @@ public abstract class ChannelConfigurationsContract {
   }
 
   @Test
+  @DisplayName("the channel's policies determine its readers")
   public void theRulesOfTheChannelDecideWhoReads() {
     World world = world();
     List<Organization> both = List.of(world.own(), world.foreign());
@@ -178,6 +184,7 @@ public abstract class ChannelConfigurationsContract {
   }
 
   @Test
+  @DisplayName("an invalid configuration is rejected, and the previous one stays in effect")
   public void anUnusableConfigurationIsRefusedAndTheFormerOneStays() {
     World world = world();
     assertThat(world.unusable()).isNotEmpty();

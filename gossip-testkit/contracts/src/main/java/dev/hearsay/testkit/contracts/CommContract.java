@@ -22,23 +22,23 @@ import org.junit.jupiter.api.Test;
 public abstract class CommContract extends CommFlowContract {
 
   @Test
-  void linkComesUpOnBothSidesWithEachOthersHash() {
+  void bothSidesOfANewLinkReportMatchingTlsHashes() {
     LinkId out = alice().connect(1, bob());
-    LinkInfo dialler = alice().recorder().awaitUp(out).info();
+    LinkInfo dialer = alice().recorder().awaitUp(out).info();
     LinkInfo acceptor = bob().recorder().awaitInbound().info();
 
-    assertThat(dialler.secured()).isEqualTo(secured());
+    assertThat(dialer.secured()).isEqualTo(secured());
     assertThat(acceptor.secured()).isEqualTo(secured());
-    assertThat(dialler.remoteTlsHash()).isEqualTo(acceptor.ownTlsHash());
-    assertThat(acceptor.remoteTlsHash()).isEqualTo(dialler.ownTlsHash());
-    assertThat(dialler.ownTlsHash().length()).isEqualTo(secured() ? 32 : 0);
+    assertThat(dialer.remoteTlsHash()).isEqualTo(acceptor.ownTlsHash());
+    assertThat(acceptor.remoteTlsHash()).isEqualTo(dialer.ownTlsHash());
+    assertThat(dialer.ownTlsHash().length()).isEqualTo(secured() ? 32 : 0);
     assertThat(acceptor.ownTlsHash().length()).isEqualTo(secured() ? 32 : 0);
-    assertThat(dialler.remoteAddress()).isNotEmpty();
+    assertThat(dialer.remoteAddress()).isNotEmpty();
     assertThat(acceptor.remoteAddress()).isNotEmpty();
   }
 
   @Test
-  void finishedLinkCompletesAtTheOtherSideAfterAllThatWasWritten() {
+  void finishedLinkDeliversAllMessagesBeforeItCompletes() {
     LinkId out = alice().connect(1, bob());
     LinkId in = bob().recorder().awaitInbound().link();
 
@@ -66,7 +66,7 @@ public abstract class CommContract extends CommFlowContract {
   }
 
   @Test
-  void dialledSideHearsThatTheDiallerAborted() {
+  void acceptorIsNotifiedWhenTheDialerAborts() {
     LinkId out = alice().connect(1, bob());
     LinkId in = bob().recorder().awaitInbound().link();
 
@@ -79,7 +79,7 @@ public abstract class CommContract extends CommFlowContract {
   }
 
   @Test
-  void diallerHearsTheReasonWhyItsLinkWasAborted() {
+  void dialerReceivesTheAbortReason() {
     LinkId out = alice().connect(1, bob());
     LinkId in = bob().recorder().awaitInbound().link();
 
@@ -92,7 +92,7 @@ public abstract class CommContract extends CommFlowContract {
   }
 
   @Test
-  void dialToNobodyFailsOnce() {
+  void dialToAnUnusedAddressFailsOnce() {
     LinkId link = LinkId.outbound(1);
 
     alice().comm().dial(link, nobody());
@@ -104,7 +104,7 @@ public abstract class CommContract extends CommFlowContract {
   }
 
   @Test
-  void dialToATextThatIsNoEndpointFailsOnce() {
+  void dialToAMalformedEndpointFailsOnce() {
     LinkId link = LinkId.outbound(1);
 
     alice().comm().dial(link, new Endpoint("no endpoint"));
@@ -113,7 +113,7 @@ public abstract class CommContract extends CommFlowContract {
   }
 
   @Test
-  void dialToANodeThatStoppedFails() {
+  void dialToAStoppedNodeFails() {
     Endpoint formerly = bob().endpoint();
     bob().comm().close();
 
@@ -124,7 +124,7 @@ public abstract class CommContract extends CommFlowContract {
   }
 
   @Test
-  void linkAbortedWhileItIsDialledEndsOnce() {
+  void linkAbortedDuringTheDialGoesDownOnce() {
     LinkId link = LinkId.outbound(1);
 
     alice().comm().dial(link, bob().endpoint());
@@ -134,7 +134,7 @@ public abstract class CommContract extends CommFlowContract {
   }
 
   @Test
-  void pingIsAnsweredWhereANodeServes() {
+  void pingToARunningNodeSucceeds() {
     alice().comm().ping(7, bob().endpoint());
 
     CommReport.Pinged result = awaitPinged(alice(), 7);
@@ -144,7 +144,7 @@ public abstract class CommContract extends CommFlowContract {
   }
 
   @Test
-  void pingIsNotAnsweredWhereNobodyServes() {
+  void pingToAnUnusedAddressFails() {
     alice().comm().ping(8, nobody());
 
     CommReport.Pinged result = awaitPinged(alice(), 8);
@@ -187,7 +187,7 @@ public abstract class CommContract extends CommFlowContract {
   }
 
   @Test
-  void linkThatBothSidesEndAtOnceGoesDownOnceOnEach() {
+  void simultaneousCloseIsReportedOnceOnEachSide() {
     LinkId out = alice().connect(1, bob());
     LinkId in = bob().recorder().awaitInbound().link();
 
@@ -202,7 +202,7 @@ public abstract class CommContract extends CommFlowContract {
   }
 
   @Test
-  void simultaneousDialsGiveTwoLinks() {
+  void simultaneousDialsOpenTwoLinks() {
     alice().comm().dial(LinkId.outbound(1), bob().endpoint());
     bob().comm().dial(LinkId.outbound(1), alice().endpoint());
 
@@ -213,7 +213,7 @@ public abstract class CommContract extends CommFlowContract {
   }
 
   @Test
-  void linkIdThatIsNotFreshOrNotOutboundIsRefused() {
+  void dialRejectsAReusedOrInboundLinkId() {
     LinkId out = alice().connect(1, bob());
 
     assertThatThrownBy(() -> alice().comm().dial(out, bob().endpoint()))
@@ -225,7 +225,7 @@ public abstract class CommContract extends CommFlowContract {
   }
 
   @Test
-  void addressInUseIsNamedAtTheStart() {
+  void startReportsAnAddressInUse() {
     CommStation rival = added(rivalOf(bob()));
 
     assertThatThrownBy(rival::start)

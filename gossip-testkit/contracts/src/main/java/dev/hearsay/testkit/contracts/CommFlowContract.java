@@ -41,7 +41,7 @@ public abstract class CommFlowContract extends CommTestBed {
   }
 
   @Test
-  void everyShapeOfEnvelopeArrivesEqual() {
+  void everyKindOfEnvelopeArrivesUnchanged() {
     LinkId out = alice().connect(1, bob());
     LinkId in = bob().recorder().awaitInbound().link();
     SecretEnvelope secret = new SecretEnvelope(Bytes.utf8("secret"), Bytes.utf8("its signature"));
@@ -61,7 +61,7 @@ public abstract class CommFlowContract extends CommTestBed {
   }
 
   @Test
-  void largeEnvelopeArrivesWhole() {
+  void largeEnvelopeArrivesIntact() {
     LinkId out = alice().connect(1, bob());
     LinkId in = bob().recorder().awaitInbound().link();
     Envelope first = Envelope.unsigned(Bytes.utf8("first"));
@@ -97,7 +97,7 @@ public abstract class CommFlowContract extends CommTestBed {
   }
 
   @Test
-  void messageThatIsTooLargeEndsItsLinkAndOnlyThat() {
+  void oversizedMessageClosesOnlyItsOwnLink() {
     LinkId out = alice().connect(1, bob());
     LinkId in = bob().recorder().awaitInbound().link();
     Envelope first = Envelope.unsigned(Bytes.utf8("first"));
@@ -126,7 +126,7 @@ public abstract class CommFlowContract extends CommTestBed {
   }
 
   @Test
-  void noMoreArriveThanWereRequested() {
+  void onlyRequestedMessagesArrive() {
     LinkId out = alice().connect(1, bob());
     LinkId in = bob().recorder().awaitInbound().link();
 
@@ -142,18 +142,18 @@ public abstract class CommFlowContract extends CommTestBed {
   }
 
   @Test
-  void writerThatWasToldToWaitHearsWhenItMayGoOn() {
+  void fullLinkReportsWhenItIsWritableAgain() {
     LinkId out = alice().connect(1, bob());
     LinkId in = bob().recorder().awaitInbound().link();
     FullLink full = writeUntilFull(out);
 
     bob().comm().request(in, full.written());
     bob().recorder().awaitEnvelopes(in, full.written());
-    alice().recorder().awaitThat("writable again", () -> writableReports(out) == full.pauses());
+    alice().recorder().awaitThat("a writable link", () -> writableReports(out) == full.pauses());
   }
 
   @Test
-  void writerThatHeedsTheAnswersBringsEverythingThrough() {
+  void allMessagesArriveIfTheWriterRespectsBackpressure() {
     LinkId out = alice().connect(1, bob());
     LinkId in = bob().recorder().awaitInbound().link();
     bob().comm().request(in, PLENTY);
@@ -163,7 +163,7 @@ public abstract class CommFlowContract extends CommTestBed {
       if (!alice().comm().write(out, ENVELOPE_OF_32_KIB)) {
         pauses++;
         int expected = pauses;
-        alice().recorder().awaitThat("writable again", () -> writableReports(out) == expected);
+        alice().recorder().awaitThat("a writable link", () -> writableReports(out) == expected);
       }
     }
 
@@ -171,7 +171,7 @@ public abstract class CommFlowContract extends CommTestBed {
   }
 
   @Test
-  void linkThatNobodyReadsDoesNotHoldUpAnother() {
+  void stalledLinkDoesNotBlockOtherLinks() {
     LinkId unread = alice().connect(1, bob());
     bob().recorder().awaitInbound();
     writeUntilFull(unread);

@@ -67,7 +67,7 @@ public final class CommRecorder implements CommListener {
   @Override
   public synchronized void receiving(LinkId link, int bytes) {
     checkUp(link, "receiving");
-    check(!down.contains(link), link, "receiving after linkDown");
+    check(!down.contains(link), link, "receiving was called after linkDown");
     progress.merge(link, (long) bytes, Long::sum);
   }
 
@@ -205,7 +205,7 @@ public final class CommRecorder implements CommListener {
         long remaining = deadline - System.nanoTime();
         if (remaining <= 0) {
           throw new AssertionError(
-              "timeout after " + timeout + " waiting for " + what + "; reports: " + reports);
+              "timed out after " + timeout + " waiting for " + what + "; reports: " + reports);
         }
         TimeUnit.NANOSECONDS.timedWait(this, remaining);
       }
@@ -217,6 +217,6 @@ public final class CommRecorder implements CommListener {
 
   /** Fails if the transport called the listener in the wrong order. */
   public synchronized void assertOrderly() {
-    assertThat(violations).as("calls in the wrong order").isEmpty();
+    assertThat(violations).as("out-of-order listener calls").isEmpty();
   }
 }

@@ -123,7 +123,7 @@ public abstract class DisseminationStrategyContract {
   }
 
   @Test
-  void batchMayHoldBlocksOfManySenders() {
+  void batchCanMixBlocksFromManyPeers() {
     List<OutgoingMessage> batch = blocks(MOST_MEMBERS);
 
     List<PeerMessage> copies =
@@ -139,7 +139,7 @@ public abstract class DisseminationStrategyContract {
   }
 
   @Test
-  void nobodyIsThereToGetABlock() {
+  void nothingIsSentWithoutEligibleMembers() {
     assertThat(create().selectTargets(blocks(0), List.of(), new SeededNumbers(1))).isEmpty();
   }
 
@@ -148,14 +148,14 @@ public abstract class DisseminationStrategyContract {
    * recording is replayed with the recorded random numbers.
    */
   @Test
-  void sameRandomNumbersLeadToTheSameCopies() {
+  void sameRandomNumbersSelectTheSameRecipients() {
     DisseminationStrategy one = create();
     DisseminationStrategy another = create();
     Randomness numbers = new SeededNumbers(7);
     Randomness sameNumbers = new SeededNumbers(7);
     for (OutgoingMessage block : blocks(MOST_MEMBERS)) {
       assertThat(receivers(one, block, numbers))
-          .as("receivers of a block, chosen twice with the same random numbers")
+          .as("recipients of a block, selected twice with the same random numbers")
           .isEqualTo(receivers(another, block, sameNumbers));
     }
   }
@@ -169,7 +169,7 @@ public abstract class DisseminationStrategyContract {
 
   /** Setting {@code peer.gossip.propagateIterations: 0} must turn push off. */
   @Test
-  void nothingIsPushedIfTheSettingsSwitchItOff() {
+  void nothingIsPushedIfTheSettingsDisablePush() {
     PushSettings usual = PushSettings.defaults();
     EmitterSettings emitter = usual.emitter();
     EmitterSettings off =

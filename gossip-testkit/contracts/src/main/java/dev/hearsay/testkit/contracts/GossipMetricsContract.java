@@ -45,7 +45,7 @@ public abstract class GossipMetricsContract {
   }
 
   @Test
-  void everyKindOfEventIsTaken() {
+  void everyEventTypeIsAccepted() {
     GossipMetrics listener = listener();
 
     for (GossipEvent event : GossipEvents.everyKind()) {
@@ -54,7 +54,7 @@ public abstract class GossipMetricsContract {
   }
 
   @Test
-  void anyTextFromTheNetworkIsTaken() {
+  void arbitraryTextIsAccepted() {
     GossipMetrics listener = listener();
 
     for (String text :
@@ -64,7 +64,7 @@ public abstract class GossipMetricsContract {
   }
 
   @Test
-  void eventsAreTakenInAnyOrder() {
+  void eventsAreAcceptedInAnyOrder() {
     GossipMetrics listener = listener();
     List<GossipEvent> reversed = GossipEvents.everyKind().reversed();
 
@@ -73,7 +73,7 @@ public abstract class GossipMetricsContract {
   }
 
   @Test
-  void eventsOfManyThreadsAreAllCounted() {
+  void concurrentEventsAreAllCounted() {
     GossipMetrics listener = listener();
     List<CompletableFuture<Void>> senders = new ArrayList<>();
     for (int i = 0; i < THREADS; i++) {
@@ -87,7 +87,7 @@ public abstract class GossipMetricsContract {
   }
 
   @Test
-  void theCallerNeverWaits() {
+  void listenerNeverBlocksItsCaller() {
     GossipMetrics listener = listener();
     List<GossipEvent> events = GossipEvents.everyKind();
 

@@ -82,7 +82,7 @@ public abstract class LedgerContract {
   }
 
   @Test
-  void ledgerBeginsAgainBehindMissingBlocks() {
+  void ledgerRestartsAfterAGap() {
     try (Ledger ledger = open()) {
       ledger.append(1, block(1), true);
       append(ledger, 2, 3, 7, 8);
@@ -97,7 +97,7 @@ public abstract class LedgerContract {
   }
 
   @Test
-  void newestConfigurationInForceIsKnown() {
+  void latestConfigurationIsReturned() {
     try (Ledger ledger = open()) {
       ledger.append(0, block(0), true);
       append(ledger, 1);
@@ -114,7 +114,7 @@ public abstract class LedgerContract {
   }
 
   @Test
-  void invalidConfigurationIsStoredButNeverInForce() {
+  void invalidConfigurationIsStoredButNeverTakesEffect() {
     try (Ledger ledger = open()) {
       ledger.append(0, block(0), true);
       ledger.appendInvalidConfiguration(1, block(1));
@@ -175,7 +175,7 @@ public abstract class LedgerContract {
   }
 
   @Test
-  void closedLedgerCanBeClosedAndReadAgain() {
+  void closingOrReadingAClosedLedgerDoesNotThrow() {
     Ledger ledger = open();
     append(ledger, 1);
     ledger.close();

@@ -19,6 +19,7 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.MessageCodec;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -44,6 +45,7 @@ public abstract class MessageCodecContract {
   // ---- decoding returns what was encoded -------------------------------------------------------
 
   @Test
+  @DisplayName("every message type survives a round trip")
   public void aMessageOfEachContentComesBackAsItWasSaid() {
     forEachSeed(generator -> generator.oneOfEach().forEach(this::assertRoundTrip));
   }
@@ -53,6 +55,7 @@ public abstract class MessageCodecContract {
   }
 
   @Test
+  @DisplayName("an envelope survives a round trip with its signature and secret")
   public void anEnvelopeComesBackWithItsSignatureAndSecret() {
     forEachSeed(generator -> {
       Envelope envelope = generator.envelope();
@@ -71,6 +74,7 @@ public abstract class MessageCodecContract {
   }
 
   @Test
+  @DisplayName("a secret survives a round trip")
   public void aSecretComesBackAsItWasTold() {
     forEachSeed(generator -> {
       Secret secret = generator.secret();
@@ -92,6 +96,7 @@ public abstract class MessageCodecContract {
   // ---- the received bytes are kept -------------------------------------------------------------
 
   @Test
+  @DisplayName("a decoded message retains its original envelope")
   public void aDecodedMessageStandsBesideTheEnvelopeItCameIn() {
     forEachSeed(generator -> {
       Envelope envelope = Envelope.signed(codec().encode(generator.message()), generator.bytes());
@@ -107,6 +112,7 @@ public abstract class MessageCodecContract {
    * preserved.
    */
   @Test
+  @DisplayName("unknown fields are preserved and do not affect known fields")
   public void unknownFieldsSurviveInTheBytesAndDoNotDisturbTheKnownOnes() {
     for (GossipMessage message : new MessageGenerator(11).oneOfEach()) {
       // Add the unknown fields 126 (bytes) and 127 (varint).
@@ -120,6 +126,7 @@ public abstract class MessageCodecContract {
   }
 
   @Test
+  @DisplayName("decoding a message does not copy its block")
   public void theBlockOfADecodedMessageIsNoCopy() {
     Content.Payload block =
         new Content.Payload(7, new MessageGenerator(1).bytes(10_000), List.of());
@@ -133,6 +140,7 @@ public abstract class MessageCodecContract {
   }
 
   @Test
+  @DisplayName("a decoded envelope's fields are views of the received bytes")
   public void thePartsOfADecodedEnvelopeAreWindowsOnTheBytesThatArrived() {
     Envelope sent =
         Envelope.signed(Bytes.utf8("payload"), Bytes.utf8("signature"))
@@ -152,6 +160,7 @@ public abstract class MessageCodecContract {
   // ---- no input makes the codec throw ----------------------------------------------------------
 
   @Test
+  @DisplayName("decoding arbitrary bytes never throws")
   public void anyBytesGiveAValueOrANamedFailure() {
     forEachSeed(generator -> {
       for (int length = 0; length < 100; length++) {
@@ -161,6 +170,7 @@ public abstract class MessageCodecContract {
   }
 
   @Test
+  @DisplayName("decoding a truncated message never throws")
   public void aMessageCutShortAnywhereGivesAValueOrANamedFailure() {
     for (GossipMessage message : new MessageGenerator(2).oneOfEach()) {
       Bytes whole = codec().encode(message);
@@ -171,6 +181,7 @@ public abstract class MessageCodecContract {
   }
 
   @Test
+  @DisplayName("decoding a message with a flipped bit never throws")
   public void aMessageWithAnyBitFlippedGivesAValueOrANamedFailure() {
     for (GossipMessage message : new MessageGenerator(3).oneOfEach()) {
       Bytes whole = codec().encode(message);
@@ -181,6 +192,7 @@ public abstract class MessageCodecContract {
   }
 
   @Test
+  @DisplayName("an envelope without a payload is rejected as MISSING_PAYLOAD")
   public void anEnvelopeWithoutPayloadIsRefusedByName() {
     assertThat(codec().decode(Envelope.unsigned(Bytes.EMPTY)))
         .isInstanceOfSatisfying(

@@ -26,6 +26,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -121,6 +122,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
+  @DisplayName("the local identity is valid")
   public void theOwnIdentityIsValid() {
     MessageCryptoService own = world().own();
     assertThat(valid(own, own.self().identity())).isEqualTo(own.self());
@@ -138,6 +140,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
+  @DisplayName("untrusted and revoked identities have PKI-IDs")
   public void aPkiIdNeedsNoTrust() {
     World world = world();
     assertThat(world.own().pkiIdOf(world.strange())).map(PkiId::isWellFormed).contains(true);
@@ -145,6 +148,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
+  @DisplayName("a malformed identity is rejected and has no PKI-ID")
   public void bytesThatAreNoIdentityHaveNoPkiIdAndAreRefused() {
     MessageCryptoService own = world().own();
     for (PeerIdentity malformed : malformed(own.self().identity())) {
@@ -155,6 +159,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
+  @DisplayName("validation accepts trusted members and reports their organization")
   public void membersOfTrustedOrganizationsAreValidAndKnowTheirOrganization() {
     World world = world();
     for (MessageCryptoService peer : services(world)) {
@@ -184,6 +189,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
+  @DisplayName("validation reports the expiration time but does not enforce it")
   public void expiryIsToldAndNotJudged() {
     World world = world();
     ValidatedIdentity expired = valid(world.own(), world.expired());
@@ -192,6 +198,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
+  @DisplayName("every node can verify a member's signature")
   public void whatAMemberSignsVerifiesEverywhere() {
     World world = world();
     for (MessageCryptoService author : services(world)) {
@@ -209,6 +216,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
+  @DisplayName("a slice of an array is signed and verified like a copy")
   public void aWindowOnALargerArrayIsSignedLikeItsCopy() {
     MessageCryptoService own = world().own();
     Bytes window = Bytes.utf8("the signed message is longer").slice(4, MESSAGE.length());
@@ -228,6 +236,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
+  @DisplayName("a corrupt signature is rejected")
   public void aDamagedSignatureIsRefusedWhateverTheDamage() {
     MessageCryptoService own = world().own();
     for (Bytes damaged : damaged(own.sign(MESSAGE))) {
@@ -249,6 +258,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
+  @DisplayName("a signer matches its own identity and organization in policies")
   public void policiesSeeAMemberAsOneOfItsOrganization() {
     World world = world();
     ValidatedIdentity peer = world.other().self();
@@ -260,6 +270,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
+  @DisplayName("signers() counts each member with a valid signature once")
   public void signersAreMembersWithValidSignaturesEachOnce() {
     World world = world();
     MessageCryptoService own = world.own();
@@ -293,10 +304,10 @@ public abstract class MessageCryptoServiceContract {
         own.signers(CHANNEL, List.of(byAdmin, signedBy(world.colleague()))).orElseThrow();
 
     assertThat(signers.count()).isEqualTo(2);
-    assertThat(signers.fits(0, admin)).as("the administrator").isTrue();
-    assertThat(signers.fits(1, admin)).as("a peer").isFalse();
+    assertThat(signers.fits(0, admin)).as("an administrator has the ADMIN role").isTrue();
+    assertThat(signers.fits(1, admin)).as("a peer has the ADMIN role").isFalse();
     assertThat(signers.fits(0, new Principal.InRole(org(world.other()), Principal.Role.ADMIN)))
-        .as("in another organization")
+        .as("an administrator has the ADMIN role in another organization")
         .isFalse();
   }
 
@@ -321,6 +332,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
+  @DisplayName("a block is valid only for its own channel and number")
   public void aBlockBelongsToItsChannelAndNumber() {
     World world = world();
     MessageCryptoService own = world.own();
@@ -331,6 +343,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
+  @DisplayName("verifiableFrom() does not exceed the block's number")
   public void aBlockCanBeVerifiedWhenTheLedgerHasTheOnesBelow() {
     MessageCryptoService own = world().own();
     assertThat(own.verifiableFrom(CHANNEL, BLOCK_NUMBER, world().block()))
@@ -365,7 +378,7 @@ public abstract class MessageCryptoServiceContract {
     MessageCryptoService own = world().own();
     BlockLink link = own.linkOf(world().block());
     if (nextBlock().isEmpty()) {
-      assertThat(link).as("nextBlock() is missing").isEqualTo(BlockLink.UNKNOWN);
+      assertThat(link).as("override nextBlock() to test linkOf").isEqualTo(BlockLink.UNKNOWN);
       abort(SecurityCheck.HASH_CHAIN.warning());
     }
     BlockLink next = own.linkOf(nextBlock().get());

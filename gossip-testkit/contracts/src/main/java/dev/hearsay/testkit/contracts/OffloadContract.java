@@ -68,7 +68,7 @@ public abstract class OffloadContract {
   }
 
   @Test
-  void eachJobIsAnsweredOnce() {
+  void eachJobProducesOneResult() {
     for (int i = 0; i < JOBS; i++) {
       submit("lane " + i % LANES, "job " + i);
     }
@@ -79,7 +79,7 @@ public abstract class OffloadContract {
   }
 
   @Test
-  void jobsOfOneLaneAnswerInTheOrderOfSubmissionWhateverOtherLanesDo() {
+  void resultsInALaneArriveInSubmissionOrder() {
     for (int i = 0; i < JOBS; i++) {
       submit(new Lane(i % LANES), "job " + i);
     }
@@ -96,7 +96,7 @@ public abstract class OffloadContract {
   }
 
   @Test
-  void thousandsOfLanesAreServed() {
+  void thousandsOfLanesAreSupported() {
     int lanes = 5_000;
     for (int i = 0; i < lanes; i++) {
       submit(new Lane(i), "job " + i);
@@ -106,7 +106,7 @@ public abstract class OffloadContract {
   }
 
   @Test
-  void noAnswerComesWithinTheCallThatSubmits() {
+  void submitNeverDeliversAResultSynchronously() {
     for (int i = 0; i < LANES; i++) {
       submit(new Lane(i), "job " + i);
     }
@@ -116,7 +116,7 @@ public abstract class OffloadContract {
   }
 
   @Test
-  void anAnswerMayLeadToTheNextJob() {
+  void resultHandlerCanSubmitAnotherJob() {
     onAnswer =
         answer -> {
           if (answer.length() < 10) {
@@ -130,7 +130,7 @@ public abstract class OffloadContract {
   }
 
   @Test
-  void anExceptionOfAJobIsReportedAndGivesNoAnswer() {
+  void failedJobReportsItsExceptionAndNoResult() {
     submit(
         "lane",
         () -> {

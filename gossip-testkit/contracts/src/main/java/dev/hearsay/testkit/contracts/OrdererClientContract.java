@@ -74,7 +74,7 @@ public abstract class OrdererClientContract {
   }
 
   @Test
-  void blocksArriveInOrderFromTheRequestedOneOn() {
+  void blocksArriveInOrderStartingAtTheRequestedNumber() {
     order(2);
     long first = station.height();
     List<Bytes> blocks = order(20);
@@ -124,7 +124,7 @@ public abstract class OrdererClientContract {
   }
 
   @Test
-  void blockAboveTheNextOneIsNotFound() {
+  void blockAboveTheOrderersHeightIsNotFound() {
     deliver(1, station.height() + 1);
 
     assertEnded(1, DeliveryEnd.NOT_FOUND);
@@ -139,7 +139,7 @@ public abstract class OrdererClientContract {
   }
 
   @Test
-  void everyStatusIsReportedThoughNoBlockWasRequested() {
+  void everyStatusIsReportedEvenIfNoBlockWasRequested() {
     long delivery = 0;
     for (DeliveryEnd status : STATUSES) {
       OrdererStation refusing = newStation();
@@ -162,7 +162,7 @@ public abstract class OrdererClientContract {
   }
 
   @Test
-  void ordererThatStopsIsLostAndThenNotReached() {
+  void stoppedOrdererIsReportedAsDisconnectedAndThenUnreachable() {
     deliverOneOfMany(1);
 
     station.stop();
@@ -173,14 +173,14 @@ public abstract class OrdererClientContract {
   }
 
   @Test
-  void whereNobodyServesNoOrdererIsReached() {
+  void unusedAddressIsReportedAsUnreachable() {
     client.deliver(1, nobody(), new DeliverRequest(CHANNEL, 0, Content.BLOCKS));
 
     assertEnded(1, DeliveryEnd.UNREACHABLE);
   }
 
   @Test
-  void cancelledDeliveryReportsNothingMore() {
+  void canceledDeliveryReportsNothingMore() {
     deliverOneOfMany(1);
 
     client.cancel(1);
@@ -192,7 +192,7 @@ public abstract class OrdererClientContract {
   }
 
   @Test
-  void deliveryCanBeCancelledBeforeItBegins() {
+  void deliveryCanBeCanceledBeforeItStarts() {
     for (long delivery = 1; delivery <= 10; delivery++) {
       deliver(delivery, station.height());
       client.request(delivery, 1);

@@ -51,7 +51,7 @@ public abstract class RandomnessContract {
   }
 
   @Test
-  void aBoundThatIsNotPositiveIsRefused() {
+  void nonPositiveBoundIsRejected() {
     for (int bound : List.of(0, -1, Integer.MIN_VALUE)) {
       assertThatThrownBy(() -> randomness().nextInt(bound))
           .isInstanceOf(IllegalArgumentException.class);
@@ -66,7 +66,7 @@ public abstract class RandomnessContract {
   }
 
   @Test
-  void bothHalvesOfALongAreDrawn() {
+  void bothHalvesOfALongAreRandom() {
     assertThat(distinctIn1000Draws(bits -> bits >>> 32)).isGreaterThan(990);
     assertThat(distinctIn1000Draws(bits -> bits & 0xFFFF_FFFFL)).isGreaterThan(990);
   }
@@ -119,7 +119,7 @@ public abstract class RandomnessContract {
   }
 
   @Test
-  void aForkLeavesItsParentAlone() {
+  void forkDoesNotAffectItsParent() {
     Randomness parent = randomness();
     parent.fork("child").nextLong();
 
@@ -133,7 +133,7 @@ public abstract class RandomnessContract {
   // ---- choice ----------------------------------------------------------------------------------
 
   @Test
-  void theChosenAreDifferentAndSatisfyTheFilter() {
+  void chosenItemsAreDistinctAndMatchTheFilter() {
     List<Integer> candidates = IntStream.range(0, 100).boxed().toList();
 
     assertThat(randomness().choose(candidates, 10, n -> n % 2 == 0))
@@ -143,7 +143,7 @@ public abstract class RandomnessContract {
   }
 
   @Test
-  void atMostAllCandidatesAreChosenAndNoneForACountBelowOne() {
+  void chooseClampsTheCountToTheAvailableCandidates() {
     List<Integer> candidates = List.of(1, 2, 3);
 
     assertThat(randomness().choose(candidates, 10, n -> true))
@@ -154,7 +154,7 @@ public abstract class RandomnessContract {
   }
 
   @Test
-  void everyCandidateIsEquallyLikelyInEveryPlace() {
+  void everyCandidateIsEquallyLikelyAtEachPosition() {
     Randomness randomness = randomness();
     List<Integer> candidates = IntStream.range(0, 6).boxed().toList();
     List<Integer> first = new ArrayList<>();

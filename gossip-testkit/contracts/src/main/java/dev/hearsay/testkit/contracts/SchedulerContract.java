@@ -64,7 +64,7 @@ public abstract class SchedulerContract {
   }
 
   @Test
-  void eachTimerComesBackOnceAsItWasSet() {
+  void eachTimerFiresOnceWithItsValue() {
     List<String> timers = IntStream.range(0, 50).mapToObj(i -> "timer " + i).toList();
 
     timers.forEach(timer -> schedule(SHORT, timer));
@@ -75,7 +75,7 @@ public abstract class SchedulerContract {
   }
 
   @Test
-  void equalTimersAreTwoTimers() {
+  void equalTimersFireSeparately() {
     schedule(SHORT, "twice");
     schedule(SHORT, "twice");
 
@@ -83,7 +83,7 @@ public abstract class SchedulerContract {
   }
 
   @Test
-  void noTimerComesEarly() {
+  void noTimerFiresEarly() {
     for (int millis = 1; millis <= 20; millis += 3) {
       Duration delay = Duration.ofMillis(millis);
       Duration setAt = elapsed();
@@ -95,7 +95,7 @@ public abstract class SchedulerContract {
   }
 
   @Test
-  void aDelayOfZeroOrLessIsOverAtOnceWhateverElseIsSet() {
+  void nonPositiveDelayFiresDespitePendingTimers() {
     schedule(NEVER, "never");
     assertThatCode(() -> schedule(Duration.ofSeconds(Long.MAX_VALUE), "never either"))
         .doesNotThrowAnyException();
@@ -109,7 +109,7 @@ public abstract class SchedulerContract {
   }
 
   @Test
-  void noTimerComesWithinTheCallThatSetsIt() {
+  void scheduleNeverFiresATimerSynchronously() {
     schedule(Duration.ZERO, "zero");
     schedule(Duration.ofMillis(-1), "negative");
 
@@ -117,7 +117,7 @@ public abstract class SchedulerContract {
   }
 
   @Test
-  void aTimerMaySetTheNext() {
+  void timerHandlerCanScheduleAnotherTimer() {
     onTimer =
         timer -> {
           if (timer.length() < 10) {
@@ -131,7 +131,7 @@ public abstract class SchedulerContract {
   }
 
   @Test
-  void timersOfAMappedSchedulerComeBackWrapped() {
+  void mappedSchedulerWrapsItsTimers() {
     Scheduler<Integer> mapped = scheduler.mapping(number -> "timer " + number);
 
     mapped.schedule(SHORT, 7);

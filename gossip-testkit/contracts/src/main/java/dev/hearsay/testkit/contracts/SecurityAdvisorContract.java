@@ -7,6 +7,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.port.SecurityAdvisor;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -46,12 +47,14 @@ public abstract class SecurityAdvisorContract {
   }
 
   @Test
+  @DisplayName("a revoked identity still has an organization")
   public void anIdentityThatIsNotValidAnyMoreStillHasItsOrganization() {
     World world = world();
     assertThat(world.advisor().orgOf(world.revoked())).contains(world.ownOrg());
   }
 
   @Test
+  @DisplayName("untrusted and malformed identities have no organization")
   public void thereIsNoAnswerForStrangersAndNonsense() {
     World world = world();
     assertThat(world.advisor().orgOf(world.strange())).isEmpty();

@@ -54,7 +54,7 @@ public abstract class TlsTrustContract {
   protected abstract Site site();
 
   @Test
-  void whoWasTrustedAtFirstIsTrustedUntilTheFirstReplacement() {
+  void onlyTheInitialCaIsTrustedAtStartup() {
     Site site = site();
 
     assertThat(site.links(Authority.FIRST)).isTrue();
@@ -62,7 +62,7 @@ public abstract class TlsTrustContract {
   }
 
   @Test
-  void aReplacementDecidesTheNextLinkAndTheOneAfterItToo() {
+  void eachReplacementAppliesToNewLinks() {
     Site site = site();
 
     site.trust().replaceTrusted(List.of(site.pem(Authority.SECOND)));
@@ -75,7 +75,7 @@ public abstract class TlsTrustContract {
   }
 
   @Test
-  void allCertificatesOfAReplacementAreTrustedInWhateverFormTheyCome() {
+  void pemAndDerCertificatesAreBothTrusted() {
     Site site = site();
 
     site.trust().replaceTrusted(List.of(site.pem(Authority.FIRST), site.der(Authority.SECOND)));
@@ -85,7 +85,7 @@ public abstract class TlsTrustContract {
   }
 
   @Test
-  void withoutCertificatesNobodyIsTrusted() {
+  void emptyListTrustsNoServer() {
     Site site = site();
 
     site.trust().replaceTrusted(List.of());
@@ -95,7 +95,7 @@ public abstract class TlsTrustContract {
   }
 
   @Test
-  void oneCertificateThatCannotBeReadReplacesNothing() {
+  void malformedCertificateLeavesTrustUnchanged() {
     for (Bytes unreadable : List.of(Bytes.EMPTY, Bytes.utf8("no certificate"), Bytes.hex("30"))) {
       Site site = site();
 
@@ -109,7 +109,7 @@ public abstract class TlsTrustContract {
   }
 
   @Test
-  void anyThreadMayReplace() {
+  void trustCanBeReplacedFromAnyThread() {
     Site site = site();
 
     CompletableFuture.runAsync(

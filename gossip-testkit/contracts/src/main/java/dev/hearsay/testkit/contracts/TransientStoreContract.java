@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -46,6 +47,7 @@ public abstract class TransientStoreContract {
   protected abstract TransientStore open(long maxBytes);
 
   @Test
+  @DisplayName("data is found by transaction, namespace and collection")
   public void dataAreFoundByTransactionNamespaceAndCollection() {
     try (TransientStore store = open(SPACE)) {
       PrivatePayload data = data("tx1", "secrets", 5, 100);
@@ -72,6 +74,7 @@ public abstract class TransientStoreContract {
   }
 
   @Test
+  @DisplayName("all versions of a transaction's data are returned, newest first")
   public void differentDataOfATransactionAreAllKeptAndTheNewestAreFoundFirst() {
     try (TransientStore store = open(SPACE)) {
       PrivatePayload old = data("tx1", "secrets", 5, 100);
@@ -85,6 +88,7 @@ public abstract class TransientStoreContract {
   }
 
   @Test
+  @DisplayName("identical data from several endorsers is stored once")
   public void theSameDataFromManyEndorsersAreKeptOnce() {
     try (TransientStore store = open(SPACE)) {
       for (int height = 1; height <= 20; height++) {
@@ -96,6 +100,7 @@ public abstract class TransientStoreContract {
   }
 
   @Test
+  @DisplayName("identical data is kept for the longest of its lifetimes")
   public void theSameDataAreKeptForTheLongestOfTheirLifetimes() {
     try (TransientStore store = open(SPACE)) {
       for (long end : new long[] {8, 20, 9}) {
@@ -140,6 +145,7 @@ public abstract class TransientStoreContract {
   }
 
   @Test
+  @DisplayName("data is removed at the block where it expires")
   public void dataAreRemovedWithTheBlockAtWhichTheirLifetimeEnds() {
     try (TransientStore store = open(SPACE)) {
       store.put(CHANNEL, data("tx1", "secrets", 5, 100), new Lifetime(9, 0));
@@ -160,6 +166,7 @@ public abstract class TransientStoreContract {
   }
 
   @Test
+  @DisplayName("committed data expires after its collection's blockToLive")
   public void dataInABlockAreReadableForAsManyBlocksAsTheirCollectionPermits() {
     try (TransientStore store = open(SPACE)) {
       store.put(CHANNEL, data("tx1", "brief", 5, 100), new Lifetime(1_000, 2));
@@ -177,6 +184,7 @@ public abstract class TransientStoreContract {
   }
 
   @Test
+  @DisplayName("a full store rejects new data if it has no committed data to evict")
   public void aFullStoreRefusesNewDataWhileNothingIsInABlock() {
     try (TransientStore store = open(SPACE)) {
       assertThat(putLarge(store, "tx1", "tx2", "tx3")).containsExactly(true, true, false);
@@ -188,6 +196,7 @@ public abstract class TransientStoreContract {
   }
 
   @Test
+  @DisplayName("a full store evicts the earliest committed data first")
   public void aFullStoreFirstRemovesWhatHasBeenInABlockForTheLongestTime() {
     try (TransientStore store = open(SPACE)) {
       putLarge(store, "tx1", "tx2");
@@ -201,6 +210,7 @@ public abstract class TransientStoreContract {
   }
 
   @Test
+  @DisplayName("nothing is evicted for data that still would not fit")
   public void nothingIsRemovedForDataThatDoNotFitEvenSo() {
     try (TransientStore store = open(SPACE)) {
       putLarge(store, "tx1", "tx2");
@@ -212,6 +222,7 @@ public abstract class TransientStoreContract {
   }
 
   @Test
+  @DisplayName("the store does not leak capacity")
   public void spaceIsNeverLost() {
     Random random = new Random(5);
     try (TransientStore store = open(SPACE)) {
@@ -233,6 +244,7 @@ public abstract class TransientStoreContract {
   // ---- purging
 
   @Test
+  @DisplayName("a purge removes a key from its own transaction and all earlier ones")
   public void aPurgeRemovesAKeyFromTheDataOfItsTransactionAndOfAllBefore() {
     try (TransientStore store = open(SPACE)) {
       putWrites(store, 5, "tx1", "alice=1 bob=1");
@@ -254,6 +266,7 @@ public abstract class TransientStoreContract {
   }
 
   @Test
+  @DisplayName("a purge affects only the specified channel, collection and keys")
   public void nothingButTheKeysOfTheCollectionIsPurged() {
     try (TransientStore store = open(SPACE)) {
       putWrites(store, 5, "tx1", "alice=1");
@@ -271,6 +284,7 @@ public abstract class TransientStoreContract {
   }
 
   @Test
+  @DisplayName("data that was stored without WriteSets is purged")
   public void dataThatWereStoredWithoutTheirKeysArePurged() {
     try (TransientStore store = open(SPACE)) {
       store.put(CHANNEL, writes(5, "tx1", "secrets", "alice=1 bob=1"), LONG);
@@ -284,6 +298,7 @@ public abstract class TransientStoreContract {
   }
 
   @Test
+  @DisplayName("data with thousands of keys is purged")
   public void dataWithVeryManyKeysArePurged() {
     String others =
         IntStream.range(0, 2_000).mapToObj(i -> "k" + i + "=1").collect(Collectors.joining(" "));
@@ -296,6 +311,7 @@ public abstract class TransientStoreContract {
   }
 
   @Test
+  @DisplayName("data that was endorsed before a purge is rejected afterward")
   public void dataEndorsedBeforeAPurgeAreRefusedAfterIt() {
     try (TransientStore store = open(SPACE)) {
       purge(store, 6, List.of("tx1"), "secrets", Map.of("alice", 0L));
@@ -318,6 +334,7 @@ public abstract class TransientStoreContract {
    * after the transaction is already in a block.
    */
   @Test
+  @DisplayName("data that arrives after its block is purged and expires as usual")
   public void dataThatComeAfterTheirBlockArePurgedAndRemovedWithTheOthers() {
     try (TransientStore store = open(SPACE)) {
       store.committed(CHANNEL, 6, List.of("tx0", "tx1"));
@@ -333,6 +350,7 @@ public abstract class TransientStoreContract {
   }
 
   @Test
+  @DisplayName("a purge frees space without changing lifetimes")
   public void aPurgeGivesSpaceBackAndChangesNoLifetime() {
     try (TransientStore store = open(SPACE)) {
       String large = "alice=" + "1".repeat(LARGE) + " bob=1";
@@ -431,6 +449,7 @@ public abstract class TransientStoreContract {
   // ---- use
 
   @Test
+  @DisplayName("a closed store throws IllegalStateException")
   public void aClosedStoreSaysSo() {
     TransientStore store = open(SPACE);
     store.close();
@@ -441,6 +460,7 @@ public abstract class TransientStoreContract {
   }
 
   @Test
+  @DisplayName("the store is thread-safe")
   public void manyThreadsMayUseIt() {
     try (TransientStore store = open(1_000_000)) {
       IntStream.range(0, 200)

@@ -182,11 +182,11 @@ public abstract class TransportContract extends ByteStreamContract {
     assumeTls();
     CommStation impostor = start(authority().issue("other.invalid", authority()));
 
-    assertThat(dials(alice(), impostor)).as("a link to a server of another host").isFalse();
+    assertThat(dials(alice(), impostor)).as("link opened despite a host name mismatch").isFalse();
   }
 
   @Test
-  void hashesAreThoseOfTheClientAndServerCertificates() throws IOException {
+  void tlsHashesMatchTheClientAndServerCertificates() throws IOException {
     assumeTls();
     TlsCredentials client = credentials();
     TlsCredentials server = credentials();

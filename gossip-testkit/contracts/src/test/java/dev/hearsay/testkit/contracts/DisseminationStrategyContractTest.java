@@ -63,12 +63,12 @@ class DisseminationStrategyContractTest {
         DisseminationStrategyContract::blocksGoToEligibleMembersOnceAndNotBackToTheirSender),
     SENDS_A_BLOCK_TWICE(
         DisseminationStrategyContract::blocksGoToEligibleMembersOnceAndNotBackToTheirSender),
-    SPARES_ONLY_THE_FIRST_SENDER(DisseminationStrategyContract::batchMayHoldBlocksOfManySenders),
-    SENDS_TO_A_STRANGER(DisseminationStrategyContract::nobodyIsThereToGetABlock),
+    SPARES_ONLY_THE_FIRST_SENDER(DisseminationStrategyContract::batchCanMixBlocksFromManyPeers),
+    SENDS_TO_A_STRANGER(DisseminationStrategyContract::nothingIsSentWithoutEligibleMembers),
     SHARES_A_COUNTER_BETWEEN_NODES(
-        DisseminationStrategyContract::sameRandomNumbersLeadToTheSameCopies),
+        DisseminationStrategyContract::sameRandomNumbersSelectTheSameRecipients),
     PUSHES_ALTHOUGH_IT_IS_OFF(
-        DisseminationStrategyContract::nothingIsPushedIfTheSettingsSwitchItOff);
+        DisseminationStrategyContract::nothingIsPushedIfTheSettingsDisablePush);
 
     @SuppressWarnings("ImmutableEnumChecker") // The method references have no state.
     private final Consumer<DisseminationStrategyContract> test;

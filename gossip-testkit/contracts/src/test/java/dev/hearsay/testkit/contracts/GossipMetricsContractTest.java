@@ -39,7 +39,7 @@ class GossipMetricsContractTest {
     GossipMetricsContract contract =
         new Contract(event -> require(!(event instanceof GossipEvent.InvisibleAbroad)));
 
-    assertThatThrownBy(contract::everyKindOfEventIsTaken).isInstanceOf(AssertionError.class);
+    assertThatThrownBy(contract::everyEventTypeIsAccepted).isInstanceOf(AssertionError.class);
   }
 
   @Test
@@ -49,7 +49,7 @@ class GossipMetricsContractTest {
             require(
                 !(event instanceof GossipEvent.Rejected rejected) || !rejected.detail().isEmpty()));
 
-    assertThatThrownBy(contract::anyTextFromTheNetworkIsTaken).isInstanceOf(AssertionError.class);
+    assertThatThrownBy(contract::arbitraryTextIsAccepted).isInstanceOf(AssertionError.class);
   }
 
   @Test
@@ -65,7 +65,7 @@ class GossipMetricsContractTest {
           }
         });
 
-    assertThatThrownBy(contract::eventsAreTakenInAnyOrder).isInstanceOf(AssertionError.class);
+    assertThatThrownBy(contract::eventsAreAcceptedInAnyOrder).isInstanceOf(AssertionError.class);
   }
 
   @Test
@@ -78,8 +78,7 @@ class GossipMetricsContractTest {
           }
         };
 
-    assertThatThrownBy(contract::eventsOfManyThreadsAreAllCounted)
-        .isInstanceOf(AssertionError.class);
+    assertThatThrownBy(contract::concurrentEventsAreAllCounted).isInstanceOf(AssertionError.class);
   }
 
   @Test
@@ -94,7 +93,7 @@ class GossipMetricsContractTest {
           }
         });
 
-    assertThatThrownBy(contract::theCallerNeverWaits)
+    assertThatThrownBy(contract::listenerNeverBlocksItsCaller)
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining("blocked");
     blocked.countDown();

@@ -22,17 +22,15 @@ class OffloadContractTest {
 
   /** A bug and the contract test that finds it. */
   enum Bug {
-    LOSES_EVERY_TENTH_JOB(OffloadContract::eachJobIsAnsweredOnce),
-    ANSWERS_TWICE(OffloadContract::eachJobIsAnsweredOnce),
-    RUNS_JOBS_WITHIN_SUBMIT(OffloadContract::noAnswerComesWithinTheCallThatSubmits),
-    IGNORES_JOBS_WHILE_ANSWERING(OffloadContract::anAnswerMayLeadToTheNextJob),
-    RUNS_THE_LAST_JOB_FIRST(
-        OffloadContract::jobsOfOneLaneAnswerInTheOrderOfSubmissionWhateverOtherLanesDo),
-    COMPARES_LANES_BY_IDENTITY(
-        OffloadContract::jobsOfOneLaneAnswerInTheOrderOfSubmissionWhateverOtherLanesDo),
-    SERVES_ONLY_1000_LANES(OffloadContract::thousandsOfLanesAreServed),
-    HIDES_EXCEPTIONS(OffloadContract::anExceptionOfAJobIsReportedAndGivesNoAnswer),
-    ANSWERS_AFTER_AN_EXCEPTION(OffloadContract::anExceptionOfAJobIsReportedAndGivesNoAnswer);
+    LOSES_EVERY_TENTH_JOB(OffloadContract::eachJobProducesOneResult),
+    ANSWERS_TWICE(OffloadContract::eachJobProducesOneResult),
+    RUNS_JOBS_WITHIN_SUBMIT(OffloadContract::submitNeverDeliversAResultSynchronously),
+    IGNORES_JOBS_WHILE_ANSWERING(OffloadContract::resultHandlerCanSubmitAnotherJob),
+    RUNS_THE_LAST_JOB_FIRST(OffloadContract::resultsInALaneArriveInSubmissionOrder),
+    COMPARES_LANES_BY_IDENTITY(OffloadContract::resultsInALaneArriveInSubmissionOrder),
+    SERVES_ONLY_1000_LANES(OffloadContract::thousandsOfLanesAreSupported),
+    HIDES_EXCEPTIONS(OffloadContract::failedJobReportsItsExceptionAndNoResult),
+    ANSWERS_AFTER_AN_EXCEPTION(OffloadContract::failedJobReportsItsExceptionAndNoResult);
 
     @SuppressWarnings("ImmutableEnumChecker") // The method references have no state.
     private final Consumer<OffloadContract> test;

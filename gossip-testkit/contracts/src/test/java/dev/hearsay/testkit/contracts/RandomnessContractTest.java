@@ -21,19 +21,19 @@ class RandomnessContractTest {
   /** A bug and the contract test that finds it. */
   enum Bug {
     COUNTS_FROM_ONE(RandomnessContract::numbersStayBelowTheirBound),
-    ACCEPTS_ANY_BOUND(RandomnessContract::aBoundThatIsNotPositiveIsRefused),
+    ACCEPTS_ANY_BOUND(RandomnessContract::nonPositiveBoundIsRejected),
     PREFERS_SMALL_NUMBERS(RandomnessContract::allNumbersBelowABoundAreEquallyLikely),
-    DRAWS_32_OF_64_BITS(RandomnessContract::bothHalvesOfALongAreDrawn),
+    DRAWS_32_OF_64_BITS(RandomnessContract::bothHalvesOfALongAreRandom),
     DIFFERS_DESPITE_ITS_SEED(RandomnessContract::streamsRepeatOnlyIfTheyAreReproducible),
     REPEATS_WITHOUT_A_SEED(RandomnessContract::streamsRepeatOnlyIfTheyAreReproducible),
     IGNORES_LABELS(RandomnessContract::differentLabelsGiveDifferentStreams),
-    RETURNS_ITSELF_AS_A_FORK(RandomnessContract::aForkLeavesItsParentAlone),
+    RETURNS_ITSELF_AS_A_FORK(RandomnessContract::forkDoesNotAffectItsParent),
     SEEDS_A_FORK_FROM_ITS_PARENT(RandomnessContract::drawsFromOneForkDoNotChangeAnother),
-    DRAWS_A_NUMBER_FOR_EACH_FORK(RandomnessContract::aForkLeavesItsParentAlone),
-    CHOOSES_A_CANDIDATE_TWICE(RandomnessContract::theChosenAreDifferentAndSatisfyTheFilter),
-    IGNORES_THE_FILTER(RandomnessContract::theChosenAreDifferentAndSatisfyTheFilter),
-    CHOOSES_AT_LEAST_ONE(RandomnessContract::atMostAllCandidatesAreChosenAndNoneForACountBelowOne),
-    CHOOSES_THE_FIRST_CANDIDATES(RandomnessContract::everyCandidateIsEquallyLikelyInEveryPlace);
+    DRAWS_A_NUMBER_FOR_EACH_FORK(RandomnessContract::forkDoesNotAffectItsParent),
+    CHOOSES_A_CANDIDATE_TWICE(RandomnessContract::chosenItemsAreDistinctAndMatchTheFilter),
+    IGNORES_THE_FILTER(RandomnessContract::chosenItemsAreDistinctAndMatchTheFilter),
+    CHOOSES_AT_LEAST_ONE(RandomnessContract::chooseClampsTheCountToTheAvailableCandidates),
+    CHOOSES_THE_FIRST_CANDIDATES(RandomnessContract::everyCandidateIsEquallyLikelyAtEachPosition);
 
     @SuppressWarnings("ImmutableEnumChecker") // The method references have no state.
     private final Consumer<RandomnessContract> test;

@@ -21,16 +21,16 @@ class SchedulerContractTest {
 
   /** A bug and the contract test that finds it. */
   enum Bug {
-    LOSES_EVERY_TENTH_TIMER(SchedulerContract::eachTimerComesBackOnceAsItWasSet),
-    FIRES_TWICE(SchedulerContract::eachTimerComesBackOnceAsItWasSet),
-    MERGES_EQUAL_TIMERS(SchedulerContract::equalTimersAreTwoTimers),
-    FIRES_WITHIN_SCHEDULE(SchedulerContract::noTimerComesWithinTheCallThatSetsIt),
-    IGNORES_TIMERS_WHILE_FIRING(SchedulerContract::aTimerMaySetTheNext),
-    IGNORES_MAPPED_TIMERS(SchedulerContract::timersOfAMappedSchedulerComeBackWrapped),
-    FIRES_EARLY(SchedulerContract::noTimerComesEarly),
-    IGNORES_ELAPSED_DELAYS(SchedulerContract::aDelayOfZeroOrLessIsOverAtOnceWhateverElseIsSet),
-    OVERFLOWS_ON_LONG_DELAYS(SchedulerContract::aDelayOfZeroOrLessIsOverAtOnceWhateverElseIsSet),
-    WAITS_FOR_EARLIER_TIMERS(SchedulerContract::aDelayOfZeroOrLessIsOverAtOnceWhateverElseIsSet);
+    LOSES_EVERY_TENTH_TIMER(SchedulerContract::eachTimerFiresOnceWithItsValue),
+    FIRES_TWICE(SchedulerContract::eachTimerFiresOnceWithItsValue),
+    MERGES_EQUAL_TIMERS(SchedulerContract::equalTimersFireSeparately),
+    FIRES_WITHIN_SCHEDULE(SchedulerContract::scheduleNeverFiresATimerSynchronously),
+    IGNORES_TIMERS_WHILE_FIRING(SchedulerContract::timerHandlerCanScheduleAnotherTimer),
+    IGNORES_MAPPED_TIMERS(SchedulerContract::mappedSchedulerWrapsItsTimers),
+    FIRES_EARLY(SchedulerContract::noTimerFiresEarly),
+    IGNORES_ELAPSED_DELAYS(SchedulerContract::nonPositiveDelayFiresDespitePendingTimers),
+    OVERFLOWS_ON_LONG_DELAYS(SchedulerContract::nonPositiveDelayFiresDespitePendingTimers),
+    WAITS_FOR_EARLIER_TIMERS(SchedulerContract::nonPositiveDelayFiresDespitePendingTimers);
 
     @SuppressWarnings("ImmutableEnumChecker") // The method references have no state.
     private final Consumer<SchedulerContract> test;

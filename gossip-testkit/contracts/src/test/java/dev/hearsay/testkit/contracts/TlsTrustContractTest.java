@@ -21,16 +21,15 @@ class TlsTrustContractTest {
 
   /** A bug and the contract test that finds it. */
   enum Bug {
-    TRUSTS_EVERY_CA(TlsTrustContract::whoWasTrustedAtFirstIsTrustedUntilTheFirstReplacement),
-    NEVER_REMOVES_A_CA(TlsTrustContract::aReplacementDecidesTheNextLinkAndTheOneAfterItToo),
-    REPLACES_ONLY_ONCE(TlsTrustContract::aReplacementDecidesTheNextLinkAndTheOneAfterItToo),
-    IGNORES_AN_EMPTY_LIST(TlsTrustContract::withoutCertificatesNobodyIsTrusted),
-    IGNORES_OTHER_THREADS(TlsTrustContract::anyThreadMayReplace),
-    READS_ONLY_THE_FIRST(
-        TlsTrustContract::allCertificatesOfAReplacementAreTrustedInWhateverFormTheyCome),
-    READS_ONLY_PEM(TlsTrustContract::allCertificatesOfAReplacementAreTrustedInWhateverFormTheyCome),
-    SKIPS_UNREADABLE_CERTIFICATES(TlsTrustContract::oneCertificateThatCannotBeReadReplacesNothing),
-    REPLACES_WHILE_READING(TlsTrustContract::oneCertificateThatCannotBeReadReplacesNothing);
+    TRUSTS_EVERY_CA(TlsTrustContract::onlyTheInitialCaIsTrustedAtStartup),
+    NEVER_REMOVES_A_CA(TlsTrustContract::eachReplacementAppliesToNewLinks),
+    REPLACES_ONLY_ONCE(TlsTrustContract::eachReplacementAppliesToNewLinks),
+    IGNORES_AN_EMPTY_LIST(TlsTrustContract::emptyListTrustsNoServer),
+    IGNORES_OTHER_THREADS(TlsTrustContract::trustCanBeReplacedFromAnyThread),
+    READS_ONLY_THE_FIRST(TlsTrustContract::pemAndDerCertificatesAreBothTrusted),
+    READS_ONLY_PEM(TlsTrustContract::pemAndDerCertificatesAreBothTrusted),
+    SKIPS_UNREADABLE_CERTIFICATES(TlsTrustContract::malformedCertificateLeavesTrustUnchanged),
+    REPLACES_WHILE_READING(TlsTrustContract::malformedCertificateLeavesTrustUnchanged);
 
     @SuppressWarnings("ImmutableEnumChecker") // The method references have no state.
     private final Consumer<TlsTrustContract> test;

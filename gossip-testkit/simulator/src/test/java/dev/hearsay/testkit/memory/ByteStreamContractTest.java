@@ -35,7 +35,7 @@ class ByteStreamContractTest {
     DIAL_IGNORES_INTERRUPTS("blockedDialEndsWhenItsThreadIsInterrupted"),
     ACCEPT_WAITS_FOR_THE_FIRST_BYTE("acceptDoesNotWaitForTheFirstByte"),
     ACCEPT_WAITS_FOR_ITS_OWN_HANDSHAKE("silentTcpClientDoesNotDelayOtherClients"),
-    REMOTE_ADDRESS_IS_THE_LOCAL_ONE("remoteAddressIsThatOfTheTcpClient"),
+    REMOTE_ADDRESS_IS_THE_LOCAL_ONE("remoteAddressIdentifiesTheTcpClient"),
     SERVERS_SHARE_ONE_FIELD("oneInstanceServesSeveralNodesConcurrently"),
     SERVER_CLOSE_DOES_NOTHING("closingAServerMakesAcceptThrow"),
     SERVER_CLOSE_KEEPS_THE_ADDRESS("closingAServerFreesItsAddress"),
@@ -71,7 +71,7 @@ class ByteStreamContractTest {
     Bug bug = Bug.READ_RETURNS_ZERO_AT_THE_END;
 
     TestExecutionSummary summary =
-        PlantedBug.run(Planted.class, bug, Stream.of("dialToNobodyFailsOnce", bug.test));
+        PlantedBug.run(Planted.class, bug, Stream.of("dialToAnUnusedAddressFailsOnce", bug.test));
 
     assertThat(summary.getTestsFailedCount()).isOne();
     assertThat(summary.getTestsSkippedCount()).isOne();

@@ -29,7 +29,7 @@ class TransportContractTest {
     /** Verifies the server's certificate against the name in it instead of the dialed host. */
     NO_HOST_NAME_CHECK("serverCertificateMustBeValidForTheDialedHost"),
     /** Both sides swap the hashes, so they still agree with each other. */
-    SWAPPED_HASHES("hashesAreThoseOfTheClientAndServerCertificates"),
+    SWAPPED_HASHES("tlsHashesMatchTheClientAndServerCertificates"),
     /** Sends no reason if it exceeds the 123 bytes that fit in a WebSocket close frame. */
     LONG_REASON_IS_LOST("beginningOfAVeryLongAbortReasonArrives");
 
