@@ -22,7 +22,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Nodes in the same JVM share loggers, and many tests capture their output. -->
     <test.parallel>false</test.parallel>
-    <test.jvms>1.5C</test.jvms>
+    <test.jvms>1C</test.jvms>
     <!-- Jazzer attaches an agent to replay the seeds of fuzz targets, but need not instrument any class. -->
     <test.options>-XX:+EnableDynamicAgentLoading -Djazzer.hooks=false</test.options>
   </properties>
@@ -201,4 +201,52 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Runs the tests that import all classes with ArchUnit in a JVM of their own. In a shared JVM, the imported
+           classes stay on the heap, and every full garbage collection pauses the nodes of later tests. -->
+      <id>all-tests</id>
+      <activation>
+        <!-- A test selected with -Dtest would run in both executions. -->
+        <property>
+          <name>!test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration>
+                  <excludes>
+                    <exclude>**/architecture/*Test.java</exclude>
+                    <exclude>**/RegexRulesTest.java</exclude>
+                    <!-- Surefire's default -->
+                    <exclude>**/*$*</exclude>
+                  </excludes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>architecture</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <forkCount>1</forkCount>
+                  <includes>
+                    <include>**/architecture/*Test.java</include>
+                    <include>**/RegexRulesTest.java</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
