@@ -35,6 +35,7 @@ final class DocumentationReferences {
       Pattern.compile("(?m)^\\| ([a-z ]+) \\| \\[[^]]+]\\(([a-z-]+\\.md)\\) \\|");
   private static final String SECTION = "(?:§(?:[A-Z]\\.)?|[A-Z]\\.)\\d+(?:\\.\\d+)*";
   private static final String SECTIONS = SECTION + "(?:(?:,? and | to | or |, )" + SECTION + ")*";
+  private static final Pattern SECTION_START = Pattern.compile("§|[A-Z]\\.\\d");
   private static final Pattern SEPARATOR = Pattern.compile("§|,? and | to | or |, ");
 
   private static final Pattern TYPE = Pattern.compile("([a-z.]*[A-Z]\\w*)\\.?(.*)");
@@ -125,6 +126,10 @@ final class DocumentationReferences {
   }
 
   private Stream<MatchResult> citations(String text) {
+    // Most files cite nothing, and the search below is slow.
+    if (!SECTION_START.matcher(text).find()) {
+      return Stream.empty();
+    }
     String line = LINE_BREAK.matcher(text).replaceAll(" ");
     String plain = LINK_MARKS.matcher(line).replaceAll("");
     return citation

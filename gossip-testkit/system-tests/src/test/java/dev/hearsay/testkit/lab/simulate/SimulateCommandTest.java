@@ -104,7 +104,7 @@ class SimulateCommandTest {
   void writesPlotAndMembershipMatrix() throws IOException {
     Path plot = folder.resolve("run.svg");
 
-    CommandResult run = simulate.run("--plot", plot.toString(), "--map");
+    CommandResult run = simulate.run("--plot", plot.toString(), "--map", "--duration", "30s");
 
     assertThat(run.exitCode()).isZero();
     assertThat(Files.readString(plot)).startsWith("<svg").contains("6 nodes of 2 organizations");
@@ -113,7 +113,7 @@ class SimulateCommandTest {
 
   @Test
   void plotCanBeAllOfStandardOutput() {
-    CommandResult run = simulate.run("--plot", "-");
+    CommandResult run = simulate.run("--plot", "-", "--duration", "30s");
 
     assertThat(run.exitCode()).isZero();
     assertThat(run.out()).startsWith("<svg").endsWith("</svg>" + System.lineSeparator());
@@ -123,7 +123,7 @@ class SimulateCommandTest {
   @Test
   @Tag("slow")
   void summarizesManySeeds() throws IOException {
-    CommandResult run = simulate.run("--seeds", "1..5", "--json", "-");
+    CommandResult run = simulate.run("--seeds", "1..5", "--duration", "30s", "--json", "-");
 
     assertThat(run.exitCode()).isZero();
     assertThat(json(run))
