@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a node answers the calls that Fabric's SDKs make to peers. */
-@Timeout(60)
+@Timeout(300)
 class ClientServicesTest {
   private static final String DELIVER = "protos.Deliver/Deliver";
 

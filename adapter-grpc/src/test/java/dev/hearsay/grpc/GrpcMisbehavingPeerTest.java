@@ -181,7 +181,7 @@ class GrpcMisbehavingPeerTest {
   @Test
   void finishedLinkGoesDownEvenIfTheServerDoesNotCloseTheStream() {
     CommStation node =
-        nodes.startedPlaintext(settings -> settings.withTimeouts(TestNodes.SHORT_TIMEOUTS));
+        nodes.startedPlaintext(settings -> settings.withTimeouts(TestNodes.SHORT_FINISH));
 
     node.comm().dial(LINK, rawPeer.serve(RawGrpcPeer::silent));
     node.recorder().awaitUp(LINK);
@@ -193,7 +193,7 @@ class GrpcMisbehavingPeerTest {
   @Test
   void finishedLinkGoesDownEvenIfTheClientDoesNotRead() {
     CommStation node =
-        nodes.startedPlaintext(settings -> settings.withTimeouts(TestNodes.SHORT_TIMEOUTS));
+        nodes.startedPlaintext(settings -> settings.withTimeouts(TestNodes.SHORT_FINISH));
 
     rawPeer.stream(node.endpoint());
     LinkId link = node.recorder().awaitInbound().link();
@@ -212,7 +212,7 @@ class GrpcMisbehavingPeerTest {
         new GrpcLimits(GrpcLimits.Sizes.DEFAULTS, new GrpcLimits.Counts(10, 10, 1, 16));
     CommStation node =
         nodes.startedPlaintext(
-            settings -> settings.withTimeouts(TestNodes.SHORT_TIMEOUTS).withLimits(one));
+            settings -> settings.withTimeouts(TestNodes.SHORT_FINISH).withLimits(one));
     CommStation peer = nodes.startedPlaintext();
 
     try (RawHttp2 client = new RawHttp2(node.endpoint())) {
@@ -245,7 +245,7 @@ class GrpcMisbehavingPeerTest {
   @Test
   void silentClientIsDisconnected() throws IOException {
     CommStation node =
-        nodes.startedPlaintext(settings -> settings.withTimeouts(TestNodes.SHORT_TIMEOUTS));
+        nodes.startedPlaintext(settings -> settings.withTimeouts(TestNodes.SHORT_ESTABLISHMENT));
 
     try (Socket silent = connect(node)) {
       assertThat(readToTheEnd(silent)).isTrue();

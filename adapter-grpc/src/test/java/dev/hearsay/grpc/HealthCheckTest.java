@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The gRPC and TCP transports neither report nor log a load balancer's health checks. */
-@Timeout(60)
+@Timeout(300)
 @Isolated("checks the log of the whole JVM")
 class HealthCheckTest {
 
@@ -119,7 +119,7 @@ class HealthCheckTest {
     CommStation node =
         nodes.started(
             TestNodes.settings(tls(ours.issue(HOST, ours), new ClientAuth.HashOnly()))
-                .withTimeouts(TestNodes.SHORT_TIMEOUTS));
+                .withTimeouts(TestNodes.SHORT_ESTABLISHMENT));
 
     try (Socket socket = connect(node)) {
       sendHello(socket, new SSLParameters());

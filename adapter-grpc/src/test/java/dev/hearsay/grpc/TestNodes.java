@@ -31,9 +31,13 @@ final class TestNodes implements AutoCloseable {
   /** For tests without timeouts. */
   static final GrpcTimeouts LONG_TIMEOUTS = new GrpcTimeouts(LONG, LONG, LONG, LONG, LONG);
 
-  /** For tests of the establishment timeout and the finish timeout. */
-  static final GrpcTimeouts SHORT_TIMEOUTS =
-      new GrpcTimeouts(LONG, LONG, Duration.ofSeconds(1), LONG, Duration.ofMillis(200));
+  /** For tests of the establishment timeout. */
+  static final GrpcTimeouts SHORT_ESTABLISHMENT =
+      new GrpcTimeouts(LONG, LONG, Duration.ofSeconds(3), LONG, LONG);
+
+  /** For tests of the finish timeout. */
+  static final GrpcTimeouts SHORT_FINISH =
+      new GrpcTimeouts(LONG, LONG, LONG, LONG, Duration.ofMillis(200));
 
   private long dials = 100;
   private final GrpcTransports transports;

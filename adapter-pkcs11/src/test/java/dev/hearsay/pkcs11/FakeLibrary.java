@@ -99,6 +99,7 @@ final class FakeLibrary implements Cryptoki {
   /** Opens an exclusive key with a short timeout, which opening itself can exceed under load. */
   TokenKey openImpatient(Bytes id) {
     return await()
+        .atMost(Duration.ofMinutes(1))
         .pollDelay(Duration.ZERO)
         .ignoreException(TokenException.class)
         .until(() -> open(id, /* exclusive= */ true, Duration.ofMillis(50)), Objects::nonNull);

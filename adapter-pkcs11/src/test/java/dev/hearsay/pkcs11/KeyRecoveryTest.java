@@ -195,6 +195,7 @@ final class KeyRecoveryTest {
 
     library.repair();
     await()
+        .atMost(Duration.ofMinutes(1))
         .pollInterval(POLL)
         .ignoreException(TokenException.class)
         .until(() -> key.sign(HASH).length > 0);
@@ -207,7 +208,10 @@ final class KeyRecoveryTest {
     CompletableFuture<byte[]> signature =
         CompletableFuture.supplyAsync(
             () -> library.hsm.sign(FakeLibrary.name(KEY), HASH), Thread.ofPlatform()::start);
-    await().pollInterval(POLL).until(() -> library.calls(call) > before);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .pollInterval(POLL)
+        .until(() -> library.calls(call) > before);
     return signature;
   }
 

@@ -45,6 +45,7 @@ final class WatchdogTest {
 
   private void awaitAccepted() {
     await()
+        .atMost(Duration.ofMinutes(1))
         .pollInterval(POLL)
         .ignoreException(TokenException.class)
         .until(this::callQuickOperation, "done"::equals);

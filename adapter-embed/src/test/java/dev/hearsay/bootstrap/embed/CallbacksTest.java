@@ -47,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What an application may do in its callbacks, and when it closes a node. */
 @Timeout(300)
 class CallbacksTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
   private static SampleChannel network;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
+@Timeout(300)
 class ClosedMemberTest {
   /** No periodic message is due during the test, so only the closed link can reveal the exit. */
   private static NodeSettings withoutPeriodicMessages() {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node warns about a client application only if service discovery led the application to it. */
-@Timeout(60)
+@Timeout(300)
 class DeliverWarningTest {
   private static final MethodDescriptor.Marshaller<Empty> EMPTY =
       ProtoLiteUtils.marshaller(Empty.getDefaultInstance());

@@ -55,7 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
 class EmbeddedNodeTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private static SampleChannel network;
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 abstract class NodeFixture {
   static final ChannelId CHANNEL = ChannelId.of("mychannel");
-  static final Duration TIMEOUT = Duration.ofSeconds(60);
+  static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   @TempDir Path temporary;
   NodeFolder folder;

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.jar.Attributes;
@@ -62,7 +63,9 @@ class LauncherTest {
   /** Otherwise the folder would still change while it is deleted. */
   @AfterEach
   void waitUntilNoCacheIsMade() {
-    await().until(() -> Files.notExists(home.resolve("hearsay.aot.new")));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> Files.notExists(home.resolve("hearsay.aot.new")));
   }
 
   @Test

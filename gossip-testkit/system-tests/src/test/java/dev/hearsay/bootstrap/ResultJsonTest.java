@@ -68,7 +68,13 @@ class ResultJsonTest {
   @Test
   void everyPromisedKeyIsThere() throws IOException, InterruptedException {
     addKeysOf(
-        "demo", "--no-ui", "--fast", "--transport=memory", "--peers=1", "--measure-idle=50ms");
+        "demo",
+        "--no-ui",
+        "--fast",
+        "--duration=4m",
+        "--transport=memory",
+        "--peers=1",
+        "--measure-idle=50ms");
     addKeysOf(
         "bench",
         "dissemination",

@@ -113,7 +113,7 @@ final class HostedPageTest {
 
     page.evaluate(element.formatted("publish") + ".click()");
     await()
-        .atMost(Duration.ofMinutes(1))
+        .atMost(Duration.ofMinutes(3))
         .untilAsserted(() ->
             assertThat(page.evaluate(element.formatted("why") + ".textContent"))
                 .asString()

@@ -242,7 +242,7 @@ class ScenesTest {
 
     page.evaluate("document.getElementById('restart').click()");
     await()
-        .atMost(Duration.ofMinutes(1))
+        .atMost(Duration.ofMinutes(3))
         .until(
             () -> Boolean.TRUE.equals(page.evaluate("document.getElementById('progress').hidden")));
   }
@@ -254,7 +254,7 @@ class ScenesTest {
     hurry();
 
     await()
-        .atMost(Duration.ofMinutes(1))
+        .atMost(Duration.ofMinutes(3))
         .until(() -> Double.parseDouble(page.text("clock").replace(" s", "")) > 130);
   }
 

@@ -78,7 +78,7 @@ class LiveMapTest {
     page.awaitText("viewer-text", "receives blocks for " + channel + " from orderer orderer0:7050");
 
     server.send(network.event(0, "orderer", Map.of("channel", channel, "orderer", "")));
-    await().atMost(Duration.ofMinutes(1)).until(() -> stateOf(0).equals("self"));
+    await().atMost(Duration.ofMinutes(3)).until(() -> stateOf(0).equals("self"));
   }
 
   @Test

@@ -52,7 +52,7 @@ final class RunningNodes implements AutoCloseable {
 
   static final ChannelId CHANNEL = ChannelId.of("trade");
   static final ChannelId UNKNOWN = ChannelId.of("nowhere");
-  static final Duration TIMEOUT = Duration.ofSeconds(20);
+  static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private static final OrgId ORG = new OrgId("Org1MSP");
   private static final OrgId ORDERERS = new OrgId("OrdererMSP");

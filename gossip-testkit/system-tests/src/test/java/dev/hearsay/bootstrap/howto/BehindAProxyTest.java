@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.inject.Module;
-import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.lab.BcCryptoSource;
 import dev.hearsay.bootstrap.lab.LinkSource;
@@ -16,6 +15,7 @@ import dev.hearsay.bootstrap.wiring.TransportAdapterModule;
 import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.fixtures.process.ChildProcess;
+import dev.hearsay.testkit.lab.TestTimers;
 import dev.hearsay.testkit.lab.network.LocalNetwork;
 import dev.hearsay.testkit.lab.network.NetworkPlan;
 import dev.hearsay.testkit.lab.network.NodeSlot;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class BehindAProxyTest {
   private static final Path NGINX = Path.of("/usr/sbin/nginx");
-  private static final Duration TIMEOUT = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final int NODES = 4;
 
   private final List<Integer> proxyPorts = TestPorts.take(NODES);
@@ -55,7 +55,7 @@ class BehindAProxyTest {
     ChildProcess nginx = startNginx(proxyTls);
     try (LocalNetwork network =
         new LocalNetwork(
-            NetworkPlan.uniform(2, NODES / 2, NodeSettings.defaults().faster(5)),
+            NetworkPlan.uniform(2, NODES / 2, TestTimers.shortIntervals()),
             new LocalWiring(new ProxiedLinks(proxyTls.resolve("ca.crt")), new BcCryptoSource()),
             _ -> List.of(),
             null)) {

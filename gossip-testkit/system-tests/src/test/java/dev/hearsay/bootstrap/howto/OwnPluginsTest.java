@@ -63,7 +63,10 @@ class OwnPluginsTest {
             .build(temporary.resolve("unix.jar"));
 
     assertThat(
-            run(jar, "demo --no-ui --fast --orgs 1 --peers 2 --blocks 2 --transport unix --json -"))
+            run(
+                jar,
+                "demo --no-ui --duration 3m --orgs 1 --peers 2 --blocks 2 --transport unix --json"
+                    + " -"))
         .contains("\"transport\":\"unix\"")
         .contains("\"deliveries\":2");
     assertThat(run(jar, "demo --transport pigeon"))
@@ -87,8 +90,8 @@ class OwnPluginsTest {
     assertThat(
             run(
                 jar,
-                "demo --no-ui --fast --orgs 1 --peers 2 --blocks 2 --crypto own-ml-dsa-65 --json"
-                    + " -"))
+                "demo --no-ui --duration 3m --orgs 1 --peers 2 --blocks 2 --crypto own-ml-dsa-65"
+                    + " --json -"))
         .contains("\"deliveries\":2");
   }
 
@@ -162,7 +165,9 @@ class OwnPluginsTest {
   @Test
   void eachNodeOfTheDemoHasMetricsOfItsOwn() throws Exception {
     try (ChildProcess demo =
-        hearsay(jmx(), "demo --no-ui --fast --orgs 1 --peers 3 --measure-idle 90s --metrics JMX")
+        hearsay(
+                jmx(),
+                "demo --no-ui --duration 3m --orgs 1 --peers 3 --measure-idle 5m --metrics JMX")
             .start()) {
       demo.awaitOutput("all nodes know each other");
 

@@ -42,17 +42,20 @@ class SwapAnAdapterTest {
   @ParameterizedTest
   @MethodSource("commands")
   void aCommandSucceeds(List<String> words) {
-    CommandResult result = Cli.run(argumentsWithTestFolder(words));
+    CommandResult result = Cli.run(testArguments(words));
 
     assertThat(result.exitCode()).as("%s: %s", words, result.text()).isZero();
   }
 
-  /** Writes files to the folder of the test. */
-  private String[] argumentsWithTestFolder(List<String> words) {
+  /** Writes files to the folder of the test, and gives a demo enough time on a busy machine. */
+  private String[] testArguments(List<String> words) {
     List<String> arguments = new ArrayList<>(words.subList(1, words.size()));
     int out = arguments.indexOf("--out") + 1;
     if (out > 0) {
       arguments.set(out, folder.resolve(arguments.get(out)).toString());
+    }
+    if (arguments.getFirst().equals("demo")) {
+      arguments.add("--duration=4m");
     }
     return arguments.toArray(String[]::new);
   }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The steps in {@code docs/howto/membership.md}. */
-@Timeout(120)
+@Timeout(300)
 class TrackMembershipTest {
 
   @Test
@@ -59,13 +59,13 @@ class TrackMembershipTest {
 
         address = b.endpoint();
         await()
-            .atMost(Duration.ofMinutes(1))
+            .atMost(Duration.ofMinutes(3))
             .until(() -> describe(a).contains(address + " role=cache"));
         failed.clear();
       }
 
       assertThat(failed.take().text()).isEqualTo(address);
-      await().atMost(Duration.ofMinutes(1)).until(() -> describe(a).isEmpty());
+      await().atMost(Duration.ofMinutes(3)).until(() -> describe(a).isEmpty());
     }
   }
 

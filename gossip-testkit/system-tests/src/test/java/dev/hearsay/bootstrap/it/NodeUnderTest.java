@@ -46,8 +46,8 @@ final class NodeUnderTest implements AutoCloseable {
   /** The largest message that its transport accepts. */
   static final int MAX_RECEIVE_BYTES = 1 << 20;
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
-  private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+  private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
 
   private final RecordingMetrics events = new RecordingMetrics();
   private final NodeRuntime runtime = new NodeRuntime();

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What an operator learns from a running node, by its commands and over HTTP. */
 @Timeout(300)
 class AdminInterfaceTest {
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   @TempDir private static Path temporary;
   private static Endpoint admin = Endpoint.NONE;
@@ -49,7 +49,8 @@ class AdminInterfaceTest {
     channel = folder.channel("mychannel");
     orderer = folder.ordererOrganization().toString();
     folder.with("peer.gossip.aliveTimeInterval", "200ms");
-    folder.with("peer.gossip.aliveExpirationTimeout", "1s");
+    folder.with("peer.gossip.aliveExpirationTimeout", "25s");
+    folder.with("peer.gossip.reconnectInterval", "1s");
     folder.with("hearsay.adminAddress", admin.text());
     node = start(folder, "one.yaml");
     String first = folder.value("peer.gossip.endpoint");

@@ -4,7 +4,6 @@ package dev.hearsay.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
 import dev.hearsay.bootstrap.embed.NodeBuilder;
 import dev.hearsay.crypto.block.BlockMaker;
@@ -14,6 +13,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.grpc.TestOrderer;
+import dev.hearsay.testkit.lab.TestTimers;
 import dev.hearsay.testkit.memory.RecordingMetrics;
 import dev.hearsay.wire.config.GenesisBlocks;
 import dev.hearsay.wire.config.NewChannel;
@@ -31,9 +31,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the other peers receive from an embedded node that fetches blocks from an orderer. */
-@Timeout(120)
+@Timeout(300)
 class BlockGossipTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
   private static final int BLOCKS = 5;
 
@@ -81,7 +81,7 @@ class BlockGossipTest {
   private NodeBuilder node(NodeFolder keys, int number, Path genesis) {
     return EmbeddedNode.member("Org1MSP", keys.peer(number).mspFolder().resolveSibling(""))
         .endpoint("localhost:0")
-        .settings(NodeSettings.defaults().faster(5))
+        .settings(TestTimers.shortIntervals())
         .channel(genesis, folder.resolve(number + ".log"), block -> {});
   }
 

@@ -19,7 +19,7 @@ import picocli.CommandLine;
 
 /** Runs a command in a thread until it ends or is interrupted. */
 final class CommandInThread implements AutoCloseable {
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();

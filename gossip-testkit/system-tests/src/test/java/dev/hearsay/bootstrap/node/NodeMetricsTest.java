@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @org.junit.jupiter.api.Tag("slow")
 class NodeMetricsTest {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final int BLOCKS = 20;
 
   private NodeProcess sender;

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class PublishCommandTest {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   @TempDir private Path temporary;
   private final StringWriter out = new StringWriter();

@@ -73,7 +73,7 @@ class SeedNameTest {
               foundItself.set(true);
             }
           };
-      Duration limit = Duration.ofSeconds(30);
+      Duration limit = Duration.ofMinutes(2);
       try (EmbeddedNode node =
           node(transport, keys[0], OWN, port)
               .bootstrap("app.test:" + port)

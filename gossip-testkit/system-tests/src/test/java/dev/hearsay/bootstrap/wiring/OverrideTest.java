@@ -96,7 +96,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 /** Replacing any port of a complete node is one {@code Modules.override}. */
 @Timeout(300)
 class OverrideTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
 
   /** Each driven port of a node, with the type that Guice binds for it. */

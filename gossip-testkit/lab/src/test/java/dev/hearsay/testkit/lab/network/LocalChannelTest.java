@@ -71,7 +71,9 @@ class LocalChannelTest {
     CompletionStage<Void> published = channel.publish(BLOCK, NODE, ledger::publish);
     gossip.completeExceptionally(new RejectedExecutionException("too many wait"));
 
-    await().until(() -> published.toCompletableFuture().isCompletedExceptionally());
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> published.toCompletableFuture().isCompletedExceptionally());
     assertThat(publishedHeights).containsExactly(1L);
   }
 

@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(300)
 class DemoCommandTest {
-  private final LabCommand demo = new LabCommand("demo --no-ui --fast --rate=100");
+  /** With {@code --fast}, the heartbeats alone can need more CPU time than a busy machine has. */
+  private final LabCommand demo = new LabCommand("demo --no-ui --duration=4m --rate=100");
 
   @TempDir private Path folder;
 

@@ -3,20 +3,23 @@
 package dev.hearsay.testkit.lab.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.bootstrap.lab.Lab;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.http.report.NodeSummary.Opinion;
+import dev.hearsay.testkit.lab.TestTimers;
 import dev.hearsay.testkit.lab.demo.DemoSnapshot.Node;
 import dev.hearsay.testkit.lab.demo.DemoSnapshot.State;
 import dev.hearsay.testkit.lab.network.LabHost;
 import dev.hearsay.testkit.lab.network.LocalNetwork;
 import dev.hearsay.testkit.lab.network.NetworkPlan;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,12 +42,22 @@ class DemoRunTest {
   private final BlockingQueue<PromptCommand> commands = new LinkedBlockingQueue<>();
   private final ScriptedDisplay display = new ScriptedDisplay(commands);
 
+  @AutoClose
+  private final LocalNetwork network =
+      new LocalNetwork(
+          NetworkPlan.uniform(2, 3, TestTimers.shortIntervals()),
+          new Lab().wiring(LabHost.MEMORY, LabHost.BC),
+          slot -> List.of(),
+          null);
+
   @Test
   void killedNodeIsShownDeadUntilItIsStarted() throws InterruptedException {
     display
         .thenType(new PromptCommand.Kill(NODE), all(Opinion.ALIVE))
         .thenType(new PromptCommand.Start(NODE), all(Opinion.DEAD))
-        .thenType(new PromptCommand.Quit(), all(Opinion.ALIVE));
+        .thenType(
+            new PromptCommand.Quit(),
+            all(Opinion.ALIVE).and(_ -> network.membershipProgress().isComplete()));
 
     DemoResult result = run();
 
@@ -58,9 +71,10 @@ class DemoRunTest {
 
   @Test
   void commandsWithoutEffectAreAnswered() throws InterruptedException {
+    // Only the first command is certain to run before the network has formed.
+    commands.add(new PromptCommand.Publish(1));
     commands.add(new PromptCommand.Start(NODE));
     commands.add(new PromptCommand.Resume(NODE));
-    commands.add(new PromptCommand.Publish(1));
     commands.add(new PromptCommand.Kill(NODE));
     commands.add(new PromptCommand.Kill(NODE));
     commands.add(new PromptCommand.Pause(NODE));
@@ -75,9 +89,9 @@ class DemoRunTest {
 
     assertThat(display.responses())
         .startsWith(
+            "the nodes have not discovered each other yet; try again in a few seconds",
             NODE + " is already running; 'kill peer1.org1' stops it",
             NODE + " is not paused; 'pause peer1.org1' pauses it",
-            "the nodes have not discovered each other yet; try again in a few seconds",
             NODE + " killed; 'start peer1.org1' starts it again",
             NODE + " is not running; 'start peer1.org1' starts it",
             NODE + " is not running; 'start peer1.org1' starts it",
@@ -199,7 +213,7 @@ class DemoRunTest {
     assertThat(result.goalMet()).as("%s", result.toJson()).isTrue();
     assertThat(display.responses())
         .containsExactly(
-            LEADER + " paused; the others will notice after 3 s; 'resume peer0.org1' resumes it",
+            LEADER + " paused; the others will notice after 25 s; 'resume peer0.org1' resumes it",
             LEADER + " is paused; 'resume peer0.org1' resumes it",
             "publishing 20 blocks",
             LEADER + " resumed");
@@ -208,7 +222,13 @@ class DemoRunTest {
   @Test
   void withoutLimitBlocksArePublishedUntilTheUserEndsIt() throws InterruptedException {
     int more = 200;
-    display.thenType(new PromptCommand.Quit(), snapshot -> height(snapshot, NODE) > more);
+    display.thenType(
+        new PromptCommand.Quit(),
+        snapshot -> {
+          // The demo waits only briefly for its last blocks, so do not let a backlog build up.
+          await().atMost(Duration.ofMinutes(3)).until(network.deliveries()::isComplete);
+          return height(snapshot, NODE) > more;
+        });
 
     DemoResult result = run("--rate=200");
 
@@ -232,14 +252,10 @@ class DemoRunTest {
   }
 
   private DemoResult run(String... options) throws InterruptedException {
-    try (LocalNetwork network =
-        new LocalNetwork(
-            NetworkPlan.uniform(2, 3, NodeSettings.defaults().faster(10)),
-            new Lab().wiring(LabHost.MEMORY, LabHost.BC),
-            slot -> List.of(),
-            null)) {
-      return new DemoRun(DemoOptionsTest.parse(options), network, display, commands).run();
-    }
+    // The demo refuses to publish until it has seen that the network has formed.
+    display.startAfter(
+        () -> network.membershipProgress().isComplete() && network.channelProgress().isComplete());
+    return new DemoRun(DemoOptionsTest.parse(options), network, display, commands).run();
   }
 
   /** Whether all other nodes know all nodes, and see this one alive or dead. */

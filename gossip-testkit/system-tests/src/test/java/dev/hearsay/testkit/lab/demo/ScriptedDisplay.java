@@ -5,6 +5,7 @@ package dev.hearsay.testkit.lab.demo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** A display that types commands, each when the snapshot fulfils a condition. */
@@ -14,6 +15,8 @@ final class ScriptedDisplay implements Display {
   private final List<String> responses = new ArrayList<>();
   private String finalStatus = "";
   private boolean hasPrompt = true;
+  private BooleanSupplier isReady = () -> true;
+  private boolean hasStarted;
 
   private record Step(Predicate<DemoSnapshot> when, PromptCommand command) {}
 
@@ -24,6 +27,11 @@ final class ScriptedDisplay implements Display {
   ScriptedDisplay thenType(PromptCommand command, Predicate<DemoSnapshot> when) {
     script.add(new Step(when, command));
     return this;
+  }
+
+  /** Delays the script until the snapshot after the one at which the condition first holds. */
+  void startAfter(BooleanSupplier condition) {
+    isReady = condition;
   }
 
   /** Nobody can type anything. */
@@ -48,7 +56,9 @@ final class ScriptedDisplay implements Display {
 
   @Override
   public void show(DemoSnapshot snapshot, String status) {
-    if (!script.isEmpty() && script.getFirst().when().test(snapshot)) {
+    if (!hasStarted) {
+      hasStarted = isReady.getAsBoolean();
+    } else if (!script.isEmpty() && script.getFirst().when().test(snapshot)) {
       commands.add(script.removeFirst().command());
     }
   }

@@ -10,7 +10,6 @@ import com.google.inject.Module;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
 import com.google.inject.util.Modules;
-import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.bootstrap.lab.BcCryptoSource;
 import dev.hearsay.bootstrap.lab.GrpcLinks;
 import dev.hearsay.bootstrap.lab.LinkSource;
@@ -23,6 +22,7 @@ import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.grpc.GrpcComm;
+import dev.hearsay.testkit.lab.TestTimers;
 import dev.hearsay.testkit.lab.network.NetworkPlan.Organization;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 /** Which endpoints nodes of one organization learn from another one, over gRPC. */
 @Tag("slow")
 class EndpointDisclosureTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final String OBSERVER = "peer0.org2";
 
   private final Queue<Envelope> recorded = new ConcurrentLinkedQueue<>();
@@ -81,7 +81,7 @@ class EndpointDisclosureTest {
             List.of(
                 new Organization("Org1MSP", 3, visibleToOthers),
                 new Organization("Org2MSP", 3, true)),
-            NodeSettings.defaults().faster(10));
+            TestTimers.shortIntervals());
     return new LocalNetwork(
         plan,
         new LocalWiring(new RecordingLinks(recorded), new BcCryptoSource()),

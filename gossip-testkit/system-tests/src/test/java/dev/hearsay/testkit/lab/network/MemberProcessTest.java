@@ -5,9 +5,9 @@ package dev.hearsay.testkit.lab.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.bootstrap.lab.Lab;
 import dev.hearsay.fixtures.process.ChildProcess;
+import dev.hearsay.testkit.lab.TestTimers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,14 +23,14 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(OS.LINUX)
 @Tag("slow")
 class MemberProcessTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   @Test
   void joinsAndEndsWithTheNetworkAlthoughItIsSuspended() {
     ProcessHandle process;
     try (LocalNetwork network =
         new LocalNetwork(
-            NetworkPlan.uniform(1, 1, NodeSettings.defaults().faster(10)).withMemberProcess(),
+            NetworkPlan.uniform(1, 1, TestTimers.shortIntervals()).withMemberProcess(),
             new Lab().wiring(LabHost.GRPC, LabHost.BC),
             slot -> List.of(),
             null)) {

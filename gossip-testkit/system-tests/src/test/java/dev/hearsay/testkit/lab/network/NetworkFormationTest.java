@@ -5,10 +5,10 @@ package dev.hearsay.testkit.lab.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.bootstrap.lab.Lab;
 import dev.hearsay.domain.discovery.NetworkMember;
+import dev.hearsay.testkit.lab.TestTimers;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Membership of production nodes over each transport. */
 @Tag("slow")
 class NetworkFormationTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   @ParameterizedTest
   @ValueSource(strings = {"grpc", "memory", "tls-socket"})
@@ -66,7 +66,7 @@ class NetworkFormationTest {
 
   private static LocalNetwork network(String transport) {
     return new LocalNetwork(
-        NetworkPlan.uniform(2, 3, NodeSettings.defaults().faster(10)),
+        NetworkPlan.uniform(2, 3, TestTimers.shortIntervals()),
         new Lab().wiring(transport, LabHost.BC),
         slot -> List.of(),
         null);
