@@ -13,8 +13,8 @@ class ReadmeTest {
   private static final HowToPage README = HowToPage.of("../../README.md");
   private static final HowToPage MEASUREMENTS = HowToPage.of("../measurements.md");
 
-  /** The last two cells of a row: Hearsay's figure and Fabric's. */
-  private static final Pattern FIGURES = Pattern.compile("(?m)(?:\\| \\d[^|\\n]*){2}\\|$");
+  /** The last three cells of a row: Hearsay's figure and those of Fabric's two modes. */
+  private static final Pattern FIGURES = Pattern.compile("(?m)(?:\\| \\d[^|\\n]*){3}\\|$");
 
   @Test
   void allFiguresAreThoseOfTheMeasurements() {
