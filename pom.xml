@@ -517,6 +517,20 @@
             <!-- Build a JAR even for modules that have no classes. -->
             <skipIfEmpty>false</skipIfEmpty>
           </configuration>
+          <executions>
+            <execution>
+              <!-- Applies to the main JAR only, because two JARs must not have the same module name. -->
+              <id>default-jar</id>
+              <configuration>
+                <archive>
+                  <manifestEntries>
+                    <!-- Each module sets this property to its artifact ID, with dots instead of hyphens. -->
+                    <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+                  </manifestEntries>
+                </archive>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -762,6 +776,8 @@
               <quiet>true</quiet>
               <notimestamp>true</notimestamp>
               <detectOfflineLinks>false</detectOfflineLinks>
+              <!-- Otherwise, a JAR's Automatic-Module-Name makes the plugin use the module path. -->
+              <legacyMode>true</legacyMode>
             </configuration>
             <executions>
               <execution>

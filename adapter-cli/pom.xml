@@ -15,6 +15,10 @@
   <name>Hearsay :: adapter-cli</name>
   <description>The commands of the hearsay CLI</description>
 
+  <properties>
+    <module.name>adapter.cli</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>

@@ -15,6 +15,10 @@
   <name>Hearsay :: adapter-crypto-bc</name>
   <description>Identities, signatures and block verification with Bouncy Castle</description>
 
+  <properties>
+    <module.name>adapter.crypto.bc</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>

@@ -16,6 +16,7 @@
   <description>An embeddable node that runs inside a host application</description>
 
   <properties>
+    <module.name>hearsay.embed</module.name>
     <!-- Tests capture the output of shared loggers. -->
     <test.parallel>false</test.parallel>
     <test.options>-Dlogback.configurationFile=../adapter-ledger/src/test/logback.xml</test.options>

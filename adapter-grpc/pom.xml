@@ -15,6 +15,10 @@
   <name>Hearsay :: adapter-grpc</name>
   <description>Transport over gRPC with mutual TLS</description>
 
+  <properties>
+    <module.name>adapter.grpc</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>

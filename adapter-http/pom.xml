@@ -15,6 +15,10 @@
   <name>Hearsay :: adapter-http</name>
   <description>A node's HTTP endpoints: operations, admin API, and live map</description>
 
+  <properties>
+    <module.name>adapter.http</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>

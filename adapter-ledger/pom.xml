@@ -16,6 +16,7 @@
   <description>File-based storage for ledgers and configuration blocks</description>
 
   <properties>
+    <module.name>adapter.ledger</module.name>
     <!-- Tests capture the output of shared loggers. -->
     <test.parallel>false</test.parallel>
     <test.options>-Dlogback.configurationFile=src/test/logback.xml</test.options>

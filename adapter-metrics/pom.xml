@@ -15,6 +15,10 @@
   <name>Hearsay :: adapter-metrics</name>
   <description>Prometheus metrics for a node</description>
 
+  <properties>
+    <module.name>adapter.metrics</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>

@@ -15,6 +15,10 @@
   <name>Hearsay :: adapter-mvstore</name>
   <description>File-based storage for private data</description>
 
+  <properties>
+    <module.name>adapter.mvstore</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>

@@ -15,6 +15,10 @@
   <name>Hearsay :: adapter-pkcs11</name>
   <description>Support for private keys stored in an HSM</description>
 
+  <properties>
+    <module.name>adapter.pkcs11</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>

@@ -16,6 +16,7 @@
   <description>Transports over byte streams, including TCP, with mutual TLS</description>
 
   <properties>
+    <module.name>adapter.socket</module.name>
     <!-- The JDK's TLS is faster with optimized code even in a short run. -->
     <test.compiler>${test.optimizingCompiler}</test.compiler>
   </properties>

@@ -16,6 +16,7 @@
   <description>Transport over WebSocket, for nodes behind an HTTP reverse proxy</description>
 
   <properties>
+    <module.name>adapter.websocket</module.name>
     <!-- The JDK's TLS is faster with optimized code even in a short run. -->
     <test.compiler>${test.optimizingCompiler}</test.compiler>
   </properties>

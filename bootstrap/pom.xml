@@ -16,6 +16,7 @@
   <description>The Hearsay executable: entry point, configuration, and wiring</description>
 
   <properties>
+    <module.name>hearsay</module.name>
     <!-- Nodes in the same JVM share loggers, and many tests capture their output. -->
     <test.parallel>false</test.parallel>
     <test.jvms>1.5C</test.jvms>

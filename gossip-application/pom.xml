@@ -15,6 +15,10 @@
   <name>Hearsay :: gossip-application</name>
   <description>The node, which connects and drives the domain components</description>
 
+  <properties>
+    <module.name>gossip.application</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>

@@ -16,6 +16,7 @@
   <description>The protocol logic in pure Java, with no clock, random number source, or threads of its own</description>
 
   <properties>
+    <module.name>gossip.domain</module.name>
     <!-- The classes that .ci/mutate mutates, and the percentage of mutants that the tests must kill. -->
     <mutation.classes>dev.hearsay.domain.*</mutation.classes>
     <mutation.threshold>85</mutation.threshold>

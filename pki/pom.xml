@@ -15,6 +15,10 @@
   <name>Hearsay :: gossip-pki</name>
   <description>Certificates, keys, TLS files, and an HTTP server, using only the JDK</description>
 
+  <properties>
+    <module.name>gossip.pki</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>

@@ -15,6 +15,10 @@
   <name>Hearsay :: gossip-proto</name>
   <description>Fabric's wire format: schema, generated classes and codec</description>
 
+  <properties>
+    <module.name>gossip.proto</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>

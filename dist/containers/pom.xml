@@ -16,6 +16,10 @@
   <name>Hearsay :: gossip-testkit-containers</name>
   <description>Networks of nodes in containers, for integration tests, including the Hearsay build that the nodes run</description>
 
+  <properties>
+    <module.name>gossip.testkit.containers</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>

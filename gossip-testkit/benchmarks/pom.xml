@@ -16,6 +16,7 @@
   <description>JMH microbenchmarks, which run only in the "benchmarks" profile</description>
 
   <properties>
+    <module.name>gossip.testkit.benchmarks</module.name>
     <!-- A regular expression that selects benchmarks by class.method, followed by any JMH options -->
     <benchmarks>.*</benchmarks>
   </properties>

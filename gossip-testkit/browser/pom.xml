@@ -16,6 +16,7 @@
   <description>A web page that runs nodes compiled to JavaScript</description>
 
   <properties>
+    <module.name>gossip.testkit.browser</module.name>
     <!-- No other artifact depends on this module. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>

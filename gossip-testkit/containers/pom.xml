@@ -15,6 +15,10 @@
   <name>Hearsay :: gossip-testkit-containers-core</name>
   <description>The classes of gossip-testkit-containers, without the Hearsay build that runs in the containers</description>
 
+  <properties>
+    <module.name>gossip.testkit.containers.core</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>

@@ -15,6 +15,10 @@
   <name>Hearsay :: gossip-testkit-contracts</name>
   <description>Abstract contract tests for the ports of gossip-domain</description>
 
+  <properties>
+    <module.name>gossip.testkit.contracts</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>

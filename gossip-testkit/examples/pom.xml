@@ -16,6 +16,7 @@
   <description>Example adapters for transport and cryptography that need only the JDK</description>
 
   <properties>
+    <module.name>gossip.testkit.examples</module.name>
     <!-- The JDK's TLS is faster with optimized code even in a short run. -->
     <test.compiler>${test.optimizingCompiler}</test.compiler>
   </properties>

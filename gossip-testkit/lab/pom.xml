@@ -15,6 +15,10 @@
   <name>Hearsay :: gossip-testkit-lab</name>
   <description>The demo, simulate, bench, and replay commands</description>
 
+  <properties>
+    <module.name>gossip.testkit.lab</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>

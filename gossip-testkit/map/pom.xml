@@ -17,6 +17,7 @@
   <description>Shows simulations on the live map</description>
 
   <properties>
+    <module.name>hearsay.map</module.name>
     <!-- Each test class starts its own browser. -->
     <test.parallel>false</test.parallel>
   </properties>

@@ -15,6 +15,10 @@
   <name>Hearsay :: gossip-testkit-simulator</name>
   <description>A network simulator that uses virtual time and is reproducible from a seed</description>
 
+  <properties>
+    <module.name>gossip.testkit.simulator</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>
