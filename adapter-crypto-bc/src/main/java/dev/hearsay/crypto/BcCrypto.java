@@ -51,11 +51,8 @@ public record BcCrypto(
    */
   public static BcCrypto open(
       CryptoSettings settings, Path keystore, SignatureProvider provider, Instant now) {
-    return open(
-        MspFolder.member(settings.mspFolder(), settings.mspId(), keystore),
-        settings,
-        provider,
-        now);
+    MspFolder folder = MspFolder.member(settings.mspFolder(), settings.mspId(), keystore);
+    return open(folder, settings, provider, now);
   }
 
   /**

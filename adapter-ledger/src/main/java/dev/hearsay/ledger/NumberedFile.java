@@ -21,13 +21,9 @@ public final class NumberedFile {
    */
   public static Path unused(Path file, String suffix, int first) {
     int number = first;
-    while (Files.exists(numbered(file, suffix, number))) {
+    while (Files.exists(FileNames.sibling(file, suffix + number))) {
       number++;
     }
-    return numbered(file, suffix, number);
-  }
-
-  private static Path numbered(Path file, String suffix, int number) {
     return FileNames.sibling(file, suffix + number);
   }
 }

@@ -23,13 +23,9 @@ final class MemberGauge {
    */
   static final int MAX_MEMBERS = 65_536;
 
-  /** The state of a member. */
-  enum State {
-    ALIVE,
-    DEAD
-  }
+  /** The series that counts each member. */
+  private final Map<PkiId, GaugeDataPoint> states = new ConcurrentHashMap<>();
 
-  private final Map<PkiId, State> states = new ConcurrentHashMap<>();
   private final GaugeDataPoint alive;
   private final GaugeDataPoint dead;
 
@@ -39,7 +35,15 @@ final class MemberGauge {
     dead = gauge.labelValues("dead");
   }
 
-  void set(PkiId peer, State state) {
+  void setAlive(PkiId peer) {
+    set(peer, alive);
+  }
+
+  void setDead(PkiId peer) {
+    set(peer, dead);
+  }
+
+  private void set(PkiId peer, GaugeDataPoint state) {
     boolean full = states.size() >= MAX_MEMBERS;
     states.compute(
         peer,
@@ -48,29 +52,22 @@ final class MemberGauge {
             return null;
           }
           if (before != null) {
-            gauge(before).dec();
+            before.dec();
           }
-          gauge(state).inc();
+          state.inc();
           return state;
         });
   }
 
   void remove(PkiId peer) {
-    State before = states.remove(peer);
+    GaugeDataPoint before = states.remove(peer);
     if (before != null) {
-      gauge(before).dec();
+      before.dec();
     }
   }
 
   /** Removes all members. */
   void clear() {
     states.keySet().forEach(this::remove);
-  }
-
-  private GaugeDataPoint gauge(State state) {
-    return switch (state) {
-      case ALIVE -> alive;
-      case DEAD -> dead;
-    };
   }
 }

@@ -2,6 +2,8 @@
 
 package dev.hearsay.metrics;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.delivery.Stall;
 import dev.hearsay.domain.event.GossipEvent;
@@ -230,46 +232,25 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
       verificationDurations.put(lane, verificationDuration.labelValues(lane.name()));
     }
     for (PrivateDataStep step : PrivateDataStep.values()) {
-      privateDataDurations.put(step, privateDataDuration(step));
+      String name = "gossip_privdata_" + step.name().toLowerCase(Locale.ROOT) + "_duration";
+      privateDataDurations.put(step, histogram(name, helpOf(step), CHANNEL));
     }
     for (Queue queue : Queue.values()) {
       initDrops(queue);
     }
   }
 
-  private Histogram privateDataDuration(PrivateDataStep step) {
+  private static String helpOf(PrivateDataStep step) {
     return switch (step) {
-      case VALIDATION ->
-          histogram("gossip_privdata_validation_duration", "seconds to validate a block", CHANNEL);
-      case LIST_MISSING ->
-          histogram(
-              "gossip_privdata_list_missing_duration",
-              "seconds to list the missing private data of a block",
-              CHANNEL);
-      case FETCH ->
-          histogram(
-              "gossip_privdata_fetch_duration",
-              "seconds to fetch the missing private data of a block from peers",
-              CHANNEL);
-      case COMMIT_BLOCK ->
-          histogram(
-              "gossip_privdata_commit_block_duration",
-              "seconds to commit a block with its private data",
-              CHANNEL);
-      case PURGE ->
-          histogram("gossip_privdata_purge_duration", "seconds to purge private data", CHANNEL);
-      case SEND ->
-          histogram("gossip_privdata_send_duration", "seconds to send one element", CHANNEL);
-      case RECONCILIATION ->
-          histogram(
-              "gossip_privdata_reconciliation_duration", "seconds for one reconciliation", CHANNEL);
-      case PULL ->
-          histogram("gossip_privdata_pull_duration", "seconds to pull one element", CHANNEL);
-      case RETRIEVE ->
-          histogram(
-              "gossip_privdata_retrieve_duration",
-              "seconds to read elements for a requester",
-              CHANNEL);
+      case VALIDATION -> "seconds to validate a block";
+      case LIST_MISSING -> "seconds to list the missing private data of a block";
+      case FETCH -> "seconds to fetch the missing private data of a block from peers";
+      case COMMIT_BLOCK -> "seconds to commit a block with its private data";
+      case PURGE -> "seconds to purge private data";
+      case SEND -> "seconds to send one element";
+      case RECONCILIATION -> "seconds for one reconciliation";
+      case PULL -> "seconds to pull one element";
+      case RETRIEVE -> "seconds to read elements for a requester";
     };
   }
 
@@ -335,12 +316,9 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
       case GossipEvent.Rejected rejected -> onRejected(rejected.reason());
       case GossipEvent.Dropped dropped ->
           drops.labelValues(dropped.queue().name(), dropped.reason().name()).inc();
-      case GossipEvent.Verified verified -> {
-        DistributionDataPoint duration = verificationDurations.get(verified.lane());
-        if (duration != null) {
-          duration.observe(seconds(verified.elapsed()));
-        }
-      }
+      case GossipEvent.Verified verified ->
+          requireNonNull(verificationDurations.get(verified.lane()))
+              .observe(seconds(verified.elapsed()));
       case GossipEvent.SubscriberFailed ignored -> subscriberFailures.inc();
       case GossipEvent.SubscriberCutOff ignored -> subscribersCutOff.inc();
 
@@ -350,9 +328,9 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
       case GossipEvent.LinkClosed ignored -> links.dec();
       case GossipEvent.SeedUnavailable ignored -> seedFailures.inc();
 
-      case GossipEvent.MemberAlive member -> members.set(member.peer(), MemberGauge.State.ALIVE);
+      case GossipEvent.MemberAlive member -> members.setAlive(member.peer());
       case GossipEvent.MemberDead member -> {
-        members.set(member.peer(), MemberGauge.State.DEAD);
+        members.setDead(member.peer());
         deaths.add(member.cause(), 1);
       }
       case GossipEvent.MemberForgotten member -> members.remove(member.peer());
@@ -369,25 +347,15 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
 
       case GossipEvent.ChannelConfigured configured -> addSeries(configured.channel());
       case GossipEvent.ChannelLeft left -> removeSeries(left.channel());
-      case GossipEvent.ChannelPeers peers ->
-          ifConfigured(
-              peers.channel(), channel -> channelPeers.labelValues(channel).set(peers.peers()));
+      case GossipEvent.ChannelPeers peers -> set(channelPeers, peers.channel(), peers.peers());
       case GossipEvent.LedgerHeight height ->
-          ifConfigured(
-              height.channel(),
-              channel -> ledgerHeight.labelValues(channel).set(unsigned(height.height())));
+          set(ledgerHeight, height.channel(), unsigned(height.height()));
       case GossipEvent.BlocksWaiting waiting ->
-          ifConfigured(
-              waiting.channel(),
-              channel -> waitingBlocks.labelValues(channel).set(waiting.count()));
+          set(waitingBlocks, waiting.channel(), waiting.count());
       case GossipEvent.LeaderChanged changed ->
-          ifConfigured(
-              changed.channel(),
-              channel -> leader.labelValues(channel).set(changed.leader() ? 1 : 0));
+          set(leader, changed.channel(), changed.leader() ? 1 : 0);
       case GossipEvent.BlockCommitted committed ->
-          ifConfigured(
-              committed.channel(),
-              channel -> commitDuration.labelValues(channel).observe(seconds(committed.elapsed())));
+          observe(commitDuration, committed.channel(), committed.elapsed());
       case GossipEvent.BlockDelivered delivered ->
           ifConfigured(
               delivered.channel(),
@@ -399,22 +367,14 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
                     .observe(seconds(delivered.sinceFirstSight()));
               });
       case GossipEvent.BlockPushed pushed ->
-          ifConfigured(
-              pushed.channel(),
-              channel -> blockCopiesPushed.labelValues(channel).inc(Math.max(0, pushed.copies())));
+          add(blockCopiesPushed, pushed.channel(), Math.max(0, pushed.copies()));
       case GossipEvent.BlocksSkipped skipped ->
-          ifConfigured(
-              skipped.channel(),
-              channel -> blocksSkipped.labelValues(channel).inc(unsigned(skipped.count())));
+          add(blocksSkipped, skipped.channel(), unsigned(skipped.count()));
       case GossipEvent.PrivateDataHandled handled ->
-          ifConfigured(
+          observe(
+              requireNonNull(privateDataDurations.get(handled.step())),
               handled.channel(),
-              channel -> {
-                Histogram duration = privateDataDurations.get(handled.step());
-                if (duration != null) {
-                  duration.labelValues(channel).observe(seconds(handled.elapsed()));
-                }
-              });
+              handled.elapsed());
       case GossipEvent.ChannelConfigRefused ignored -> {}
       case GossipEvent.ChannelPeerOnline ignored -> {}
       case GossipEvent.ChannelPeerOffline ignored -> {}
@@ -438,7 +398,7 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
 
   @Override
   public void backfilling(ChannelId id, long remaining) {
-    ifConfigured(id, channel -> backfillRemaining.labelValues(channel).set(unsigned(remaining)));
+    set(backfillRemaining, id, unsigned(remaining));
   }
 
   /** The message types that can arrive as duplicates, used as values of the {@code type} label. */
@@ -494,6 +454,18 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
           seriesRemovers.forEach(remover -> remover.accept(channel));
           return null;
         });
+  }
+
+  private void set(Gauge gauge, ChannelId id, double value) {
+    ifConfigured(id, channel -> gauge.labelValues(channel).set(value));
+  }
+
+  private void add(Counter counter, ChannelId id, double amount) {
+    ifConfigured(id, channel -> counter.labelValues(channel).inc(amount));
+  }
+
+  private void observe(Histogram histogram, ChannelId id, Duration elapsed) {
+    ifConfigured(id, channel -> histogram.labelValues(channel).observe(seconds(elapsed)));
   }
 
   private void ifConfigured(ChannelId id, Consumer<String> update) {
@@ -600,15 +572,12 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
     }
 
     void add(E constant, long amount) {
-      CounterDataPoint point = series.get(constant);
-      if (point != null) {
-        point.inc(Math.max(0, amount));
-      }
+      requireNonNull(series.get(constant)).inc(Math.max(0, amount));
     }
   }
 
   private UntypedCounter untypedCounter(String name, String help) {
-    UntypedCounter counter = new UntypedCounter(name, help);
+    UntypedCounter counter = new UntypedCounter(name, help, new LongAdder());
     registry.register(counter);
     return counter;
   }
@@ -618,15 +587,7 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
    * _total} to the name of every counter, but Fabric's dashboards use metric names without that
    * suffix.
    */
-  private static final class UntypedCounter implements Collector {
-    private final String name;
-    private final String help;
-    private final LongAdder value = new LongAdder();
-
-    UntypedCounter(String name, String help) {
-      this.name = name;
-      this.help = help;
-    }
+  private record UntypedCounter(String name, String help, LongAdder value) implements Collector {
 
     void increment() {
       value.increment();

@@ -47,11 +47,6 @@ public final class DeliverCodec {
 
   private static final int NUMBER = 1;
 
-  /**
-   * The largest possible block number. Block numbers are unsigned, so -1 represents the maximum.
-   */
-  private static final long NO_END = -1;
-
   /** The field numbers of {@code DeliverResponse}. */
   private static final int STATUS = 1;
 
@@ -70,17 +65,8 @@ public final class DeliverCodec {
   public record Sender(PeerIdentity identity, Bytes tlsHash, UnaryOperator<Bytes> sign) {}
 
   /**
-   * Encodes and signs a request. Orderers reject requests that are more than 15 minutes old.
-   *
-   * @param now the current time on this node
-   * @param nonce random bytes
-   */
-  public static Bytes encode(DeliverRequest request, Sender sender, Instant now, Bytes nonce) {
-    return encode(request, NO_END, sender, now, nonce);
-  }
-
-  /**
-   * Encodes and signs a request that ends with a given block.
+   * Encodes and signs a request that ends with a given block. Orderers reject requests that are
+   * more than 15 minutes old.
    *
    * @param last the number of the last block, unsigned
    */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire;
 
+import static dev.hearsay.wire.ZeroCopy.toBytes;
+
 import com.google.protobuf.ByteString;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
@@ -64,7 +66,7 @@ final class MessageDecoder {
   private static ChannelId channel(dev.hearsay.wire.gossip.GossipMessage message) {
     return message.getChannel().isEmpty()
         ? ChannelId.NONE
-        : new ChannelId(ZeroCopy.toBytes(message.getChannel()));
+        : new ChannelId(toBytes(message.getChannel()));
   }
 
   /** Converts a tag. An unknown tag from a newer protocol version becomes {@link Tag#UNDEFINED}. */
@@ -99,7 +101,7 @@ final class MessageDecoder {
       case STATE_INFO_PULL_REQ ->
           value(
               new Content.StateInfoPullRequest(
-                  ZeroCopy.toBytes(message.getStateInfoPullReq().getChannelMAC())));
+                  toBytes(message.getStateInfoPullReq().getChannelMAC())));
       case STATE_REQUEST -> value(stateRequest(message.getStateRequest()));
       case STATE_RESPONSE -> value(stateResponse(message.getStateResponse()));
       case LEADERSHIP_MSG -> leadership(message.getLeadershipMsg());
@@ -142,9 +144,7 @@ final class MessageDecoder {
 
   private static Content.Member member(Member wire) {
     return new Content.Member(
-        new Endpoint(wire.getEndpoint()),
-        ZeroCopy.toBytes(wire.getMetadata()),
-        pkiId(wire.getPkiId()));
+        new Endpoint(wire.getEndpoint()), toBytes(wire.getMetadata()), pkiId(wire.getPkiId()));
   }
 
   private static Decoded<Content> membershipRequest(MembershipRequest wire) {
@@ -154,8 +154,7 @@ final class MessageDecoder {
     }
     return value(
         new Content.MembershipRequest(
-            EnvelopeCodec.fromProto(wire.getSelfInformation()),
-            ZeroCopy.toBytes(wire.getKnownList())));
+            EnvelopeCodec.fromProto(wire.getSelfInformation()), toBytes(wire.getKnownList())));
   }
 
   private static Content membershipResponse(MembershipResponse wire) {
@@ -171,7 +170,7 @@ final class MessageDecoder {
         new Content.ConnEstablish(
             pkiId(wire.getPkiId()),
             peerIdentity(wire.getIdentity()),
-            ZeroCopy.toBytes(wire.getTlsCertHash()),
+            toBytes(wire.getTlsCertHash()),
             wire.getProbe()));
   }
 
@@ -181,9 +180,7 @@ final class MessageDecoder {
     }
     return value(
         new Content.PeerIdentityMessage(
-            pkiId(wire.getPkiId()),
-            peerIdentity(wire.getCert()),
-            ZeroCopy.toBytes(wire.getMetadata())));
+            pkiId(wire.getPkiId()), peerIdentity(wire.getCert()), toBytes(wire.getMetadata())));
   }
 
   // ---- pull
@@ -202,17 +199,17 @@ final class MessageDecoder {
 
   private static Content hello(GossipHello wire) {
     return new Content.GossipHello(
-        wire.getNonce(), ZeroCopy.toBytes(wire.getMetadata()), pullType(wire.getMsgType()));
+        wire.getNonce(), toBytes(wire.getMetadata()), pullType(wire.getMsgType()));
   }
 
   private static Content digest(DataDigest wire) {
     return new Content.DataDigest(
-        wire.getNonce(), ZeroCopy.toBytes(wire.getDigestsList()), pullType(wire.getMsgType()));
+        wire.getNonce(), toBytes(wire.getDigestsList()), pullType(wire.getMsgType()));
   }
 
   private static Content request(DataRequest wire) {
     return new Content.DataRequest(
-        wire.getNonce(), ZeroCopy.toBytes(wire.getDigestsList()), pullType(wire.getMsgType()));
+        wire.getNonce(), toBytes(wire.getDigestsList()), pullType(wire.getMsgType()));
   }
 
   private static Content update(DataUpdate wire) {
@@ -231,9 +228,7 @@ final class MessageDecoder {
 
   private static Content.Payload payload(Payload wire) {
     return new Content.Payload(
-        wire.getSeqNum(),
-        ZeroCopy.toBytes(wire.getData()),
-        ZeroCopy.toBytes(wire.getPrivateDataList()));
+        wire.getSeqNum(), toBytes(wire.getData()), toBytes(wire.getPrivateDataList()));
   }
 
   private static Content stateRequest(RemoteStateRequest wire) {
@@ -261,7 +256,7 @@ final class MessageDecoder {
         new Content.StateInfo(
             time(wire.getTimestamp()),
             pkiId(wire.getPkiId()),
-            ZeroCopy.toBytes(wire.getChannelMAC()),
+            toBytes(wire.getChannelMAC()),
             properties(wire.getProperties(), flags)));
   }
 
@@ -273,8 +268,7 @@ final class MessageDecoder {
   }
 
   private static Content.Chaincode chaincode(Chaincode wire) {
-    return new Content.Chaincode(
-        wire.getName(), wire.getVersion(), ZeroCopy.toBytes(wire.getMetadata()));
+    return new Content.Chaincode(wire.getName(), wire.getVersion(), toBytes(wire.getMetadata()));
   }
 
   private static Decoded<Content> leadership(LeadershipMessage wire) {
@@ -303,9 +297,9 @@ final class MessageDecoder {
         wire.getCollectionName(),
         wire.getNamespace(),
         wire.getTxId(),
-        ZeroCopy.toBytes(wire.getPrivateRwset()),
+        toBytes(wire.getPrivateRwset()),
         wire.getPrivateSimHeight(),
-        ZeroCopy.toBytes(wire.getCollectionConfigs()));
+        toBytes(wire.getCollectionConfigs()));
   }
 
   private static Content privateRequest(RemotePvtDataRequest wire) {
@@ -326,7 +320,7 @@ final class MessageDecoder {
 
   private static Content.PrivateDataElement privateElement(PvtDataElement wire) {
     return new Content.PrivateDataElement(
-        privateDigest(wire.getDigest()), ZeroCopy.toBytes(wire.getPayloadList()));
+        privateDigest(wire.getDigest()), toBytes(wire.getPayloadList()));
   }
 
   private static Content.PrivateDataDigest privateDigest(PvtDataDigest wire) {
@@ -341,11 +335,11 @@ final class MessageDecoder {
   // ---- shared fields
 
   private static PkiId pkiId(ByteString wire) {
-    return new PkiId(ZeroCopy.toBytes(wire));
+    return new PkiId(toBytes(wire));
   }
 
   private static PeerIdentity peerIdentity(ByteString wire) {
-    return wire.isEmpty() ? PeerIdentity.NONE : new PeerIdentity(ZeroCopy.toBytes(wire));
+    return wire.isEmpty() ? PeerIdentity.NONE : new PeerIdentity(toBytes(wire));
   }
 
   private static PeerTime time(dev.hearsay.wire.gossip.PeerTime wire) {

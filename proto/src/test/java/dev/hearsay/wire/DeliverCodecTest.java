@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PeerIdentity;
@@ -131,7 +132,8 @@ class DeliverCodecTest {
     DeliverCodec.Sender sender =
         new DeliverCodec.Sender(
             SELF, TLS_HASH, payload -> Bytes.wrap(signed(payload).toByteArray()));
-    return Envelope.parseFrom(DeliverCodec.encode(request, sender, NOW, NONCE).toArray());
+    return Envelope.parseFrom(
+        DeliverCodec.encode(request, BlockNumbers.HIGHEST, sender, NOW, NONCE).toArray());
   }
 
   private static ByteString signed(Bytes payload) {

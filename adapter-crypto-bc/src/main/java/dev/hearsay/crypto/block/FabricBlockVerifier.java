@@ -213,10 +213,8 @@ public final class FabricBlockVerifier {
     long number = block.getHeader().getNumber();
     if (number != claimedNumber) {
       return Optional.of(
-          "it was sent as block "
-              + Long.toUnsignedString(claimedNumber)
-              + " but has the number "
-              + Long.toUnsignedString(number));
+          "it was sent as block %s but has the number %s"
+              .formatted(Long.toUnsignedString(claimedNumber), Long.toUnsignedString(number)));
     }
     Optional<String> problemWithData = checkOfData.apply(block);
     return problemWithData.isPresent() ? problemWithData : problemWithSignatures(block);

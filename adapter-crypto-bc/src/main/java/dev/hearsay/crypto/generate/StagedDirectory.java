@@ -86,13 +86,9 @@ final class StagedDirectory implements AutoCloseable {
     }
   }
 
-  void write(Path file, Bytes content) {
-    create(file, content);
-  }
-
   /** Writes a file that takes the place of an existing file. */
   void replace(Path file, Bytes content) {
-    create(file, content);
+    write(file, content);
     replaced.add(file);
   }
 
@@ -107,10 +103,11 @@ final class StagedDirectory implements AutoCloseable {
               PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
             }
             : new FileAttribute<?>[0];
-    create(file, KeyPairs.privatePem(keys), permissions);
+    write(file, KeyPairs.privatePem(keys), permissions);
   }
 
-  private void create(Path file, Bytes content, FileAttribute<?>... permissions) {
+  /** Writes a new file, which appears in the target directory when this directory is published. */
+  void write(Path file, Bytes content, FileAttribute<?>... permissions) {
     Path now = hidden.resolve(target.relativize(file));
     try {
       Files.createDirectories(now.getParent());

@@ -61,8 +61,7 @@ public record KeyFile(String origin, Bytes key) {
   }
 
   private static CryptoConfigurationException invalid(MspPart part, String reason) {
-    return new CryptoConfigurationException(
-        part.origin(), reason, "provide an unencrypted PKCS #8 private key in PEM format");
+    return part.unusable(reason, "provide an unencrypted PKCS #8 private key in PEM format");
   }
 
   /**

@@ -204,25 +204,17 @@ public final class Msp {
     Optional<Certificate> parsed = Certificate.parsePem(identity.idBytes());
     if (parsed.isEmpty()) {
       return new Deserialization.Failed(
-          new Rejected(
-              Step.DESERIALIZATION,
-              Rejection.INVALID_IDENTITY,
-              "the identity contains no valid certificate"));
+          Rejected.undeserializable("the identity contains no valid certificate"));
     }
     Certificate certificate = parsed.get();
     Optional<VerificationKey> key = provider.verificationKey(certificate.publicKey(), hashFamily);
     if (key.isEmpty() || certificate.requiredLevel().compareTo(level) > 0) {
+      String reason =
+          key.isEmpty()
+              ? "it is not one of " + provider.supportedKeys()
+              : "Ed25519 needs the channel capability " + certificate.requiredLevel();
       return new Deserialization.Failed(
-          new Rejected(
-              Step.DESERIALIZATION,
-              Rejection.INVALID_IDENTITY,
-              "the key of %s is not supported: %s"
-                  .formatted(
-                      certificate,
-                      key.isEmpty()
-                          ? "it is not one of " + provider.supportedKeys()
-                          : "Ed25519 needs the channel capability "
-                              + certificate.requiredLevel())));
+          Rejected.undeserializable("the key of " + certificate + " is not supported: " + reason));
     }
     ChainVerifier.Result chain = authorities.verifyChain(certificate);
     // Fabric needs the issuer as early as deserialization, in order to normalize an ECDSA signature
@@ -274,7 +266,7 @@ public final class Msp {
     }
     return authorities
         .checkRevocation(certificate, issuer)
-        .or(() -> units.check(certificate, certifiersIdentifier(chain)));
+        .or(() -> units.check(certificate, certifiersIdentifier(chain)).map(Rejected::invalid));
   }
 
   private Bytes certifiersIdentifier(List<Certificate> chain) {
@@ -342,7 +334,6 @@ public final class Msp {
   }
 
   private static CryptoConfigurationException unusableAdmin(MspPart admin, String reason) {
-    return new CryptoConfigurationException(
-        admin.origin(), "it cannot be an administrator: " + reason, "replace or remove it");
+    return admin.unusable("it cannot be an administrator: " + reason, "replace or remove it");
   }
 }

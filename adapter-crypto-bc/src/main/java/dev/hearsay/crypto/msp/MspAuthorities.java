@@ -64,12 +64,7 @@ final class MspAuthorities {
 
     static Authority parse(MspPart part) {
       Certificate certificate =
-          Certificate.parsePem(part.content())
-              .orElseThrow(() ->
-                  new CryptoConfigurationException(
-                      part.origin(),
-                      "contains no valid certificate",
-                      "provide one PEM block of type CERTIFICATE"));
+          part.requireCertificate("provide one PEM block of type CERTIFICATE");
       return new Authority(part.origin(), certificate);
     }
 
@@ -104,11 +99,10 @@ final class MspAuthorities {
             case ChainVerifier.Invalid invalid -> throw authority.unusable(invalid.reason());
           };
       if (!issuer.equals(certificate)) {
-        revocations
-            .check(certificate, issuer)
-            .ifPresent(rejected -> {
-              throw authority.unusable(rejected.detail());
-            });
+        Optional<MspValidation.Rejected> revoked = revocations.check(certificate, issuer);
+        if (revoked.isPresent()) {
+          throw authority.unusable(revoked.get().detail());
+        }
       }
       checked.add(certificate.withLowS(issuer));
     }
@@ -145,8 +139,7 @@ final class MspAuthorities {
         .filter(ChainVerifier.Valid.class::isInstance)
         .map(valid -> certifiersIdentifier(((ChainVerifier.Valid) valid).chain(), hash))
         .orElseThrow(() ->
-            new CryptoConfigurationException(
-                part.origin(),
+            part.unusable(
                 "the certificate " + named + " is not one of this organization's CAs",
                 "specify one of the root or intermediate certificates"));
   }
@@ -173,8 +166,7 @@ final class MspAuthorities {
     private static RevocationList parse(MspPart part) {
       return RevocationList.parse(part.content())
           .orElseThrow(() ->
-              new CryptoConfigurationException(
-                  part.origin(),
+              part.unusable(
                   "contains no valid revocation list",
                   "provide one X.509 CRL in PEM or DER format, or remove the file"));
     }

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -243,17 +244,11 @@ public final class MspConfigYaml {
   }
 
   private boolean isEnabled(@Nullable Object value) {
-    if (value == null) {
-      return false;
+    String word = Objects.toString(value, "false");
+    if (!TRUE.contains(word) && !FALSE.contains(word)) {
+      throw invalid(NODE_OUS + "." + ENABLE + " is neither true nor false");
     }
-    String word = value.toString();
-    if (TRUE.contains(word)) {
-      return true;
-    }
-    if (FALSE.contains(word)) {
-      return false;
-    }
-    throw invalid(NODE_OUS + "." + ENABLE + " is neither true nor false");
+    return TRUE.contains(word);
   }
 
   private String text(@Nullable Object value, String path) {
@@ -288,7 +283,6 @@ public final class MspConfigYaml {
   }
 
   private CryptoConfigurationException invalid(String reason) {
-    return new CryptoConfigurationException(
-        file.origin(), reason, "see Fabric's NodeOUs documentation for the format");
+    return file.unusable(reason, "see Fabric's NodeOUs documentation for the format");
   }
 }

@@ -117,10 +117,8 @@ record MspFiles(Path folder) {
 
   private static MspPart withCertificate(MspPart part) {
     if (PemBlock.first(withoutByteOrderMark(part).content()).isEmpty()) {
-      throw new CryptoConfigurationException(
-          part.origin(),
-          "contains no valid certificate",
-          "provide one PEM block of type CERTIFICATE");
+      throw part.unusable(
+          "contains no valid certificate", "provide one PEM block of type CERTIFICATE");
     }
     return part;
   }
@@ -216,8 +214,7 @@ record MspFiles(Path folder) {
    */
   private static MspPart withoutByteOrderMark(MspPart part) {
     if (startsWithByteOrderMark(part.content()) && PemBlock.first(part.content()).isEmpty()) {
-      throw new CryptoConfigurationException(
-          part.origin(), "begins with a byte-order mark", "save it as plain text without one");
+      throw part.unusable("begins with a byte-order mark", "save it as plain text without one");
     }
     return part;
   }

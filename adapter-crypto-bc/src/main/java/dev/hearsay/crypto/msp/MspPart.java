@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto.msp;
 
+import dev.hearsay.crypto.base.CryptoConfigurationException;
+import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 
@@ -19,5 +21,16 @@ public record MspPart(String origin, Bytes content) {
   /** Returns whether the part is absent. */
   public boolean isNone() {
     return content.isEmpty();
+  }
+
+  /** Returns an error that points to this part. */
+  CryptoConfigurationException unusable(String reason, String fix) {
+    return new CryptoConfigurationException(origin, reason, fix);
+  }
+
+  /** Parses this part as a PEM certificate, or throws an error that suggests {@code fix}. */
+  Certificate requireCertificate(String fix) {
+    return Certificate.parsePem(content)
+        .orElseThrow(() -> unusable("contains no valid certificate", fix));
   }
 }

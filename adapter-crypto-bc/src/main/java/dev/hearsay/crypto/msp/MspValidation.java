@@ -23,13 +23,14 @@ public sealed interface MspValidation {
 
     /** Returns the rejection for an identity that is malformed or too large. */
     public static Rejected unparsable(PeerIdentity identity) {
-      String detail =
+      return undeserializable(
           ParsedIdentity.isTooLarge(identity)
-              ? "the identity has "
-                  + identity.serialized().length()
-                  + " bytes; the limit is "
-                  + PeerIdentity.MAX_BYTES
-              : "malformed identity";
+              ? "the identity has %s bytes; the limit is %s"
+                  .formatted(identity.serialized().length(), PeerIdentity.MAX_BYTES)
+              : "malformed identity");
+    }
+
+    static Rejected undeserializable(String detail) {
       return new Rejected(Step.DESERIALIZATION, Rejection.INVALID_IDENTITY, detail);
     }
 

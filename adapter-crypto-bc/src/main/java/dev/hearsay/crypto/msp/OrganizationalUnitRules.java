@@ -101,37 +101,31 @@ final class OrganizationalUnitRules {
   }
 
   /**
-   * Rejects a certificate that violates the rules.
+   * Describes the rule that a certificate violates, or returns empty if it violates none.
    *
    * @param certifiersIdentifier the hash of the certificate's issuer chain
    */
-  Optional<MspValidation.Rejected> check(Certificate certificate, Bytes certifiersIdentifier) {
+  Optional<String> check(Certificate certificate, Bytes certifiersIdentifier) {
     if (!required.isEmpty()
         && certificate.organizationalUnits().stream()
             .noneMatch(unit -> required.contains(new RequiredUnit(unit, certifiersIdentifier)))) {
-      return Optional.of(
-          MspValidation.Rejected.invalid(
-              certificate + " has none of the required organizational units"));
+      return Optional.of(certificate + " has none of the required organizational units");
     }
     if (!enforcesRoles()) {
       return Optional.empty();
     }
     List<RoleUnit> found = roleUnits(certificate);
     if (found.stream().anyMatch(unit -> !unit.mayBeIssuedBy(certifiersIdentifier))) {
-      return Optional.of(
-          MspValidation.Rejected.invalid(
-              certificate + " has a role that its issuer must not assign"));
+      return Optional.of(certificate + " has a role that its issuer must not assign");
     }
     return switch (found.size()) {
       case 0 ->
           Optional.of(
-              MspValidation.Rejected.invalid(
-                  certificate
-                      + " has no role: it has none of the organizational units "
-                      + roles.keySet()));
+              certificate
+                  + " has no role: it has none of the organizational units "
+                  + roles.keySet());
       case 1 -> Optional.empty();
-      default ->
-          Optional.of(MspValidation.Rejected.invalid(certificate + " has more than one role"));
+      default -> Optional.of(certificate + " has more than one role");
     };
   }
 }

@@ -57,11 +57,6 @@ public record ParsedIdentity(PeerIdentity identity, OrgId org, Bytes idBytes) {
     return new ParsedIdentity(new PeerIdentity(Bytes.wrap(wire.toByteArray())), org, pem);
   }
 
-  /** Returns the PKI-ID that this identity has in a Fabric network, which uses SHA-256. */
-  public PkiId pkiId() {
-    return pkiId(HashFunction.SHA256);
-  }
-
   /** Returns the PKI-ID, which is the hash of the MSP ID and the certificate. */
   public PkiId pkiId(HashFunction function) {
     return new PkiId(function.hash(Bytes.utf8(org.mspId()), idBytes));

@@ -53,13 +53,7 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
   public static SigningIdentity of(
       MspFolder folder, Msp msp, SignatureProvider provider, Instant now) {
     return of(
-        folder,
-        msp,
-        provider,
-        now,
-        certificate ->
-            findKey(certificate, folder, msp, provider)
-                .orElseThrow(() -> keyMissing(folder, certificate)));
+        folder, msp, provider, now, certificate -> findKey(certificate, folder, msp, provider));
   }
 
   /**
@@ -75,7 +69,7 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
         msp,
         provider,
         now,
-        certificate -> externalKey(certificate, folder, msp, keys, provider));
+        certificate -> externalKey(certificate, folder.certificate(), msp, keys, provider));
   }
 
   private static SigningIdentity of(
@@ -86,15 +80,9 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
       Function<Certificate, SigningKey> keys) {
     MspPart file = folder.certificate();
     Certificate certificate =
-        Certificate.parsePem(file.content())
-            .orElseThrow(() ->
-                new CryptoConfigurationException(
-                    file.origin(),
-                    "contains no valid certificate",
-                    "provide the node's own certificate in PEM format"));
+        file.requireCertificate("provide the node's own certificate in PEM format");
     if (now.isAfter(certificate.notAfter())) {
-      throw new CryptoConfigurationException(
-          file.origin(),
+      throw file.unusable(
           "the certificate " + certificate + " expired at " + certificate.notAfter(),
           "enroll " + certificate.commonName() + " again");
     }
@@ -108,8 +96,7 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
   private static Member validate(MspPart file, Certificate certificate, Msp msp) {
     ParsedIdentity identity = ParsedIdentity.of(msp.org(), msp.withLowS(certificate).pem());
     if (ParsedIdentity.isTooLarge(identity.identity())) {
-      throw new CryptoConfigurationException(
-          file.origin(),
+      throw file.unusable(
           MspValidation.Rejected.unparsable(identity.identity()).detail(),
           "use a certificate with fewer extensions, or an algorithm with smaller keys and"
               + " signatures");
@@ -117,25 +104,25 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
     return switch (msp.validate(identity)) {
       case MspValidation.Valid(Member member) -> member;
       case MspValidation.Rejected rejected ->
-          throw new CryptoConfigurationException(
-              file.origin(),
+          throw file.unusable(
               "it is not a member of " + msp.org() + ": " + rejected.detail(),
               "use a node certificate issued by a CA in cacerts or intermediatecerts");
     };
   }
 
-  private static Optional<SigningKey> findKey(
+  private static SigningKey findKey(
       Certificate certificate, MspFolder folder, Msp msp, SignatureProvider provider) {
     return folder.keys().stream()
         .flatMap(file -> file.decode(certificate.publicKey()).stream())
         .map(key -> provider.signingKey(key, certificate.publicKey(), msp.hashFamily()))
         .flatMap(Optional::stream)
-        .findFirst();
+        .findFirst()
+        .orElseThrow(() -> keyMissing(folder, certificate));
   }
 
   private static SigningKey externalKey(
       Certificate certificate,
-      MspFolder folder,
+      MspPart file,
       Msp msp,
       PrivateKeySource keys,
       SignatureProvider provider) {
@@ -146,13 +133,11 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
       return provider
           .signingKey(found.key(), found.signer(), certified, msp.hashFamily())
           .orElseThrow(() ->
-              new CryptoConfigurationException(
-                  folder.certificate().origin(),
+              file.unusable(
                   "this node's private key does not match the certificate " + certificate,
                   "use a key and a certificate from the same enrollment"));
     } catch (SigningException unusable) {
-      throw new CryptoConfigurationException(
-          folder.certificate().origin(),
+      throw file.unusable(
           "the private key of " + certificate + " cannot be used: " + unusable.getMessage(),
           "use a key that can sign, and a provider that accepts it");
     }
@@ -166,10 +151,8 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
             : folder.keystore().toString();
     return new CryptoConfigurationException(
         where,
-        "no key in this directory matches the certificate "
-            + certificate
-            + " in "
-            + folder.certificate().origin(),
+        "no key in this directory matches the certificate %s in %s"
+            .formatted(certificate, folder.certificate().origin()),
         "add the certificate's private key");
   }
 }

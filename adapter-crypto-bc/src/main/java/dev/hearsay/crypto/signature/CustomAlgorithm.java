@@ -46,10 +46,8 @@ record CustomAlgorithm(
       if (signature.length() > PeerIdentity.MAX_SIGNATURE_BYTES) {
         throw new CryptoConfigurationException(
             "signature algorithm '" + algorithm + "'",
-            "its signatures are "
-                + signature.length()
-                + " bytes; the limit is "
-                + PeerIdentity.MAX_SIGNATURE_BYTES,
+            "its signatures are %s bytes; the limit is %s"
+                .formatted(signature.length(), PeerIdentity.MAX_SIGNATURE_BYTES),
             "use an algorithm with smaller signatures");
       }
       if (!library.verify(algorithm, pair.getPublic(), signature, MESSAGE)

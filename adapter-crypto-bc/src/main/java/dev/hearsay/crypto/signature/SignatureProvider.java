@@ -362,7 +362,7 @@ public final class SignatureProvider {
   private Optional<SigningKey> signingKey(PrivateKeyInfo secret, VerificationKey key) {
     try {
       PrivateKey parsed = key.library().privateKey(key.algorithm(), secret.getEncoded());
-      return Optional.of(new SigningKey(key, parsed, hash()));
+      return Optional.of(new SigningKey(key, parsed, hash(), key.library()));
     } catch (GeneralSecurityException | IOException invalid) {
       return Optional.empty();
     }

@@ -21,12 +21,7 @@ public final class SigningKey {
   private final HashFunction hash;
   private final CryptoLibrary signer;
 
-  SigningKey(VerificationKey publicKey, PrivateKey key, HashFunction hash) {
-    this(publicKey, key, hash, publicKey.library());
-  }
-
-  private SigningKey(
-      VerificationKey publicKey, PrivateKey key, HashFunction hash, CryptoLibrary signer) {
+  SigningKey(VerificationKey publicKey, PrivateKey key, HashFunction hash, CryptoLibrary signer) {
     this.publicKey = publicKey;
     this.key = key;
     this.hash = hash;

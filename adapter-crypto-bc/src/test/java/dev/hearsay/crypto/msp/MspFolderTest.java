@@ -18,6 +18,7 @@ import dev.hearsay.crypto.signature.Curve;
 import dev.hearsay.crypto.signature.EcdsaSignature;
 import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.wire.HashFunction;
 import dev.hearsay.wire.der.Der;
 import dev.hearsay.wire.der.PemBlock;
 import java.io.IOException;
@@ -58,7 +59,7 @@ final class MspFolderTest {
     SigningIdentity self = open(NOW);
     assertThat(self.identity().org().mspId()).isEqualTo("Org1MSP");
     ParsedIdentity identity = ParsedIdentity.parse(self.identity().identity()).orElseThrow();
-    assertThat(identity.pkiId()).isEqualTo(self.identity().pkiId());
+    assertThat(identity.pkiId(HashFunction.SHA256)).isEqualTo(self.identity().pkiId());
     assertThat(identity.idBytes().toUtf8()).isEqualTo(TestNetworks.read(certificateFile()));
   }
 

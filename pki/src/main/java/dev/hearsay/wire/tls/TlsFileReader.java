@@ -29,7 +29,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A reader for TLS certificates and private keys in PEM files. Errors are thrown as a {@link
@@ -63,8 +62,7 @@ public final class TlsFileReader {
       throw unusable(
           keyFile,
           "does not match the certificate in " + certificateFile,
-          "specify a certificate and its matching private key",
-          null);
+          "specify a certificate and its matching private key");
     }
     return new CertifiedKey(chain, key);
   }
@@ -99,8 +97,7 @@ public final class TlsFileReader {
         file,
         "has a key " + kind + " that TLS does not support",
         "use a P-256, P-384, or RSA certificate for TLS, regardless of the key type used for"
-            + " identities",
-        null);
+            + " identities");
   }
 
   /** Reads all certificates in several files, each of which must contain at least one. */
@@ -114,7 +111,7 @@ public final class TlsFileReader {
     try {
       List<X509Certificate> found = parse(content);
       if (found.isEmpty()) {
-        throw unusable(file, "contains no certificate", "provide PEM certificates", null);
+        throw unusable(file, "contains no certificate", "provide PEM certificates");
       }
       return found;
     } catch (CertificateException e) {
@@ -196,16 +193,12 @@ public final class TlsFileReader {
             .findFirst()
             .orElseThrow(() ->
                 unusable(
-                    file,
-                    "contains no PEM private key",
-                    "provide an unencrypted private key",
-                    null));
+                    file, "contains no PEM private key", "provide an unencrypted private key"));
     if (block.encrypted()) {
       throw unusable(
           file,
           "contains an encrypted key",
-          "decrypt it with 'openssl pkey -in FILE -out NEWFILE', and specify the new file",
-          null);
+          "decrypt it with 'openssl pkey -in FILE -out NEWFILE', and specify the new file");
     }
     return KEY_ALGORITHMS.stream()
         .flatMap(algorithm -> decode(algorithm, block.content(), certified).stream())
@@ -214,8 +207,7 @@ public final class TlsFileReader {
             unusable(
                 file,
                 "contains no valid EC, RSA or Ed25519 key for the certificate",
-                "provide the certificate's private key",
-                null));
+                "provide the certificate's private key"));
   }
 
   private static Optional<PrivateKey> decode(String algorithm, Bytes key, PublicKey certified) {
@@ -232,7 +224,7 @@ public final class TlsFileReader {
   public static Bytes content(Path file, String kind) {
     try {
       return BoundedFile.read(file, MAX_FILE_BYTES)
-          .orElseThrow(() -> unusable(file, "is larger than 4 MiB", "provide a PEM file", null));
+          .orElseThrow(() -> unusable(file, "is larger than 4 MiB", "provide a PEM file"));
     } catch (NoSuchFileException e) {
       throw unusable(file, "does not exist", "create the " + kind + " or correct the path", e);
     } catch (IOException e) {
@@ -240,10 +232,12 @@ public final class TlsFileReader {
     }
   }
 
-  private static CommException unusable(
-      Path file, String reason, String remedy, @Nullable Throwable cause) {
+  private static CommException unusable(Path file, String reason, String remedy) {
+    return unusable(file, reason, remedy, new IOException(reason));
+  }
+
+  private static CommException unusable(Path file, String reason, String remedy, Throwable cause) {
     return new CommException(
-        FailureText.oneLine("TLS file " + file + " " + reason + ": " + remedy),
-        cause == null ? new IOException(reason) : cause);
+        FailureText.oneLine("TLS file " + file + " " + reason + ": " + remedy), cause);
   }
 }

@@ -41,7 +41,6 @@ import dev.hearsay.wire.peer.AnchorPeer;
 import dev.hearsay.wire.peer.AnchorPeers;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,9 +88,8 @@ public final class ConfigBlocks {
           "KafkaBrokers");
   private static final Set<String> ORDERER_ORG_VALUES = Set.of("MSP", "Endpoints");
 
-  private static final Set<String> CAPABILITIES_V3_0 = Set.of("V3_0");
-  private static final Set<String> CAPABILITIES_V1_4_3 = Set.of("V1_4_3", "V2_0");
-  private static final Set<String> CAPABILITIES_BEFORE_V1_4_3 = Set.of("V1_1", "V1_3", "V1_4_2");
+  private static final Set<String> CHANNEL_CAPABILITIES =
+      Set.of("V1_1", "V1_3", "V1_4_2", "V1_4_3", "V2_0", "V3_0");
   private static final Set<String> APPLICATION_CAPABILITIES =
       Set.of(
           "V1_1",
@@ -293,16 +291,11 @@ public final class ConfigBlocks {
    * newest one is returned.
    */
   private static ChannelLevel level(Set<String> capabilities) {
-    requireKnown(
-        "channel",
-        capabilities,
-        Stream.of(CAPABILITIES_V3_0, CAPABILITIES_V1_4_3, CAPABILITIES_BEFORE_V1_4_3)
-            .flatMap(Set::stream)
-            .toList());
-    if (capabilities.stream().anyMatch(CAPABILITIES_V3_0::contains)) {
+    requireKnown("channel", capabilities, CHANNEL_CAPABILITIES);
+    if (capabilities.contains("V3_0")) {
       return ChannelLevel.V3_0;
     }
-    if (capabilities.stream().anyMatch(CAPABILITIES_V1_4_3::contains)) {
+    if (capabilities.contains("V1_4_3") || capabilities.contains("V2_0")) {
       return ChannelLevel.V1_4_3;
     }
     throw new UnusableConfigException(
@@ -313,8 +306,7 @@ public final class ConfigBlocks {
    * Rejects unknown capabilities. An unknown capability means that this version of Hearsay is too
    * old for the channel.
    */
-  private static void requireKnown(
-      String kind, Set<String> capabilities, Collection<String> known) {
+  private static void requireKnown(String kind, Set<String> capabilities, Set<String> known) {
     for (String capability : new TreeSet<>(capabilities)) {
       if (!known.contains(capability)) {
         throw new UnusableConfigException("unknown " + kind + " capability " + capability);

@@ -66,26 +66,18 @@ final class ConfigTrees {
 
   private String addValue(String path, String name, ConfigValue value) {
     Remainder rest = new Remainder(value.toBuilder().clearModPolicy().build());
+    String element = valueName(path, legal(path, name));
     return add(
         new ConfigElement(
-            valueName(path, legal(path, name)),
-            path,
-            value.getVersion(),
-            value.getModPolicy(),
-            List.of(),
-            rest));
+            element, path, value.getVersion(), value.getModPolicy(), List.of(), rest));
   }
 
   private String addPolicy(String path, String name, ConfigPolicy policy) {
     Remainder rest = new Remainder(policy.toBuilder().clearModPolicy().build());
+    String element = policyName(path, legal(path, name));
     return add(
         new ConfigElement(
-            policyName(path, legal(path, name)),
-            path,
-            policy.getVersion(),
-            policy.getModPolicy(),
-            List.of(),
-            rest));
+            element, path, policy.getVersion(), policy.getModPolicy(), List.of(), rest));
   }
 
   private static String legal(String path, String name) {

@@ -11,6 +11,7 @@ import dev.hearsay.bootstrap.it.HighS;
 import dev.hearsay.bootstrap.it.SigningPeer;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.DeliveryEnd;
@@ -187,7 +188,9 @@ class OrdererConformanceTest {
   private static Status statusFor(FabricOrderer orderer, SigningPeer peer, Bytes tlsHash) {
     DeliverCodec.Sender sender =
         new DeliverCodec.Sender(peer.self().identity(), tlsHash, peer.crypto()::sign);
-    Bytes request = DeliverCodec.encode(blocksFrom(0), sender, Instant.now(), Bytes.utf8("nonce"));
+    Bytes request =
+        DeliverCodec.encode(
+            blocksFrom(0), BlockNumbers.HIGHEST, sender, Instant.now(), Bytes.utf8("nonce"));
     ManagedChannel channel =
         GrpcChannels.to(orderer.endpoint().port(), orderer.tlsRoot(), peer.member()).build();
     try {
