@@ -40,6 +40,7 @@
       <artifactId>gossip-pki</artifactId>
     </dependency>
     <dependency>
+      <!-- Needed only by ChannelFile, whose public API includes BlockHeadline. -->
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-crypto-bc</artifactId>
     </dependency>

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,7 @@ public final class JoinBlockDirectory implements JoinBlockSource {
   static final int MAX_FILES = 10_000;
 
   private final Path directory;
+  private final Function<Path, JoinBlock> reader;
   private final Predicate<String> names;
   private Map<Path, Entry> entries = Map.of();
   private boolean isFirstScan = true;
@@ -67,16 +69,13 @@ public final class JoinBlockDirectory implements JoinBlockSource {
       boolean isSettled) {}
 
   /** A block that stays in its file. Reading it fails if the file has changed. */
-  private record StoredBlock(Path file, ChannelId channel, JoinBlock.Version version)
+  private record StoredBlock(
+      Path file, Function<Path, JoinBlock> reader, ChannelId channel, JoinBlock.Version version)
       implements JoinBlock {
 
-    static StoredBlock of(ChannelFile read) {
-      return new StoredBlock(read.file(), read.channel(), read.version());
-    }
-
-    private ChannelFile read() {
-      ChannelFile read = ChannelFile.read(file);
-      if (!equals(of(read))) {
+    private JoinBlock read() {
+      JoinBlock read = reader.apply(file);
+      if (!read.channel().equals(channel) || !read.version().equals(version)) {
         throw new SetupException(file + ": the file changed while it was being read");
       }
       return read;
@@ -98,14 +97,19 @@ public final class JoinBlockDirectory implements JoinBlockSource {
     }
   }
 
-  /** Creates a source for all visible files in a directory. */
-  public JoinBlockDirectory(Path directory) {
-    this(directory, name -> !name.startsWith("."));
+  /**
+   * Creates a source for all visible files in a directory.
+   *
+   * @param reader reads a file, or throws a {@link SetupException} if it is not a join block
+   */
+  public JoinBlockDirectory(Path directory, Function<Path, JoinBlock> reader) {
+    this(directory, reader, name -> !name.startsWith("."));
   }
 
   /** Creates a source for the files whose names are accepted by {@code names}. */
-  JoinBlockDirectory(Path directory, Predicate<String> names) {
+  JoinBlockDirectory(Path directory, Function<Path, JoinBlock> reader, Predicate<String> names) {
     this.directory = directory;
+    this.reader = reader;
     this.names = names;
   }
 
@@ -163,7 +167,9 @@ public final class JoinBlockDirectory implements JoinBlockSource {
       if (stamp == null) {
         throw new SetupException(file + ": not a regular file, or a broken link; remove it");
       }
-      return new Entry(stamp, StoredBlock.of(ChannelFile.read(file)), null, true);
+      JoinBlock read = reader.apply(file);
+      JoinBlock stored = new StoredBlock(file, reader, read.channel(), read.version());
+      return new Entry(stamp, stored, null, true);
     } catch (SetupException unusable) {
       boolean isSettled = isUnchanged && !(unusable.getCause() instanceof IOException);
       return isUnchanged || isFirstScan

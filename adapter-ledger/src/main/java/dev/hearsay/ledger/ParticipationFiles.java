@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.function.Function;
 
 /**
  * Stores join and leave commands in a directory. {@code NAME.block} holds the join block of a
@@ -30,10 +31,14 @@ public final class ParticipationFiles implements ParticipationStore {
   private final Path directory;
   private final JoinBlockDirectory blocks;
 
-  /** Creates a store. The directory is created when the first command is recorded. */
-  public ParticipationFiles(Path directory) {
+  /**
+   * Creates a store. The directory is created when the first command is recorded.
+   *
+   * @param reader reads a file, or throws a {@link SetupException} if it is not a join block
+   */
+  public ParticipationFiles(Path directory, Function<Path, JoinBlock> reader) {
     this.directory = directory;
-    this.blocks = new JoinBlockDirectory(directory, name -> name.endsWith(JOINED));
+    this.blocks = new JoinBlockDirectory(directory, reader, name -> name.endsWith(JOINED));
   }
 
   @Override

@@ -37,7 +37,7 @@ class JoinBlockDirectoryTest {
     first = channels.get(0).block().toArray();
     second = channels.get(1).block().toArray();
     directory = Files.createDirectory(temporary.resolve("channels"));
-    source = new JoinBlockDirectory(directory);
+    source = new JoinBlockDirectory(directory, ChannelFile::read);
   }
 
   private List<String> channels() {
@@ -190,7 +190,8 @@ class JoinBlockDirectoryTest {
   void directoryOnAVolumeThatIsNotMountedIsAProblem() throws IOException {
     Path link = Files.createSymbolicLink(temporary.resolve("data"), temporary.resolve("volume"));
 
-    assertThat(new JoinBlockDirectory(link.resolve("channels")).scan().problems())
+    assertThat(
+            new JoinBlockDirectory(link.resolve("channels"), ChannelFile::read).scan().problems())
         .singleElement()
         .asString()
         .contains("mount");

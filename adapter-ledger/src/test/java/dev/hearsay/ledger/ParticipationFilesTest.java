@@ -35,7 +35,7 @@ class ParticipationFilesTest {
 
   /** Returns a new instance, as after a restart. */
   private ParticipationFiles store() {
-    return new ParticipationFiles(directory);
+    return new ParticipationFiles(directory, ChannelFile::read);
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.hearsay.application.participation.JoinBlockSource;
 import dev.hearsay.application.participation.ParticipationStore;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.ledger.JoinBlockDirectory;
 import dev.hearsay.ledger.ParticipationFiles;
 import java.nio.file.Path;
@@ -43,10 +44,12 @@ public final class ParticipationModule extends AbstractModule {
 
   @Override
   protected void configure() {
-    bind(ParticipationStore.class).toInstance(new ParticipationFiles(commands));
+    bind(ParticipationStore.class).toInstance(new ParticipationFiles(commands, ChannelFile::read));
     bind(JoinBlockSource.class)
         .toInstance(
-            joinBlocks == null ? JoinBlockSource.none() : new JoinBlockDirectory(joinBlocks));
+            joinBlocks == null
+                ? JoinBlockSource.none()
+                : new JoinBlockDirectory(joinBlocks, ChannelFile::read));
   }
 
   @Provides

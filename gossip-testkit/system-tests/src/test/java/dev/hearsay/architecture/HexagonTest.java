@@ -113,15 +113,23 @@ final class HexagonTest {
           .notDependOnEachOther()
           .ignoreDependency(not(ADAPTERS), alwaysTrue())
           .ignoreDependency(alwaysTrue(), not(ADAPTERS))
-          // Exception: adapters share the libraries for Fabric's formats and for keys and
-          // certificates.
+          // Exception: adapters share the libraries for Fabric's formats (proto), for keys and
+          // certificates (pki), and for HTTP and connections (adapter-net).
           .ignoreDependency(alwaysTrue(), in("wire.."))
           // Exception: the WebSocket transport only carries the socket adapter's byte streams.
           .ignoreDependency(in("websocket.."), in("socket.."))
-          // Exception: both are public API, and the record ChannelFile has a BlockHeadline
-          // component.
+          // Exception: BlockHeadline is a component of the record ChannelFile. Both are public API,
+          // so neither can change its package, and a package cannot span two JARs.
           .ignoreDependency(named("ledger.ChannelFile"), named("crypto.block.BlockHeadline"))
           .because("each adapter can be replaced without changing another one");
+
+  @ArchTest
+  static final ArchRule LEDGER_STORAGE_DOES_NOT_USE_CHANNEL_FILE =
+      noClasses()
+          .that(in("ledger..").and(not(named("ledger.ChannelFile"))))
+          .should()
+          .dependOnClassesThat(named("ledger.ChannelFile"))
+          .because("storage must work without the crypto adapter, which ChannelFile needs");
 
   @ArchTest
   static final ArchRule DRIVEN_ADAPTERS_NEED_ONLY_THE_DOMAIN =
@@ -251,10 +259,16 @@ final class HexagonTest {
   @ArchTest
   static final ArchRule SOCKET_AND_EXAMPLE_ADAPTERS_NEED_ONLY_THE_DOMAIN_AND_THE_JDK =
       classes()
-          .that(in("wire.der..", "wire.tls..", "socket..", "testkit.examples.."))
+          .that(in("wire.der..", "wire.tls..", "wire.net..", "socket..", "testkit.examples.."))
           .should()
           .onlyDependOnClassesThat(
-              in("domain..", "wire.der..", "wire.tls..", "socket..", "testkit.examples..")
+              in(
+                      "domain..",
+                      "wire.der..",
+                      "wire.tls..",
+                      "wire.net..",
+                      "socket..",
+                      "testkit.examples..")
                   .or(
                       resideInAnyPackage(
                           "java..", "javax.net.ssl..", "javax.security..", "org.jspecify..")))
