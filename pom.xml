@@ -23,6 +23,7 @@
     <module>gossip-domain</module>
     <module>pki</module>
     <module>proto</module>
+    <module>adapter-net</module>
     <module>gossip-application</module>
     <module>adapter-crypto-bc</module>
     <module>adapter-socket</module>
@@ -173,14 +174,15 @@
       dev.hearsay:gossip-pki, com.google.protobuf:protobuf-java:${protobuf.version}, io.grpc:grpc-stub:${grpc.version},
       io.grpc:grpc-protobuf:${grpc.version}
     </allowed.gossip-proto>
+    <allowed.adapter-net>dev.hearsay:gossip-pki</allowed.adapter-net>
     <allowed.gossip-application>org.slf4j:slf4j-api</allowed.gossip-application>
     <allowed.adapter-crypto-bc>
       dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, org.bouncycastle:*, software.amazon.cryptools:*,
       org.snakeyaml:snakeyaml-engine, org.slf4j:slf4j-api
     </allowed.adapter-crypto-bc>
-    <allowed.adapter-socket>dev.hearsay:gossip-pki</allowed.adapter-socket>
+    <allowed.adapter-socket>dev.hearsay:gossip-pki, dev.hearsay:adapter-net</allowed.adapter-socket>
     <allowed.adapter-grpc>
-      dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, io.grpc:*, org.slf4j:slf4j-api
+      dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, dev.hearsay:adapter-net, io.grpc:*, org.slf4j:slf4j-api
     </allowed.adapter-grpc>
     <allowed.adapter-websocket>
       dev.hearsay:gossip-pki, dev.hearsay:adapter-socket, io.netty:*
@@ -189,20 +191,20 @@
       dev.hearsay:gossip-application, dev.hearsay:gossip-proto, dev.hearsay:gossip-pki,
       dev.hearsay:adapter-crypto-bc, org.slf4j:slf4j-api
     </allowed.adapter-ledger>
-    <allowed.adapter-metrics>dev.hearsay:gossip-pki, io.prometheus:*, org.slf4j:slf4j-api</allowed.adapter-metrics>
+    <allowed.adapter-metrics>dev.hearsay:adapter-net, io.prometheus:*, org.slf4j:slf4j-api</allowed.adapter-metrics>
     <allowed.adapter-mvstore>com.h2database:h2-mvstore</allowed.adapter-mvstore>
     <allowed.adapter-pkcs11>
       dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, net.java.dev.jna:jna
     </allowed.adapter-pkcs11>
     <allowed.hearsay-embed>dev.hearsay, org.slf4j:slf4j-api</allowed.hearsay-embed>
     <allowed.adapter-http>
-      dev.hearsay:gossip-application, dev.hearsay:gossip-proto, dev.hearsay:gossip-pki,
+      dev.hearsay:gossip-application, dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, dev.hearsay:adapter-net,
       com.fasterxml.jackson.jr:jackson-jr-objects, org.slf4j:slf4j-api
     </allowed.adapter-http>
     <!-- The commands use neither Guice nor the configuration reader: bootstrap passes in what they need. -->
     <allowed.adapter-cli>
-      dev.hearsay:gossip-application, dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, info.picocli:picocli,
-      com.fasterxml.jackson.jr:jackson-jr-objects, org.slf4j:slf4j-api
+      dev.hearsay:gossip-application, dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, dev.hearsay:adapter-net,
+      info.picocli:picocli, com.fasterxml.jackson.jr:jackson-jr-objects, org.slf4j:slf4j-api
     </allowed.adapter-cli>
     <allowed.gossip-testkit-contracts>
       dev.hearsay:gossip-pki, org.junit.jupiter:junit-jupiter-api, org.assertj:assertj-core

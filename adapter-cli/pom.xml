@@ -42,6 +42,10 @@
       <artifactId>gossip-pki</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-net</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -33,6 +33,10 @@
       <artifactId>gossip-pki</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-net</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty-shaded</artifactId>
     </dependency>

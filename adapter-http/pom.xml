@@ -37,6 +37,10 @@
       <artifactId>gossip-pki</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-net</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.jr</groupId>
       <artifactId>jackson-jr-objects</artifactId>
     </dependency>

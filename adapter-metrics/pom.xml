@@ -26,7 +26,7 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-pki</artifactId>
+      <artifactId>adapter-net</artifactId>
     </dependency>
     <dependency>
       <groupId>io.prometheus</groupId>

@@ -32,6 +32,10 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-net</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
       <artifactId>gossip-testkit-contracts</artifactId>
       <scope>test</scope>
     </dependency>

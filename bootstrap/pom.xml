@@ -33,6 +33,10 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-net</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
       <artifactId>gossip-proto</artifactId>
     </dependency>
     <dependency>

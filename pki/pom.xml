@@ -13,7 +13,7 @@
 
   <artifactId>gossip-pki</artifactId>
   <name>Hearsay :: gossip-pki</name>
-  <description>Certificates, keys, TLS files, and an HTTP server, using only the JDK</description>
+  <description>Certificates, keys, and TLS files, using only the JDK</description>
 
   <properties>
     <module.name>gossip.pki</module.name>

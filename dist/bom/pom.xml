@@ -34,6 +34,11 @@
       </dependency>
       <dependency>
         <groupId>dev.hearsay</groupId>
+        <artifactId>adapter-net</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
         <artifactId>gossip-proto</artifactId>
         <version>${project.version}</version>
       </dependency>

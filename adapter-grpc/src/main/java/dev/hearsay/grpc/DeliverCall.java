@@ -6,10 +6,12 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
+import dev.hearsay.domain.port.OrdererListener;
 import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.wire.DeliverCodec;
 import dev.hearsay.wire.DeliverCodec.Response;
-import dev.hearsay.wire.tls.DialOrder;
+import dev.hearsay.wire.net.DialOrder;
+import dev.hearsay.wire.net.GuardedListener;
 import dev.hearsay.wire.tls.FailureText;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -44,17 +46,29 @@ final class DeliverCall {
   private static final int READ_AHEAD_BYTES = 256 * 1_024;
   private static final int OVERHEAD_BYTES = 128;
 
-  /** A listener for delivery events. Its methods are never called concurrently. */
-  interface Events {
+  /**
+   * Passes the events of one delivery to the node's listener. Its methods are never called
+   * concurrently.
+   */
+  record Events(long delivery, GuardedListener<OrdererListener> listener, Runnable onEnd) {
 
-    void received(Bytes block);
+    void received(Bytes block) {
+      listener.report(target -> target.received(delivery, block));
+    }
 
-    void receiving(int bytes);
+    void receiving(int bytes) {
+      listener.report(target -> target.receiving(delivery, bytes));
+    }
 
-    void tlsFailed(TlsFailure cause);
+    void tlsFailed(TlsFailure cause) {
+      listener.report(target -> target.tlsFailed(delivery, cause));
+    }
 
     /** Called exactly once as the last event, unless the delivery is canceled. */
-    void ended(DeliveryEnd cause, String detail);
+    void ended(DeliveryEnd cause, String detail) {
+      onEnd.run();
+      listener.report(target -> target.ended(delivery, cause, detail));
+    }
   }
 
   private final ClientChannels channels;

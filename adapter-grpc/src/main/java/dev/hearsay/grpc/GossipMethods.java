@@ -132,12 +132,10 @@ final class GossipMethods {
      * {@code drainTo}.
      */
     private InputStream copied() {
-      InputStream existing = copy;
-      if (existing == null) {
-        existing = new ByteArrayInputStream(EnvelopeCodec.toArray(envelope));
-        copy = existing;
+      if (copy == null) {
+        copy = new ByteArrayInputStream(EnvelopeCodec.toArray(envelope));
       }
-      return existing;
+      return copy;
     }
   }
 }

@@ -11,7 +11,8 @@ import dev.hearsay.domain.port.CommException;
 import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.TlsTrust;
-import dev.hearsay.wire.tls.DialOrder;
+import dev.hearsay.wire.net.DialOrder;
+import dev.hearsay.wire.net.GuardedListener;
 import dev.hearsay.wire.tls.TlsFileReader;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
@@ -171,11 +172,8 @@ public final class GrpcComm implements Comm, TlsTrust {
   @Override
   public void start(CommListener newListener) {
     listener.open(newListener);
-    switch (settings.listen()) {
-      case Listen.OwnServer ignored -> bind();
-      case Listen.EmbeddersServer ignored -> {
-        // The application starts its own server.
-      }
+    if (settings.listen() instanceof Listen.OwnServer) {
+      bind();
     }
   }
 

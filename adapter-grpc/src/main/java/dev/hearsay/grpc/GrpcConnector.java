@@ -3,7 +3,7 @@ package dev.hearsay.grpc;
 
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.wire.gossip.Empty;
-import dev.hearsay.wire.tls.DialOrder;
+import dev.hearsay.wire.net.DialOrder;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ConnectivityState;

@@ -5,11 +5,10 @@ import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PeerIdentity;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererListener;
-import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.wire.DeliverCodec;
+import dev.hearsay.wire.net.GuardedListener;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Map;
@@ -111,9 +110,9 @@ public final class GrpcOrdererClient implements OrdererClient {
    */
   @Override
   public void deliverThrough(long number, Orderer orderer, DeliverRequest request, long last) {
+    var events = new DeliverCall.Events(number, listener, () -> deliveries.remove(number));
     DeliverCall delivery =
-        new DeliverCall(
-            channels, tls, orderer, request, () -> signed(request, last), new Reports(number));
+        new DeliverCall(channels, tls, orderer, request, () -> signed(request, last), events);
     if (deliveries.putIfAbsent(number, delivery) != null) {
       throw new IllegalArgumentException("delivery " + number + " is not new");
     }
@@ -157,37 +156,6 @@ public final class GrpcOrdererClient implements OrdererClient {
   public void close() {
     if (listener.close()) {
       deliveries.keySet().forEach(this::cancel);
-    }
-  }
-
-  /** A relay that forwards the events of one delivery to the listener. */
-  private final class Reports implements DeliverCall.Events {
-
-    private final long delivery;
-
-    Reports(long delivery) {
-      this.delivery = delivery;
-    }
-
-    @Override
-    public void received(Bytes block) {
-      listener.report(target -> target.received(delivery, block));
-    }
-
-    @Override
-    public void receiving(int bytes) {
-      listener.report(target -> target.receiving(delivery, bytes));
-    }
-
-    @Override
-    public void tlsFailed(TlsFailure cause) {
-      listener.report(target -> target.tlsFailed(delivery, cause));
-    }
-
-    @Override
-    public void ended(DeliveryEnd cause, String detail) {
-      deliveries.remove(delivery);
-      listener.report(target -> target.ended(delivery, cause, detail));
     }
   }
 }

@@ -2,6 +2,8 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.domain.port.CommException;
+import dev.hearsay.wire.net.ConnectionLimiter;
+import dev.hearsay.wire.net.RejectionListener;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
@@ -62,7 +64,9 @@ final class GrpcServer {
           new ServerTlsNegotiator(tls, settings.timeouts().establishment(), rejections));
     }
     setLimits(builder, settings);
-    ConnectionLimiter limiter = new ConnectionLimiter(settings.limits().counts(), rejections);
+    GrpcLimits.Counts counts = settings.limits().counts();
+    ConnectionLimiter limiter =
+        new ConnectionLimiter(counts.connections(), counts.connectionsPerAddress(), rejections);
     ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     Server server =
         service
@@ -110,11 +114,8 @@ final class GrpcServer {
       Listen.OwnServer listen, String reason, Throwable cause) {
     return new CommException(
         StatusText.oneLine(
-            "cannot listen on "
-                + listen
-                + ": "
-                + reason
-                + "; choose another listen address or stop the process that is using it"),
+            "cannot listen on %s: %s; choose another listen address or stop the process that is using it"
+                .formatted(listen, reason)),
         cause);
   }
 
@@ -145,6 +146,16 @@ final class GrpcServer {
     }
   }
 
+  /** Counts a connection for as long as it is open, or returns false if it exceeds a limit. */
+  static boolean admit(ConnectionLimiter limiter, Channel connection) {
+    String host = TlsBinding.host(connection.remoteAddress());
+    if (!limiter.admit(host)) {
+      return false;
+    }
+    var ignored = connection.closeFuture().addListener(closed -> limiter.release(host));
+    return true;
+  }
+
   /**
    * A listening socket that immediately closes any accepted connection that exceeds the connection
    * limits.
@@ -167,7 +178,7 @@ final class GrpcServer {
       if (count != 1 || !(accepted.getLast() instanceof Channel connection)) {
         return count;
       }
-      if (!limiter.admit(connection)) {
+      if (!admit(limiter, connection)) {
         accepted.removeLast();
         connection.unsafe().closeForcibly();
         return 0;

@@ -19,11 +19,9 @@ final class Memoized<T> implements Supplier<T> {
 
   @Override
   public synchronized T get() {
-    T known = value;
-    if (known == null) {
-      known = create.get();
-      value = known;
+    if (value == null) {
+      value = create.get();
     }
-    return known;
+    return value;
   }
 }

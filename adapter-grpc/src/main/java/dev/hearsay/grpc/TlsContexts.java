@@ -3,8 +3,10 @@ package dev.hearsay.grpc;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.CommException;
+import dev.hearsay.grpc.TransportSecurity.MutualTls;
 import dev.hearsay.wire.tls.SingleKeyManager;
 import dev.hearsay.wire.tls.TlsFileReader;
+import dev.hearsay.wire.tls.TlsFileReader.CertifiedKey;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.netty.shaded.io.netty.handler.ssl.DelegatingSslContext;
@@ -75,10 +77,10 @@ record TlsContexts(
    *
    * @throws CommException if a file cannot be used; the message identifies the file
    */
-  static TlsContexts load(TransportSecurity.MutualTls settings) {
-    TlsFileReader.CertifiedKey server =
+  static TlsContexts load(MutualTls settings) {
+    CertifiedKey server =
         TlsFileReader.certifiedKey(settings.server().certificate(), settings.server().key());
-    TlsFileReader.CertifiedKey client =
+    CertifiedKey client =
         settings.client().equals(settings.server())
             ? server
             : TlsFileReader.certifiedKey(settings.client().certificate(), settings.client().key());
@@ -144,8 +146,8 @@ record TlsContexts(
   }
 
   private static SslContext serverContext(
-      TransportSecurity.MutualTls settings,
-      TlsFileReader.CertifiedKey own,
+      MutualTls settings,
+      CertifiedKey own,
       ReplaceableTrustManager trustInClients,
       SslProvider library) {
     SslContextBuilder builder =
@@ -167,8 +169,8 @@ record TlsContexts(
    * lists.
    */
   static SslContext clientContext(
-      TransportSecurity.MutualTls settings,
-      TlsFileReader.CertifiedKey own,
+      MutualTls settings,
+      CertifiedKey own,
       ReplaceableTrustManager trustInServers,
       SslProvider library) {
     return build(
@@ -181,10 +183,7 @@ record TlsContexts(
   }
 
   private static SslContext build(
-      SslContextBuilder builder,
-      TransportSecurity.MutualTls settings,
-      TlsFileReader.CertifiedKey own,
-      SslProvider library) {
+      SslContextBuilder builder, MutualTls settings, CertifiedKey own, SslProvider library) {
     if (library == SslProvider.JDK) {
       builder.keyManager(new SingleKeyManager(own));
     }
@@ -200,11 +199,8 @@ record TlsContexts(
     } catch (SSLException e) {
       throw new CommException(
           StatusText.oneLine(
-              "TLS cannot use the certificate in "
-                  + settings.server().certificate()
-                  + ": "
-                  + e.getMessage()
-                  + "; use an EC, RSA or Ed25519 certificate"),
+              "TLS cannot use the certificate in %s: %s; use an EC, RSA or Ed25519 certificate"
+                  .formatted(settings.server().certificate(), e.getMessage())),
           e);
     }
   }

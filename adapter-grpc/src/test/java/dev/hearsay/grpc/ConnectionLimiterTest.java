@@ -3,6 +3,7 @@ package dev.hearsay.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.wire.net.ConnectionLimiter;
 import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,8 @@ class ConnectionLimiterTest {
 
   private ConnectionLimiter limiterFor(int connections, int perAddress) {
     return new ConnectionLimiter(
-        new GrpcLimits.Counts(connections, perAddress, 1, 1),
+        connections,
+        perAddress,
         (reason, host, detail) -> refused.add(reason + " " + host + ": " + detail));
   }
 
@@ -22,12 +24,12 @@ class ConnectionLimiterTest {
   void closedConnectionIsNoLongerCounted() {
     ConnectionLimiter limiter = limiterFor(10, 1);
     EmbeddedChannel first = new EmbeddedChannel();
-    assertThat(limiter.admit(first)).isTrue();
-    assertThat(limiter.admit(new EmbeddedChannel())).isFalse();
+    assertThat(GrpcServer.admit(limiter, first)).isTrue();
+    assertThat(GrpcServer.admit(limiter, new EmbeddedChannel())).isFalse();
 
     assertThat(first.close().isSuccess()).isTrue();
 
-    assertThat(limiter.admit(new EmbeddedChannel())).isTrue();
+    assertThat(GrpcServer.admit(limiter, new EmbeddedChannel())).isTrue();
     assertThat(refused)
         .containsExactly("TOO_MANY_LINKS embedded: more than 1 connections from one address");
   }
@@ -36,14 +38,14 @@ class ConnectionLimiterTest {
   void rejectedConnectionIsNotCounted() {
     ConnectionLimiter limiter = limiterFor(1, 10);
     EmbeddedChannel first = new EmbeddedChannel();
-    assertThat(limiter.admit(first)).isTrue();
+    assertThat(GrpcServer.admit(limiter, first)).isTrue();
     for (int i = 0; i < 20; i++) {
-      assertThat(limiter.admit(new EmbeddedChannel())).isFalse();
+      assertThat(GrpcServer.admit(limiter, new EmbeddedChannel())).isFalse();
     }
 
     assertThat(first.close().isSuccess()).isTrue();
 
-    assertThat(limiter.admit(new EmbeddedChannel())).isTrue();
+    assertThat(GrpcServer.admit(limiter, new EmbeddedChannel())).isTrue();
     assertThat(refused)
         .hasSize(20)
         .containsOnly("TOO_MANY_LINKS embedded: more than 1 connections");

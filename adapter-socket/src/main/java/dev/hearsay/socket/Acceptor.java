@@ -3,16 +3,14 @@ package dev.hearsay.socket;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.CommException;
 import dev.hearsay.domain.port.LinkInfo;
 import dev.hearsay.socket.StreamTransport.Connection;
 import dev.hearsay.socket.StreamTransport.Server;
+import dev.hearsay.wire.net.ConnectionLimiter;
+import dev.hearsay.wire.net.RejectionListener;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
@@ -30,14 +28,9 @@ final class Acceptor {
   private final Server server;
   private final int port;
   private final StreamSettings settings;
-  private final Events events;
+  private final ConnectionLimiter limiter;
   private final Thread thread;
   private volatile boolean closed;
-
-  /** The numbers of open connections, guarded by this object's monitor. */
-  private final Map<String, Integer> connectionsByHost = new HashMap<>();
-
-  private int connections;
 
   /**
    * Starts accepting connections.
@@ -52,14 +45,14 @@ final class Acceptor {
       String host,
       int port,
       StreamSettings settings,
-      Events events,
+      RejectionListener rejections,
       BiConsumer<Connection, String> handler) {
     for (int attempt = 1; ; attempt++) {
       int chosen =
           port != 0 ? port : ThreadLocalRandom.current().nextInt(FIRST_DYNAMIC_PORT, LAST_PORT + 1);
       try {
         Server server = transport.listen(Endpoint.of(host, chosen));
-        Acceptor acceptor = new Acceptor(server, chosen, settings, events, handler);
+        Acceptor acceptor = new Acceptor(server, chosen, settings, rejections, handler);
         acceptor.thread.start();
         return acceptor;
       } catch (IOException | RuntimeException e) {
@@ -77,12 +70,13 @@ final class Acceptor {
       Server server,
       int port,
       StreamSettings settings,
-      Events events,
+      RejectionListener rejections,
       BiConsumer<Connection, String> handler) {
     this.server = server;
     this.port = port;
     this.settings = settings;
-    this.events = events;
+    this.limiter =
+        new ConnectionLimiter(settings.connections, settings.connectionsPerAddress, rejections);
     this.thread =
         Thread.ofVirtual().name("hearsay-stream-acceptor").unstarted(() -> acceptAll(handler));
   }
@@ -105,9 +99,7 @@ final class Acceptor {
       throws IOException {
     String host =
         new LinkInfo(false, Bytes.EMPTY, Bytes.EMPTY, connection.remoteAddress()).remoteHost();
-    Optional<String> exceeded = reserve(host);
-    if (exceeded.isPresent()) {
-      events.report(node -> node.refused(Rejection.TOO_MANY_LINKS, host, exceeded.get()));
+    if (!limiter.admit(host)) {
       connection.bytes().close();
       return;
     }
@@ -117,28 +109,9 @@ final class Acceptor {
           try {
             handler.accept(connection, host);
           } finally {
-            release(host);
+            limiter.release(host);
           }
         });
-  }
-
-  /** Counts a connection, or returns a description of the limit that it would exceed. */
-  private synchronized Optional<String> reserve(String host) {
-    if (connections >= settings.connections) {
-      return Optional.of("more than " + settings.connections + " connections");
-    }
-    if (connectionsByHost.getOrDefault(host, 0) >= settings.connectionsPerAddress) {
-      return Optional.of(
-          "more than " + settings.connectionsPerAddress + " connections from one address");
-    }
-    connections++;
-    connectionsByHost.merge(host, 1, Integer::sum);
-    return Optional.empty();
-  }
-
-  private synchronized void release(String host) {
-    connections--;
-    connectionsByHost.computeIfPresent(host, (ignored, count) -> count == 1 ? null : count - 1);
   }
 
   /** Stops accepting connections and frees the address. Open connections are not affected. */

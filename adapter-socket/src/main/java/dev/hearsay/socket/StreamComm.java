@@ -14,7 +14,8 @@ import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.socket.Frame.Signal;
 import dev.hearsay.socket.StreamTransport.Connection;
-import dev.hearsay.wire.tls.HealthChecks;
+import dev.hearsay.wire.net.GuardedListener;
+import dev.hearsay.wire.net.HealthChecks;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLSocket;
@@ -46,7 +46,7 @@ public final class StreamComm implements Comm, TlsTrust {
   private final MessageCodec codec;
   private final StreamSettings settings;
 
-  private final Events events = new Events();
+  private final GuardedListener<CommListener> events = new GuardedListener<>();
   private final Map<LinkId, StreamLink> links = new ConcurrentHashMap<>();
   private final Set<Session> sessions = ConcurrentHashMap.newKeySet();
 
@@ -54,7 +54,6 @@ public final class StreamComm implements Comm, TlsTrust {
   private final Map<Session, BooleanSupplier> trustChecks = new ConcurrentHashMap<>();
 
   private final AtomicLong inboundLinks = new AtomicLong();
-  private final AtomicBoolean used = new AtomicBoolean();
   private volatile @Nullable Acceptor acceptor;
   private volatile Set<Bytes> trusted;
 
@@ -88,11 +87,12 @@ public final class StreamComm implements Comm, TlsTrust {
 
   @Override
   public void start(CommListener listener) {
-    if (used.getAndSet(true)) {
-      throw new IllegalStateException("a transport can be started only once: create a new one");
-    }
-    events.setListener(listener);
-    acceptor = Acceptor.start(transport, host, port, settings, events, this::serve);
+    events.open(listener);
+    acceptor = Acceptor.start(transport, host, port, settings, this::onRejected, this::serve);
+  }
+
+  private void onRejected(Rejection reason, String remoteHost, String detail) {
+    events.report(node -> node.refused(reason, remoteHost, detail));
   }
 
   /**
@@ -110,8 +110,7 @@ public final class StreamComm implements Comm, TlsTrust {
 
   @Override
   public void close() {
-    used.set(true);
-    events.setListener(null);
+    events.close();
     Acceptor started = acceptor;
     if (started != null) {
       started.close();
@@ -227,9 +226,7 @@ public final class StreamComm implements Comm, TlsTrust {
           && (HealthChecks.isDisconnect(e) || HealthChecks.isMissingCertificate(e))) {
         return;
       }
-      Rejection rejection = reason;
-      String detail = session.end(e);
-      events.report(node -> node.refused(rejection, remoteHost, detail));
+      onRejected(reason, remoteHost, session.end(e));
     } finally {
       session.end("served");
     }

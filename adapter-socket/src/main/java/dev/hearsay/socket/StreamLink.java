@@ -5,10 +5,12 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
+import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.LinkInfo;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.socket.Frame.Signal;
+import dev.hearsay.wire.net.GuardedListener;
 import dev.hearsay.wire.tls.FailureText;
 import java.io.IOException;
 import java.util.concurrent.locks.Condition;
@@ -46,7 +48,7 @@ final class StreamLink {
   private final Session session;
   private final StreamSettings settings;
   private final MessageCodec codec;
-  private final Events events;
+  private final GuardedListener<CommListener> events;
   private final Runnable onDown;
 
   private final ReentrantLock lock = new ReentrantLock();
@@ -72,7 +74,7 @@ final class StreamLink {
       Session session,
       StreamSettings settings,
       MessageCodec codec,
-      Events events,
+      GuardedListener<CommListener> events,
       Runnable onDown) {
     this.id = id;
     this.session = session;

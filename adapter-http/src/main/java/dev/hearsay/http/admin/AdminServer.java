@@ -2,6 +2,14 @@
 
 package dev.hearsay.http.admin;
 
+import static dev.hearsay.http.operations.JsonResponse.sendError;
+import static java.net.HttpURLConnection.HTTP_CONFLICT;
+import static java.net.HttpURLConnection.HTTP_ENTITY_TOO_LARGE;
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+import static java.net.HttpURLConnection.HTTP_OK;
+import static java.net.HttpURLConnection.HTTP_PRECON_FAILED;
+import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -21,7 +29,6 @@ import dev.hearsay.wire.http.OperationsServer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -223,14 +230,14 @@ public final class AdminServer implements AutoCloseable {
     } else if ((method.equals("PUT") || method.equals("DELETE")) && !path.contains("/")) {
       change.handle(exchange);
     } else {
-      JsonResponse.sendError(exchange, HttpURLConnection.HTTP_NOT_FOUND, "no such resource");
+      sendError(exchange, HTTP_NOT_FOUND, "no such resource");
     }
   }
 
   private void sendLedger(HttpExchange exchange, ChannelId channel) throws IOException {
     Optional<LedgerInfo> ledger = backend.ledger(channel);
     if (ledger.isEmpty()) {
-      JsonResponse.sendError(exchange, HttpURLConnection.HTTP_NOT_FOUND, notJoined(channel));
+      sendError(exchange, HTTP_NOT_FOUND, notJoined(channel));
       return;
     }
     Map<String, Object> json = new LinkedHashMap<>();
@@ -238,7 +245,7 @@ public final class AdminServer implements AutoCloseable {
     json.put("hash", ledger.get().hash().toHex());
     json.put("lastConfig", ledger.get().lastConfig());
     json.put("peersHeight", ledger.get().peersHeight());
-    JsonResponse.send(exchange, HttpURLConnection.HTTP_OK, json);
+    JsonResponse.send(exchange, HTTP_OK, json);
   }
 
   private static String notJoined(ChannelId channel) {
@@ -267,10 +274,9 @@ public final class AdminServer implements AutoCloseable {
   private static void sendChange(HttpExchange exchange, Supplier<Map<String, Object>> change)
       throws IOException {
     try {
-      JsonResponse.send(exchange, HttpURLConnection.HTTP_OK, change.get());
+      JsonResponse.send(exchange, HTTP_OK, change.get());
     } catch (SetupException | CommException | IllegalStateException refused) {
-      JsonResponse.sendError(
-          exchange, HttpURLConnection.HTTP_CONFLICT, String.valueOf(refused.getMessage()));
+      sendError(exchange, HTTP_CONFLICT, String.valueOf(refused.getMessage()));
     }
   }
 
@@ -282,16 +288,14 @@ public final class AdminServer implements AutoCloseable {
               ? Optional.of(notJoined(channel))
               : backend.publish(channel, block);
       if (rejection.isPresent()) {
-        JsonResponse.sendError(exchange, HttpURLConnection.HTTP_CONFLICT, rejection.get());
+        sendError(exchange, HTTP_CONFLICT, rejection.get());
       } else {
-        JsonResponse.send(exchange, HttpURLConnection.HTTP_OK, Map.of());
+        JsonResponse.send(exchange, HTTP_OK, Map.of());
       }
     } catch (SetupException unusable) {
-      JsonResponse.sendError(
-          exchange, HttpURLConnection.HTTP_CONFLICT, String.valueOf(unusable.getMessage()));
+      sendError(exchange, HTTP_CONFLICT, String.valueOf(unusable.getMessage()));
     } catch (ForkedBlockException forked) {
-      JsonResponse.sendError(
-          exchange, HttpURLConnection.HTTP_PRECON_FAILED, String.valueOf(forked.getMessage()));
+      sendError(exchange, HTTP_PRECON_FAILED, String.valueOf(forked.getMessage()));
     }
   }
 
@@ -310,21 +314,17 @@ public final class AdminServer implements AutoCloseable {
     }
     int permits = permitsFor(length);
     if (!tryAcquire(permits)) {
-      JsonResponse.sendError(
-          exchange,
-          HttpURLConnection.HTTP_UNAVAILABLE,
-          "too many concurrent blocks; try again shortly");
+      sendError(exchange, HTTP_UNAVAILABLE, "too many concurrent blocks; try again shortly");
       return;
     }
     try {
       byte[] block = read(length, body);
       if (block.length > maxBlockBytes) {
-        JsonResponse.sendError(
+        sendError(
             exchange,
-            HttpURLConnection.HTTP_ENTITY_TOO_LARGE,
-            "the block is larger than "
-                + maxBlockBytes
-                + " bytes, the limit set by peer.maxRecvMsgSize or the heap size");
+            HTTP_ENTITY_TOO_LARGE,
+            "the block is larger than %s bytes, the limit set by peer.maxRecvMsgSize or the heap size"
+                .formatted(maxBlockBytes));
         return;
       }
       action.accept(Bytes.wrap(block));

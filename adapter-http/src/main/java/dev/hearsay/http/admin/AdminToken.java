@@ -2,6 +2,7 @@
 
 package dev.hearsay.http.admin;
 
+import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -10,7 +11,6 @@ import dev.hearsay.application.ledger.DurableFiles;
 import dev.hearsay.http.operations.JsonResponse;
 import dev.hearsay.wire.http.AdminProof;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,7 +98,7 @@ final class AdminToken implements AutoCloseable {
         && (client.isLoopbackAddress() || client.equals(exchange.getLocalAddress().getAddress()))) {
       json.put(AdminProof.FILE_FIELD, written.toString());
     }
-    JsonResponse.send(exchange, HttpURLConnection.HTTP_FORBIDDEN, json);
+    JsonResponse.send(exchange, HTTP_FORBIDDEN, json);
   }
 
   /** Deletes the file. */

@@ -2,17 +2,19 @@
 
 package dev.hearsay.http.admin;
 
+import static dev.hearsay.http.operations.JsonResponse.sendError;
+import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
+import static java.net.HttpURLConnection.HTTP_OK;
+
 import com.fasterxml.jackson.jr.ob.JSON;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import dev.hearsay.application.base.Pacer;
 import dev.hearsay.http.map.Observation;
 import dev.hearsay.http.map.ObservationJson;
-import dev.hearsay.http.operations.JsonResponse;
 import dev.hearsay.http.report.EventFeed;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -55,17 +57,16 @@ final class EventStream implements HttpHandler {
   public void handle(HttpExchange exchange) throws IOException {
     OptionalLong after = firstNumber(exchange);
     if (after.isEmpty()) {
-      JsonResponse.sendError(
-          exchange, HttpURLConnection.HTTP_BAD_REQUEST, "use /events or /events?after=NUMBER");
+      sendError(exchange, HTTP_BAD_REQUEST, "use /events or /events?after=NUMBER");
       return;
     }
     exchange.getResponseHeaders().set("Content-Type", "text/event-stream; charset=utf-8");
     exchange.getResponseHeaders().set("Cache-Control", "no-store");
     if (exchange.getRequestMethod().equals("HEAD")) {
-      exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, -1);
+      exchange.sendResponseHeaders(HTTP_OK, -1);
       return;
     }
-    exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
+    exchange.sendResponseHeaders(HTTP_OK, 0);
     try {
       send(after.getAsLong(), exchange.getResponseBody());
     } catch (InterruptedException closed) {

@@ -2,10 +2,11 @@
 
 package dev.hearsay.http.admin;
 
+import static dev.hearsay.http.operations.JsonResponse.sendError;
+import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
+
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpHandler;
-import dev.hearsay.http.operations.JsonResponse;
-import java.net.HttpURLConnection;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -43,8 +44,7 @@ final class LocalRequests {
   static HttpHandler withoutOrigin(HttpHandler handler) {
     return exchange -> {
       if (exchange.getRequestHeaders().containsKey("Origin")) {
-        JsonResponse.sendError(
-            exchange, HttpURLConnection.HTTP_FORBIDDEN, "web pages may not make this request");
+        sendError(exchange, HTTP_FORBIDDEN, "web pages may not make this request");
       } else {
         handler.handle(exchange);
       }
@@ -56,9 +56,9 @@ final class LocalRequests {
       if (isAllowed.test(exchange.getRequestHeaders())) {
         handler.handle(exchange);
       } else {
-        JsonResponse.sendError(
+        sendError(
             exchange,
-            HttpURLConnection.HTTP_FORBIDDEN,
+            HTTP_FORBIDDEN,
             "only requests to localhost or 127.0.0.1 are allowed; from another machine, forward the port: ssh -L %1$s:127.0.0.1:%1$s MACHINE"
                 .formatted(exchange.getLocalAddress().getPort()));
       }

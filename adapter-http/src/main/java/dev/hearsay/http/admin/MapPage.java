@@ -2,15 +2,19 @@
 
 package dev.hearsay.http.admin;
 
+import static dev.hearsay.http.operations.JsonResponse.sendError;
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+import static java.net.HttpURLConnection.HTTP_OK;
+
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import dev.hearsay.http.map.Observation;
-import dev.hearsay.http.operations.JsonResponse;
+import dev.hearsay.wire.http.OperationsServer;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.HttpURLConnection;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -22,7 +26,6 @@ final class MapPage {
   private static final String FILES = "/map/";
   private static final String FOLDER = "/dev/hearsay/http/map/";
   private static final Pattern NAME = Pattern.compile("[a-z-]+\\.(html|css|js|svg)");
-  private static final int WITHOUT_BODY = -1;
 
   private static final Map<String, String> TYPES =
       Map.of(
@@ -46,20 +49,15 @@ final class MapPage {
   private static void send(HttpExchange exchange, String name) throws IOException {
     Optional<byte[]> content = content(name);
     if (content.isEmpty()) {
-      JsonResponse.sendError(exchange, HttpURLConnection.HTTP_NOT_FOUND, "no such resource");
+      sendError(exchange, HTTP_NOT_FOUND, "no such resource");
       return;
     }
     Headers headers = exchange.getResponseHeaders();
-    headers.set("Content-Type", TYPES.get(name.substring(name.lastIndexOf('.') + 1)));
     headers.set("Cache-Control", "no-cache");
     headers.set("Content-Security-Policy", "default-src 'self'; frame-ancestors 'none'");
     headers.set("X-Content-Type-Options", "nosniff");
-    boolean hasBody = exchange.getRequestMethod().equals("GET");
-    exchange.sendResponseHeaders(
-        HttpURLConnection.HTTP_OK, hasBody ? content.get().length : WITHOUT_BODY);
-    if (hasBody) {
-      exchange.getResponseBody().write(content.get());
-    }
+    String type = Objects.requireNonNull(TYPES.get(name.substring(name.lastIndexOf('.') + 1)));
+    OperationsServer.respond(exchange, HTTP_OK, type, content.get());
   }
 
   private static Optional<byte[]> content(String name) throws IOException {

@@ -2,6 +2,11 @@
 
 package dev.hearsay.http.admin;
 
+import static dev.hearsay.http.operations.JsonResponse.sendError;
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+import static java.net.HttpURLConnection.HTTP_OK;
+import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import dev.hearsay.http.operations.JsonResponse;
@@ -10,7 +15,6 @@ import dev.hearsay.http.operations.ProcessInfo;
 import dev.hearsay.http.report.NodeReport;
 import dev.hearsay.http.report.ObservedNode;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,21 +42,14 @@ public final class NodeRoutes {
   public static Map<String, HttpHandler> of(
       Supplier<Optional<ObservedNode>> node, ProcessInfo process) {
     Map<String, Route> routes =
-        Map.of(
-            "/node",
-            json(report -> report.node(process.version().number())),
-            "/members",
-            json(NodeReport::members),
-            "/channels",
-            json(NodeReport::channels),
-            "/identities",
-            json(NodeReport::identities),
-            "/links",
-            json(NodeReport::links),
-            "/rejections",
-            json(NodeReport::rejections),
-            MEMBER,
-            NodeRoutes::sendMember);
+        Map.ofEntries(
+            Map.entry("/node", json(report -> report.node(process.version().number()))),
+            Map.entry("/members", json(NodeReport::members)),
+            Map.entry("/channels", json(NodeReport::channels)),
+            Map.entry("/identities", json(NodeReport::identities)),
+            Map.entry("/links", json(NodeReport::links)),
+            Map.entry("/rejections", json(NodeReport::rejections)),
+            Map.entry(MEMBER, NodeRoutes::sendMember));
     Map<String, HttpHandler> handlers = new TreeMap<>();
     routes.forEach((path, route) ->
         handlers.put(path, ReadOnly.of(exchange -> send(exchange, node.get(), route))));
@@ -61,14 +58,13 @@ public final class NodeRoutes {
   }
 
   private static Route json(Function<NodeReport, Map<String, Object>> part) {
-    return (exchange, report) ->
-        JsonResponse.send(exchange, HttpURLConnection.HTTP_OK, part.apply(report));
+    return (exchange, report) -> JsonResponse.send(exchange, HTTP_OK, part.apply(report));
   }
 
   private static void send(HttpExchange exchange, Optional<ObservedNode> node, Route route)
       throws IOException {
     if (node.isEmpty()) {
-      JsonResponse.sendError(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "the node is starting");
+      sendError(exchange, HTTP_UNAVAILABLE, "the node is starting");
     } else {
       route.send(exchange, new NodeReport(node.get()));
     }
@@ -78,11 +74,11 @@ public final class NodeRoutes {
     String text = exchange.getRequestURI().getPath().substring(MEMBER.length());
     List<Map<String, Object>> found = report.findMembers(text);
     if (found.size() == 1) {
-      JsonResponse.send(exchange, HttpURLConnection.HTTP_OK, found.getFirst());
+      JsonResponse.send(exchange, HTTP_OK, found.getFirst());
     } else {
-      JsonResponse.sendError(
+      sendError(
           exchange,
-          HttpURLConnection.HTTP_NOT_FOUND,
+          HTTP_NOT_FOUND,
           found.isEmpty()
               ? "no other member has the name or ID prefix '%s'; 'hearsay members' lists the members"
                   .formatted(text)

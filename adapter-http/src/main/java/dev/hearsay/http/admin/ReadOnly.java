@@ -2,9 +2,12 @@
 
 package dev.hearsay.http.admin;
 
+import static dev.hearsay.http.operations.JsonResponse.sendError;
+import static java.net.HttpURLConnection.HTTP_BAD_METHOD;
+import static java.net.HttpURLConnection.HTTP_OK;
+
 import com.sun.net.httpserver.HttpHandler;
 import dev.hearsay.http.operations.JsonResponse;
-import java.net.HttpURLConnection;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -19,8 +22,7 @@ final class ReadOnly {
         case "GET", "HEAD" -> handler.handle(exchange);
         default -> {
           exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-          JsonResponse.sendError(
-              exchange, HttpURLConnection.HTTP_BAD_METHOD, "this resource is read-only");
+          sendError(exchange, HTTP_BAD_METHOD, "this resource is read-only");
         }
       }
     };
@@ -28,6 +30,6 @@ final class ReadOnly {
 
   /** Returns a handler that serves a JSON object. */
   static HttpHandler json(Supplier<Map<String, Object>> content) {
-    return of(exchange -> JsonResponse.send(exchange, HttpURLConnection.HTTP_OK, content.get()));
+    return of(exchange -> JsonResponse.send(exchange, HTTP_OK, content.get()));
   }
 }

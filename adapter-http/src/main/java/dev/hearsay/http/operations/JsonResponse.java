@@ -4,26 +4,19 @@ package dev.hearsay.http.operations;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import com.sun.net.httpserver.HttpExchange;
+import dev.hearsay.wire.http.OperationsServer;
 import java.io.IOException;
 import java.util.Map;
 
 /** Utilities for sending JSON responses. */
 public final class JsonResponse {
-  private static final int WITHOUT_BODY = -1;
 
   private JsonResponse() {}
 
   /** Sends a JSON object, or only the headers in response to a HEAD request. */
   public static void send(HttpExchange exchange, int status, Map<String, Object> json)
       throws IOException {
-    exchange.getResponseHeaders().set("Content-Type", "application/json");
-    if (exchange.getRequestMethod().equals("HEAD")) {
-      exchange.sendResponseHeaders(status, WITHOUT_BODY);
-      return;
-    }
-    byte[] body = JSON.std.asBytes(json);
-    exchange.sendResponseHeaders(status, body.length);
-    exchange.getResponseBody().write(body);
+    OperationsServer.respond(exchange, status, "application/json", JSON.std.asBytes(json));
   }
 
   /** Sends a JSON object with an {@code error} field. */

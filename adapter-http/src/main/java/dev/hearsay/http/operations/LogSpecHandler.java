@@ -2,13 +2,18 @@
 
 package dev.hearsay.http.operations;
 
+import static dev.hearsay.http.operations.JsonResponse.sendError;
+import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
+import static java.net.HttpURLConnection.HTTP_NOT_IMPLEMENTED;
+import static java.net.HttpURLConnection.HTTP_NO_CONTENT;
+import static java.net.HttpURLConnection.HTTP_OK;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.jr.ob.JSON;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
@@ -43,21 +48,16 @@ public final class LogSpecHandler implements HttpHandler {
   @Override
   public void handle(HttpExchange exchange) throws IOException {
     if (levels == null) {
-      JsonResponse.sendError(
+      sendError(
           exchange,
-          HttpURLConnection.HTTP_NOT_IMPLEMENTED,
+          HTTP_NOT_IMPLEMENTED,
           "this node runs without Logback, so its log levels cannot be shown or changed");
       return;
     }
     switch (exchange.getRequestMethod()) {
-      case "GET" ->
-          JsonResponse.send(exchange, HttpURLConnection.HTTP_OK, Map.of("spec", levels.spec()));
+      case "GET" -> JsonResponse.send(exchange, HTTP_OK, Map.of("spec", levels.spec()));
       case "PUT" -> setLogSpec(exchange, levels);
-      default ->
-          JsonResponse.sendError(
-              exchange,
-              HttpURLConnection.HTTP_BAD_REQUEST,
-              OperationsHandlers.invalidMethod(exchange));
+      default -> sendError(exchange, HTTP_BAD_REQUEST, OperationsHandlers.invalidMethod(exchange));
     }
   }
 
@@ -70,15 +70,14 @@ public final class LogSpecHandler implements HttpHandler {
       }
       levels.activate(specIn(new String(body, StandardCharsets.UTF_8)));
     } catch (IllegalArgumentException malformed) {
-      JsonResponse.sendError(
-          exchange, HttpURLConnection.HTTP_BAD_REQUEST, String.valueOf(malformed.getMessage()));
+      sendError(exchange, HTTP_BAD_REQUEST, String.valueOf(malformed.getMessage()));
       return;
     }
     LOG.info(
         "log levels set to {} by {}",
         levels.spec(),
         exchange.getRemoteAddress().getAddress().getHostAddress());
-    exchange.sendResponseHeaders(HttpURLConnection.HTTP_NO_CONTENT, -1);
+    exchange.sendResponseHeaders(HTTP_NO_CONTENT, -1);
   }
 
   /**

@@ -2,6 +2,8 @@
 
 package dev.hearsay.http.operations;
 
+import static java.net.HttpURLConnection.HTTP_UNAUTHORIZED;
+
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsExchange;
@@ -12,7 +14,6 @@ import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.startup.StallDetector;
 import dev.hearsay.wire.http.OperationsServer;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
@@ -110,7 +111,7 @@ public final class OperationsEndpoint implements AutoCloseable {
   private static HttpHandler withCertificate(HttpHandler handler) {
     return exchange -> {
       if (exchange instanceof HttpsExchange tls && !hasCertificate(tls)) {
-        exchange.sendResponseHeaders(HttpURLConnection.HTTP_UNAUTHORIZED, -1);
+        exchange.sendResponseHeaders(HTTP_UNAUTHORIZED, -1);
       } else {
         handler.handle(exchange);
       }

@@ -2,10 +2,14 @@
 
 package dev.hearsay.http.operations;
 
+import static java.net.HttpURLConnection.HTTP_BAD_METHOD;
+import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
+import static java.net.HttpURLConnection.HTTP_OK;
+import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,7 +31,7 @@ final class OperationsHandlers {
       if (exchange.getRequestMethod().equals("GET")) {
         sendStatus(exchange, problems.get());
       } else {
-        exchange.sendResponseHeaders(HttpURLConnection.HTTP_BAD_METHOD, WITHOUT_BODY);
+        exchange.sendResponseHeaders(HTTP_BAD_METHOD, WITHOUT_BODY);
       }
     };
   }
@@ -43,10 +47,7 @@ final class OperationsHandlers {
               .map(reason -> Map.of("component", "gossip", "reason", reason))
               .toList());
     }
-    JsonResponse.send(
-        exchange,
-        problems.isEmpty() ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_UNAVAILABLE,
-        status);
+    JsonResponse.send(exchange, problems.isEmpty() ? HTTP_OK : HTTP_UNAVAILABLE, status);
   }
 
   /**
@@ -59,10 +60,9 @@ final class OperationsHandlers {
       fields.put("CommitSHA", version.commit());
       fields.put("Version", version.number());
       fields.values().removeIf(""::equals);
-      JsonResponse.send(exchange, HttpURLConnection.HTTP_OK, fields);
+      JsonResponse.send(exchange, HTTP_OK, fields);
     } else {
-      JsonResponse.send(
-          exchange, HttpURLConnection.HTTP_BAD_REQUEST, Map.of("Error", invalidMethod(exchange)));
+      JsonResponse.send(exchange, HTTP_BAD_REQUEST, Map.of("Error", invalidMethod(exchange)));
     }
   }
 

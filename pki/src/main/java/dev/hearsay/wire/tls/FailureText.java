@@ -70,7 +70,8 @@ public final class FailureText {
         : Optional.empty();
   }
 
-  static Throwable root(Throwable cause) {
+  /** Returns the innermost cause of a failure. */
+  public static Throwable root(Throwable cause) {
     Throwable root = cause;
     Throwable next = cause.getCause();
     for (int depth = 0; next != null && depth < MAX_CAUSES; depth++) {

@@ -118,12 +118,18 @@ public final class OperationsServer implements AutoCloseable {
   }
 
   private static void notFound(HttpExchange exchange) throws IOException {
-    exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
+    respond(exchange, HttpURLConnection.HTTP_NOT_FOUND, "text/plain; charset=utf-8", NOT_FOUND);
+  }
+
+  /** Sends a complete response, or only its headers if the request method is HEAD. */
+  public static void respond(HttpExchange exchange, int status, String contentType, byte[] body)
+      throws IOException {
+    exchange.getResponseHeaders().set("Content-Type", contentType);
     if (exchange.getRequestMethod().equals("HEAD")) {
-      exchange.sendResponseHeaders(HttpURLConnection.HTTP_NOT_FOUND, WITHOUT_BODY);
+      exchange.sendResponseHeaders(status, WITHOUT_BODY);
     } else {
-      exchange.sendResponseHeaders(HttpURLConnection.HTTP_NOT_FOUND, NOT_FOUND.length);
-      exchange.getResponseBody().write(NOT_FOUND);
+      exchange.sendResponseHeaders(status, body.length);
+      exchange.getResponseBody().write(body);
     }
   }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.wire.tls;
+package dev.hearsay.wire.net;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.grpc;
+package dev.hearsay.wire.net;
 
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <L> the type of the listener
  */
-final class GuardedListener<L> {
+public final class GuardedListener<L> {
 
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
 
@@ -25,7 +25,7 @@ final class GuardedListener<L> {
    *
    * @throws IllegalStateException if this wrapper has already been opened or closed
    */
-  void open(L newListener) {
+  public void open(L newListener) {
     lock.writeLock().lock();
     try {
       if (listener != null || closed) {
@@ -38,16 +38,18 @@ final class GuardedListener<L> {
     }
   }
 
-  boolean isOpen() {
+  /** Returns whether calls reach the listener. */
+  public boolean isOpen() {
     return listener != null;
   }
 
-  boolean isClosed() {
+  /** Returns whether {@link #close} has been called. */
+  public boolean isClosed() {
     return closed;
   }
 
   /** Applies {@code call} to the listener if this wrapper is open, and does nothing otherwise. */
-  void report(Consumer<L> call) {
+  public void report(Consumer<L> call) {
     lock.readLock().lock();
     try {
       L current = listener;
@@ -65,7 +67,7 @@ final class GuardedListener<L> {
    * @return whether this was the first call to {@code close}
    * @throws IllegalStateException if called from within the listener, which would deadlock
    */
-  boolean close() {
+  public boolean close() {
     if (lock.getReadHoldCount() > 0) {
       throw new IllegalStateException("a listener must not close the transport that calls it");
     }

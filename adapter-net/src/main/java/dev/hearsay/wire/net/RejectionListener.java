@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.grpc;
+package dev.hearsay.wire.net;
 
 import dev.hearsay.domain.message.Rejection;
 
@@ -7,7 +7,7 @@ import dev.hearsay.domain.message.Rejection;
  * A listener for connections and streams that were rejected before they became links. Thread-safe.
  */
 @FunctionalInterface
-interface RejectionListener {
+public interface RejectionListener {
 
   /** See {@link dev.hearsay.domain.port.CommListener#refused}. */
   void rejected(Rejection reason, String remoteHost, String detail);

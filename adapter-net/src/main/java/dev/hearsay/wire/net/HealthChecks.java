@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.wire.tls;
+package dev.hearsay.wire.net;
 
+import dev.hearsay.wire.tls.FailureText;
 import java.io.EOFException;
 import java.net.SocketException;
 import java.nio.channels.ClosedChannelException;

@@ -1,0 +1,32 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>dev.hearsay</groupId>
+    <artifactId>hearsay-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+
+  <artifactId>adapter-net</artifactId>
+  <name>Hearsay :: adapter-net</name>
+  <description>The HTTP server and the connection handling that adapters share, using only the JDK</description>
+
+  <properties>
+    <module.name>adapter.net</module.name>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-domain</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-pki</artifactId>
+    </dependency>
+  </dependencies>
+</project>
