@@ -10,6 +10,5 @@ import picocli.CommandLine.Command;
 @Command(
     name = "channel",
     description = "Creates channels, and has a running node join or leave them.",
-    mixinStandardHelpOptions = true,
     subcommands = {ChannelCreateCommand.class, ChannelJoinCommand.class, ChannelLeaveCommand.class})
 public final class ChannelCommand extends CommandGroup {}

@@ -6,22 +6,19 @@ import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminOptions;
 import dev.hearsay.cli.generate.BlockFiles;
+import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.ExitCodes;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The {@code hearsay channel join} command, which adds a channel to a running node. */
 @Command(
     name = "join",
     description =
-        "Makes a running node join a channel. The node stays in the channel after a restart.",
-    mixinStandardHelpOptions = true)
-public final class ChannelJoinCommand implements Callable<Integer> {
+        "Makes a running node join a channel. The node stays in the channel after a restart.")
+public final class ChannelJoinCommand extends BaseCommand {
 
   @Mixin private AdminOptions node = new AdminOptions();
 
@@ -30,8 +27,6 @@ public final class ChannelJoinCommand implements Callable<Integer> {
       description =
           "the channel's genesis block or a later configuration block; - for standard input")
   private Path file = Path.of("");
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   private final BlockFiles blocks;
 
@@ -52,7 +47,7 @@ public final class ChannelJoinCommand implements Callable<Integer> {
                 "waiting for a block that adds the node's organization; 'hearsay channels' shows"
                     + " the progress";
           };
-      spec.commandLine().getOut().println(start.channel() + ": " + outcome);
+      stdout().println(start.channel() + ": " + outcome);
       return ExitCodes.GOAL_MET;
     }
   }

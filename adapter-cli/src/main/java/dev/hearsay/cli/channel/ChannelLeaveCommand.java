@@ -5,44 +5,37 @@ package dev.hearsay.cli.channel;
 import dev.hearsay.application.log.PrintableText;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminOptions;
+import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.domain.id.ChannelId;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The {@code hearsay channel leave} command, which removes a channel from a running node. */
 @Command(
     name = "leave",
     description =
         "Makes a running node leave a channel. The node keeps the channel's stored data, and stays"
-            + " out of the channel, even after a restart, until 'hearsay channel join' is run.",
-    mixinStandardHelpOptions = true)
-public final class ChannelLeaveCommand implements Callable<Integer> {
+            + " out of the channel, even after a restart, until 'hearsay channel join' is run.")
+public final class ChannelLeaveCommand extends BaseCommand {
 
   @Mixin private AdminOptions node = new AdminOptions();
 
   @Parameters(paramLabel = "CHANNEL", description = "the name of the channel")
   private String name = "";
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-
   @Override
   public Integer call() throws InterruptedException {
     ChannelId channel = ChannelId.of(name);
     if (!channel.isWellFormed()) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw usageError(
           "'%s' is not a valid channel name; 'hearsay channels' lists the node's channels"
               .formatted(PrintableText.of(channel.toString())));
     }
     try (AdminClient client = node.connect()) {
       String outcome = client.leave(channel) ? "left; its stored data is kept" : "already left";
-      spec.commandLine().getOut().println(channel + ": " + outcome);
+      stdout().println(channel + ": " + outcome);
       return ExitCodes.GOAL_MET;
     }
   }

@@ -5,6 +5,7 @@ package dev.hearsay.cli.client;
 import dev.hearsay.application.admin.AdminSettings;
 import dev.hearsay.domain.id.Endpoint;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -35,7 +36,7 @@ public final class AdminOptions {
    * @throws dev.hearsay.domain.port.CommException if a TLS file cannot be used
    */
   public AdminClient connect() {
-    return TlsOptions.connect(parse("--admin", address, spec), tls);
+    return TlsOptions.connect(parse("--admin", address, spec.commandLine()), tls);
   }
 
   /**
@@ -44,11 +45,11 @@ public final class AdminOptions {
    * @param parameter the name of the option or parameter, used in the error message
    * @throws ParameterException if the address is malformed
    */
-  public static Endpoint parse(String parameter, String address, CommandSpec spec) {
+  public static Endpoint parse(String parameter, String address, CommandLine command) {
     try {
       return Endpoint.parse(address);
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(spec.commandLine(), parameter + ": " + e.getMessage(), e);
+      throw new ParameterException(command, parameter + ": " + e.getMessage(), e);
     }
   }
 }

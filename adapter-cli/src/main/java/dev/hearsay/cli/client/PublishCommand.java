@@ -6,6 +6,7 @@ import dev.hearsay.application.admin.LedgerInfo;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.Pacer;
 import dev.hearsay.cli.generate.BlockFiles;
+import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.BlockSizeOption;
 import dev.hearsay.cli.support.DurationConverter;
 import dev.hearsay.cli.support.ExitCodes;
@@ -19,16 +20,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /**
  * The {@code hearsay publish} command, which stands in for an ordering service during development.
@@ -46,9 +43,8 @@ import picocli.CommandLine.Spec;
     name = "publish",
     description =
         "Creates blocks signed by an orderer and publishes them through running nodes. For"
-            + " development.",
-    mixinStandardHelpOptions = true)
-public final class PublishCommand implements Callable<Integer> {
+            + " development.")
+public final class PublishCommand extends BaseCommand {
   private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(20);
@@ -104,7 +100,6 @@ public final class PublishCommand implements Callable<Integer> {
   private @Nullable TlsOptions tls;
 
   private final BlockFiles files;
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   /** Creates the command. */
   public PublishCommand(BlockFiles files) {
@@ -114,17 +109,16 @@ public final class PublishCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     Workload workload =
-        UsageCheck.get(spec.commandLine(), () -> new Workload(blocks, blockSize.bytes(), rate));
+        UsageCheck.get(commandLine(), () -> new Workload(blocks, blockSize.bytes(), rate));
     ChannelId name = ChannelId.of(channel);
     if (!name.isWellFormed()) {
-      throw new ParameterException(
-          spec.commandLine(), "--channel: '" + channel + "' is not a valid channel name");
+      throw usageError("--channel: '" + channel + "' is not a valid channel name");
     }
     try (Closer closer = new Closer()) {
-      PrintWriter err = spec.commandLine().getErr();
+      PrintWriter err = stderr();
       List<PublishTarget> targets =
           nodes.stream()
-              .map(address -> AdminOptions.parse("--admin", address, spec))
+              .map(address -> AdminOptions.parse("--admin", address, commandLine()))
               .sorted(Comparator.comparing(Endpoint::text))
               .map(node ->
                   new PublishTarget(
@@ -154,8 +148,7 @@ public final class PublishCommand implements Callable<Integer> {
     for (PublishTarget target : targets) {
       target.flush();
     }
-    spec.commandLine()
-        .getOut()
+    stdout()
         .printf(
             "%s: %s published, next block number %s%n",
             name, Quantity.of(workload.blocks(), "block"), Long.toUnsignedString(chain.height));

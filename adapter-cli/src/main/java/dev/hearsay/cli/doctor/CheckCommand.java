@@ -9,20 +9,17 @@ import dev.hearsay.cli.node.LocalCertificate;
 import dev.hearsay.cli.node.NodeLauncher;
 import dev.hearsay.cli.node.NodePreview;
 import dev.hearsay.cli.node.NodeProfile;
+import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.port.MessageCryptoService;
-import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /**
  * The {@code hearsay check} command, which reads a configuration the way {@code hearsay node} does
@@ -33,11 +30,9 @@ import picocli.CommandLine.Spec;
     description =
         "Validates a configuration as 'hearsay node' does, without starting a node, and prints the"
             + " resulting settings. Exits with 0 if the node would start, with 1 if its HSM is"
-            + " unavailable, and with 2 and the reason if the configuration is invalid.",
-    mixinStandardHelpOptions = true)
-public final class CheckCommand implements Callable<Integer> {
+            + " unavailable, and with 2 and the reason if the configuration is invalid.")
+public final class CheckCommand extends BaseCommand {
   private final NodeLauncher launcher;
-  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private ConfigurationOptions options = new ConfigurationOptions();
 
   /** Creates the command. */
@@ -47,41 +42,39 @@ public final class CheckCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    NodeLauncher.Definition definition =
-        options.read(launcher, spec.commandLine().getErr()::println);
+    NodeLauncher.Definition definition = options.read(launcher, stderr()::println);
     try (NodePreview node = definition.preview(options.channels(launcher))) {
-      print(node, spec.commandLine().getOut());
+      print(node);
     }
     return ExitCodes.GOAL_MET;
   }
 
-  private static void print(NodePreview node, PrintWriter out) {
+  private void print(NodePreview node) {
     NodeProfile settings = node.settings();
-    line(out, "node", name(node.crypto()));
-    line(out, "listens at", settings.listen());
-    line(out, "admin", describe(settings.admin().address()));
-    line(out, "endpoint", settings.endpoints().internal().text());
+    line("node", name(node.crypto()));
+    line("listens at", settings.listen());
+    line("admin", describe(settings.admin().address()));
+    line("endpoint", settings.endpoints().internal().text());
     Endpoint external = settings.endpoints().external();
-    line(out, "external", external.isNone() ? "none: hidden from other organizations" : external);
-    line(out, "bootstrap", joined(settings.endpoints().bootstrap()));
-    line(out, "TLS", describeTls(settings));
+    line("external", external.isNone() ? "none: hidden from other organizations" : external);
+    line("bootstrap", joined(settings.endpoints().bootstrap()));
+    line("TLS", describeTls(settings));
     for (LocalCertificate certificate : settings.certificates()) {
       line(
-          out,
           "certificate",
           "%s, until %s, in %s"
               .formatted(certificate.use().words(), certificate.end(), certificate.file()));
     }
     for (JoinBlock channel : node.channels()) {
-      line(out, "channel", describe(channel, node.numberOf(channel)));
+      line("channel", describe(channel, node.numberOf(channel)));
     }
     if (node.channels().isEmpty()) {
-      line(out, "channel", "none");
+      line("channel", "none");
     }
   }
 
-  private static void line(PrintWriter out, String subject, Object text) {
-    out.println("%-12s %s".formatted(subject, text));
+  private void line(String subject, Object text) {
+    stdout().println("%-12s %s".formatted(subject, text));
   }
 
   /** Returns a node's name, organization and PKI-ID as text. */
@@ -91,7 +84,8 @@ public final class CheckCommand implements Callable<Integer> {
         .formatted(crypto.nameOf(self.pkiId()).orElse("unnamed"), self.org(), self.pkiId());
   }
 
-  private static String joined(List<?> items) {
+  /** Lists items with commas, or returns "none". */
+  static String joined(List<?> items) {
     return items.isEmpty()
         ? "none"
         : items.stream().map(String::valueOf).collect(Collectors.joining(", "));

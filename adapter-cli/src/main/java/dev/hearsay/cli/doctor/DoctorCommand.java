@@ -11,6 +11,7 @@ import dev.hearsay.cli.node.LocalCertificate;
 import dev.hearsay.cli.node.NodeLauncher;
 import dev.hearsay.cli.node.NodePreview;
 import dev.hearsay.cli.node.NodeProfile;
+import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.OutputTarget;
 import dev.hearsay.cli.support.Quantity;
@@ -22,13 +23,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * The {@code hearsay doctor} command, which looks for problems in a node's configuration and tests
@@ -40,13 +38,11 @@ import picocli.CommandLine.Spec;
         "Checks a node's configuration for problems, and contacts the peers and orderers that it"
             + " lists. Safe to use while the node is running. Exits with 0 if no problem was found,"
             + " with 1 if a problem was found or the HSM is unavailable, and with 2 if the"
-            + " configuration is invalid.",
-    mixinStandardHelpOptions = true)
-public final class DoctorCommand implements Callable<Integer> {
+            + " configuration is invalid.")
+public final class DoctorCommand extends BaseCommand {
   private final NodeLauncher launcher;
   private final InstantSource clock;
   private final Runtime.Version java;
-  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private ConfigurationOptions options = new ConfigurationOptions();
 
   @Option(
@@ -95,16 +91,12 @@ public final class DoctorCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     OutputTarget target = OutputTarget.fileOrStandardOutput("--json", json);
     target.check();
-    NodeLauncher.Definition definition =
-        options.read(launcher, spec.commandLine().getErr()::println);
+    NodeLauncher.Definition definition = options.read(launcher, stderr()::println);
     Result result = examine(definition, options.channels(launcher));
     Optional<String> jdkBugs = JdkBugs.describe(java);
-    print(
-        result,
-        definition.profile().delivery(),
-        jdkBugs,
-        OutputTarget.report(spec.commandLine(), target));
-    target.writeJson(result.toJson(jdkBugs), spec.commandLine().getOut());
+    PrintWriter out = OutputTarget.report(commandLine(), target);
+    print(result, definition.profile().delivery(), jdkBugs, out);
+    target.writeJson(result.toJson(jdkBugs), stdout());
     return result.findings().isEmpty() ? ExitCodes.GOAL_MET : ExitCodes.GOAL_MISSED;
   }
 
@@ -147,14 +139,9 @@ public final class DoctorCommand implements Callable<Integer> {
   private static void print(
       Result result, DeliveryClientSettings delivery, Optional<String> jdkBugs, PrintWriter out) {
     int count = result.findings().size();
-    out.println(
-        result.node()
-            + ": "
-            + (count == 0 ? "no problems" : Quantity.of(count, "problem"))
-            + " found");
-    out.println(
-        "contacted: "
-            + (result.contacts().isEmpty() ? "none" : String.join(", ", result.contacts())));
+    String problems = count == 0 ? "no problems" : Quantity.of(count, "problem");
+    out.println(result.node() + ": " + problems + " found");
+    out.println("contacted: " + CheckCommand.joined(result.contacts()));
     out.println("service discovery: " + result.listing().description());
     if (delivery.leadership() == Leadership.STATIC && delivery.gossipsBlocks()) {
       out.println(

@@ -5,6 +5,7 @@ package dev.hearsay.cli.generate;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.cli.generate.BlockFiles.Genesis;
 import dev.hearsay.cli.generate.BlockFiles.Participant;
+import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.config.ChannelLevel;
@@ -16,15 +17,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /**
  * The {@code hearsay channel create} command, which writes the genesis block of a new channel.
@@ -33,9 +31,8 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "create",
-    description = "Writes the genesis block that nodes use to join a new channel.",
-    mixinStandardHelpOptions = true)
-public final class ChannelCreateCommand implements Callable<Integer> {
+    description = "Writes the genesis block that nodes use to join a new channel.")
+public final class ChannelCreateCommand extends BaseCommand {
   private static final String CAPABILITY = "--capability";
 
   @Option(
@@ -73,7 +70,6 @@ public final class ChannelCreateCommand implements Callable<Integer> {
   private boolean ifMissing;
 
   private final BlockFiles blocks;
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   /** The highest capability that the channel requires. */
   enum Capability {
@@ -147,7 +143,7 @@ public final class ChannelCreateCommand implements Callable<Integer> {
           "--out %s: directory %s does not exist; create it first".formatted(out, folder));
     }
     try {
-      boolean hasLevel = spec.commandLine().getParseResult().hasMatchedOption(CAPABILITY);
+      boolean hasLevel = commandLine().getParseResult().hasMatchedOption(CAPABILITY);
       print(
           blocks.create(
               out,
@@ -157,7 +153,7 @@ public final class ChannelCreateCommand implements Callable<Integer> {
               orderers.stream().map(org -> participant(org.folder, org.addresses)).toList()));
       return ExitCodes.GOAL_MET;
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+      throw new ParameterException(commandLine(), String.valueOf(e.getMessage()), e);
     } catch (SetupException e) {
       if (ifMissing && Files.exists(out)) {
         // Another process created the file first.
@@ -174,21 +170,20 @@ public final class ChannelCreateCommand implements Callable<Integer> {
    */
   private void requireOrder(String organization, int organizations, String address) {
     List<String> given =
-        spec.commandLine().getParseResult().matchedOptions().stream()
+        commandLine().getParseResult().matchedOptions().stream()
             .map(OptionSpec::longestName)
             .toList();
     if (organizations > 1
         && given.contains(address)
         && given.indexOf(address) < given.indexOf(organization)) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw usageError(
           "%s appears before the first %s; put it after the organization that it belongs to"
               .formatted(address, organization));
     }
   }
 
   private int nothingWritten() {
-    spec.commandLine().getOut().println(out + ": exists, nothing written");
+    stdout().println(out + ": exists, nothing written");
     return ExitCodes.GOAL_MET;
   }
 
@@ -197,7 +192,7 @@ public final class ChannelCreateCommand implements Callable<Integer> {
   }
 
   private void print(Genesis block) {
-    PrintWriter text = spec.commandLine().getOut();
+    PrintWriter text = stdout();
     text.printf("%s: genesis block %s of %s%n", out, block.hash().toHex(), name);
     if (!block.withEd25519Keys().isEmpty()) {
       text.printf(

@@ -9,6 +9,5 @@ import picocli.CommandLine.Command;
 @Command(
     name = "crypto",
     description = "Creates keys and certificates for development.",
-    mixinStandardHelpOptions = true,
     subcommands = CryptoGenerateCommand.class)
 public final class CryptoCommand extends CommandGroup {}

@@ -4,23 +4,21 @@ package dev.hearsay.cli.generate;
 
 import dev.hearsay.cli.generate.CertificateFiles.Peers;
 import dev.hearsay.cli.generate.CertificateFiles.Request;
+import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.Quantity;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /**
@@ -29,9 +27,8 @@ import picocli.CommandLine.TypeConversionException;
  */
 @Command(
     name = "generate",
-    description = "Writes keys and certificates for development in Fabric's directory layout.",
-    mixinStandardHelpOptions = true)
-public final class CryptoGenerateCommand implements Callable<Integer> {
+    description = "Writes keys and certificates for development in Fabric's directory layout.")
+public final class CryptoGenerateCommand extends BaseCommand {
 
   @Option(
       names = "--out",
@@ -93,7 +90,6 @@ public final class CryptoGenerateCommand implements Callable<Integer> {
   private List<String> renew = List.of();
 
   private final CertificateFiles files;
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   /** A converter for values such as {@code Org1MSP:3}. */
   static final class OrganizationConverter implements ITypeConverter<Peers> {
@@ -118,15 +114,14 @@ public final class CryptoGenerateCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (Stream.of(ifMissing, extend, !renew.isEmpty()).filter(isSet -> isSet).count() > 1) {
-      throw new ParameterException(
-          spec.commandLine(), "specify only one of --if-missing, --extend and --renew");
+      throw usageError("specify only one of --if-missing, --extend and --renew");
     }
     Request network = new Request(out, orgs, ordererOrg, algorithm, hosts);
     try {
-      write(network, spec.commandLine().getOut());
+      write(network, stdout());
       return ExitCodes.GOAL_MET;
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+      throw new ParameterException(commandLine(), String.valueOf(e.getMessage()), e);
     }
   }
 

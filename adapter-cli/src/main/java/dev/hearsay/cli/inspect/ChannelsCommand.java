@@ -14,8 +14,7 @@ import picocli.CommandLine.Command;
 /** The {@code hearsay channels} command, which lists a running node's channels. */
 @Command(
     name = "channels",
-    description = "Lists the channels of a running node: heights, leaders, orderers and ledgers.",
-    mixinStandardHelpOptions = true)
+    description = "Lists the channels of a running node: heights, leaders, orderers and ledgers.")
 public final class ChannelsCommand extends StateCommand {
   @Override
   String path() {

@@ -14,8 +14,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "identities",
     description =
-        "Lists the identities known to a running node, and when their certificates expire.",
-    mixinStandardHelpOptions = true)
+        "Lists the identities known to a running node, and when their certificates expire.")
 public final class IdentitiesCommand extends StateCommand {
   @Override
   String path() {

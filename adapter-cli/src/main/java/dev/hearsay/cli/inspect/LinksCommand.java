@@ -8,10 +8,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 
 /** The {@code hearsay links} command, which lists a running node's connections to its peers. */
-@Command(
-    name = "links",
-    description = "Lists a running node's connections to its peers.",
-    mixinStandardHelpOptions = true)
+@Command(name = "links", description = "Lists a running node's connections to its peers.")
 public final class LinksCommand extends StateCommand {
   @Override
   String path() {

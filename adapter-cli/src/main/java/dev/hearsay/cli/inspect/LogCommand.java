@@ -5,22 +5,19 @@ package dev.hearsay.cli.inspect;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminOptions;
 import dev.hearsay.cli.client.JsonObject;
+import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.ExitCodes;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The {@code hearsay log} command, which shows or changes a running node's log levels. */
 @Command(
     name = "log",
     description =
-        "Shows or changes the log levels of a running node. Changes last until the node exits.",
-    mixinStandardHelpOptions = true)
-public final class LogCommand implements Callable<Integer> {
+        "Shows or changes the log levels of a running node. Changes last until the node exits.")
+public final class LogCommand extends BaseCommand {
   @Mixin private AdminOptions node = new AdminOptions();
 
   @Parameters(
@@ -31,15 +28,13 @@ public final class LogCommand implements Callable<Integer> {
               + " gossip=debug:warn")
   private @Nullable String level;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-
   @Override
   public Integer call() throws InterruptedException {
     try (AdminClient client = node.connect()) {
       if (level != null) {
         client.setLogSpec(level);
       }
-      spec.commandLine().getOut().println(new JsonObject(client.get("/logspec")).text("spec"));
+      stdout().println(new JsonObject(client.get("/logspec")).text("spec"));
       return ExitCodes.GOAL_MET;
     }
   }

@@ -6,19 +6,17 @@ import dev.hearsay.application.base.Closer;
 import dev.hearsay.cli.client.AdminException;
 import dev.hearsay.cli.client.AdminOptions;
 import dev.hearsay.cli.client.TlsOptions;
+import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.Termination;
 import dev.hearsay.cli.support.UsageCheck;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * The {@code hearsay map} command, which serves a live map of how several running nodes see their
@@ -28,9 +26,8 @@ import picocli.CommandLine.Spec;
     name = "map",
     description =
         "Shows how several running nodes see their network, side by side in the browser. Runs until"
-            + " interrupted.",
-    mixinStandardHelpOptions = true)
-public final class MapCommand implements Callable<Integer> {
+            + " interrupted.")
+public final class MapCommand extends BaseCommand {
   private final MapHost host;
 
   @Parameters(
@@ -49,8 +46,6 @@ public final class MapCommand implements Callable<Integer> {
   @ArgGroup(exclusive = false)
   private @Nullable TlsOptions tls;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-
   /** Creates the command. */
   public MapCommand(MapHost host) {
     this.host = host;
@@ -58,15 +53,15 @@ public final class MapCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    UsageCheck.run(spec.commandLine(), () -> UsageCheck.requirePort("--web", port));
+    UsageCheck.run(commandLine(), () -> UsageCheck.requirePort("--web", port));
     Thread caller = Thread.currentThread();
     try (Termination termination = Termination.listen(caller::interrupt);
         Closer closer = new Closer()) {
-      List<RemoteNode> nodes =
+      List<NodeWatcher> nodes =
           addresses.stream()
               .map(address ->
-                  TlsOptions.connect(AdminOptions.parse("HOST:PORT", address, spec), tls))
-              .map(client -> closer.register(new RemoteNode(client)))
+                  TlsOptions.connect(AdminOptions.parse("HOST:PORT", address, commandLine()), tls))
+              .map(client -> closer.register(new NodeWatcher(client)))
               .toList();
       requireResponse(nodes);
       MapHost.Page page =
@@ -74,10 +69,10 @@ public final class MapCommand implements Callable<Integer> {
               host.serve(
                   port,
                   String.join(", ", addresses),
-                  () -> nodes.stream().map(RemoteNode::network).toList()));
+                  () -> nodes.stream().map(NodeWatcher::network).toList()));
       nodes.forEach(node -> node.follow(page::show));
-      spec.commandLine().getOut().println("live map at " + page.url());
-      spec.commandLine().getOut().flush();
+      stdout().println("live map at " + page.url());
+      stdout().flush();
       termination.exitWith(ExitCodes.GOAL_MET);
       new CountDownLatch(1).await();
       return ExitCodes.GOAL_MET;
@@ -89,9 +84,9 @@ public final class MapCommand implements Callable<Integer> {
   /**
    * Fails unless at least one node responds. The other nodes appear on the map once they respond.
    */
-  private void requireResponse(List<RemoteNode> nodes) throws InterruptedException {
+  private void requireResponse(List<NodeWatcher> nodes) throws InterruptedException {
     int silent = 0;
-    for (RemoteNode node : nodes) {
+    for (NodeWatcher node : nodes) {
       try {
         node.refresh();
       } catch (AdminException gone) {
@@ -99,7 +94,7 @@ public final class MapCommand implements Callable<Integer> {
         if (silent == nodes.size()) {
           throw gone;
         }
-        spec.commandLine().getErr().println("hearsay: " + gone.getMessage() + "; still trying");
+        stderr().println("hearsay: " + gone.getMessage() + "; still trying");
       }
     }
   }

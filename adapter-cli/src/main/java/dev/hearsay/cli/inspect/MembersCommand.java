@@ -13,8 +13,7 @@ import picocli.CommandLine.Command;
  */
 @Command(
     name = "members",
-    description = "Lists the members known to a running node, both alive and dead.",
-    mixinStandardHelpOptions = true)
+    description = "Lists the members known to a running node, both alive and dead.")
 public final class MembersCommand extends StateCommand {
   @Override
   String path() {

@@ -14,8 +14,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "rejections",
-    description = "Lists what a running node has recently rejected, and why.",
-    mixinStandardHelpOptions = true)
+    description = "Lists what a running node has recently rejected, and why.")
 public final class RejectionsCommand extends StateCommand {
   @Option(
       names = "--all",

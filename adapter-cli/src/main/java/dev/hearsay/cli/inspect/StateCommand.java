@@ -5,20 +5,18 @@ package dev.hearsay.cli.inspect;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminOptions;
 import dev.hearsay.cli.client.JsonObject;
+import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.OutputTarget;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The base class for commands that read part of a node's state and print it as text or JSON. */
-abstract class StateCommand implements Callable<Integer> {
+abstract class StateCommand extends BaseCommand {
   @Mixin private AdminOptions node = new AdminOptions();
 
   @Option(
@@ -29,8 +27,6 @@ abstract class StateCommand implements Callable<Integer> {
       description =
           "writes the state as JSON to this file, or to standard output if no file is given")
   private @Nullable String json;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   /** Returns the path of the admin API resource to read. */
   abstract String path();
@@ -45,9 +41,9 @@ abstract class StateCommand implements Callable<Integer> {
     try (AdminClient client = node.connect()) {
       Map<String, Object> state = client.get(path());
       if (target instanceof OutputTarget.Nowhere) {
-        lines(new JsonObject(state)).forEach(spec.commandLine().getOut()::println);
+        lines(new JsonObject(state)).forEach(stdout()::println);
       } else {
-        target.writeJson(new LinkedHashMap<>(state), spec.commandLine().getOut());
+        target.writeJson(new LinkedHashMap<>(state), stdout());
       }
       return ExitCodes.GOAL_MET;
     }

@@ -10,8 +10,7 @@ import picocli.CommandLine.Command;
 /** The {@code hearsay status} command, which shows a running node's identity and member counts. */
 @Command(
     name = "status",
-    description = "Shows a running node's identity, endpoints, and member counts.",
-    mixinStandardHelpOptions = true)
+    description = "Shows a running node's identity, endpoints, and member counts.")
 public final class StatusCommand extends StateCommand {
   @Override
   String path() {

@@ -6,17 +6,15 @@ import dev.hearsay.application.log.PrintableText;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminOptions;
 import dev.hearsay.cli.client.JsonObject;
+import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.Termination;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * The {@code hearsay tail} command, which prints a channel's blocks as a running node receives
@@ -25,15 +23,12 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "tail",
     description =
-        "Prints a channel's blocks as a running node receives them. Runs until interrupted.",
-    mixinStandardHelpOptions = true)
-public final class TailCommand implements Callable<Integer> {
+        "Prints a channel's blocks as a running node receives them. Runs until interrupted.")
+public final class TailCommand extends BaseCommand {
   @Mixin private AdminOptions node = new AdminOptions();
 
   @Parameters(paramLabel = "CHANNEL", description = "the channel")
   private String channel = "";
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   private final Map<String, String> names = new HashMap<>();
 
@@ -65,7 +60,7 @@ public final class TailCommand implements Callable<Integer> {
       case "identity" -> names.put(event.text("peer"), event.text("name"));
       case "block" -> {
         if (event.text("channel").equals(channel)) {
-          PrintWriter out = spec.commandLine().getOut();
+          PrintWriter out = stdout();
           out.println(PrintableText.of(line(event)));
           out.flush();
         }

@@ -19,8 +19,7 @@ import picocli.CommandLine.Parameters;
     name = "why",
     description =
         "Shows why a running node considers a member alive or dead, by listing its decisions in"
-            + " order.",
-    mixinStandardHelpOptions = true)
+            + " order.")
 public final class WhyCommand extends StateCommand {
   @Parameters(
       paramLabel = "MEMBER",

@@ -4,6 +4,7 @@ package dev.hearsay.cli.node;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.cli.node.NodeLauncher.Launched;
+import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.LostOutputException;
 import dev.hearsay.cli.support.OneLineErrors;
@@ -12,7 +13,6 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -21,9 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * The {@code hearsay node} command, which runs a node until the process is stopped. If a bug stops
@@ -33,13 +31,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "node",
     description =
-        "Runs a gossip node that is configured like a Fabric peer. Press Ctrl-C to stop it.",
-    mixinStandardHelpOptions = true)
-public final class NodeCommand implements Callable<Integer> {
+        "Runs a gossip node that is configured like a Fabric peer. Press Ctrl-C to stop it.")
+public final class NodeCommand extends BaseCommand {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
   private final NodeLauncher launcher;
-  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private ConfigurationOptions configuration = new ConfigurationOptions();
 
   @Option(
@@ -92,7 +88,7 @@ public final class NodeCommand implements Callable<Integer> {
         Launched node = start()) {
       termination.haltIfStuckAfter(node::hasFailed);
       running.complete(node);
-      print(spec.commandLine().getOut(), node.introduction());
+      print(stdout(), node.introduction());
       if (!node.hasChannels()) {
         LOG.info(
             "no channel joined: specify one with --channel, or run 'hearsay channel join', to"
@@ -148,13 +144,13 @@ public final class NodeCommand implements Callable<Integer> {
   }
 
   private void printBlock(String line) {
-    if (!print(spec.commandLine().getOut(), line)) {
+    if (!print(stdout(), line)) {
       end.complete(null);
     }
   }
 
   private void printError(String line) {
-    print(spec.commandLine().getErr(), line);
+    print(stderr(), line);
   }
 
   /**

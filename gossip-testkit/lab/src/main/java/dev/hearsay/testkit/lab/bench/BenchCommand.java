@@ -9,7 +9,6 @@ import picocli.CommandLine.Command;
 @Command(
     name = "bench",
     description = "Measures the speed and cost of gossip.",
-    mixinStandardHelpOptions = true,
     subcommands = {
       DisseminationCommand.class,
       CompareCommand.class,

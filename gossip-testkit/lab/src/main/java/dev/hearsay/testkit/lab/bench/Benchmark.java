@@ -6,7 +6,10 @@ import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.OutputTarget;
 import dev.hearsay.cli.support.Termination;
 import dev.hearsay.testkit.lab.network.LabHost;
+import dev.hearsay.testkit.lab.network.LocalNetwork;
+import dev.hearsay.testkit.lab.network.NetworkPlan;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +35,11 @@ interface Benchmark {
    * @param progress receives status lines
    */
   Result measure(Consumer<String> progress) throws InterruptedException, NotFormedException;
+
+  /** Creates a network with the default transport and crypto adapter, without starting it. */
+  static LocalNetwork defaultNetwork(LabHost host, NetworkPlan plan) {
+    return new LocalNetwork(plan, host.wiring(LabHost.GRPC, LabHost.BC), slot -> List.of(), null);
+  }
 
   /** Runs a benchmark, reports its progress and result, and returns the exit code. */
   static int run(LabHost host, CommandLine command, OutputTarget json, Benchmark benchmark) {

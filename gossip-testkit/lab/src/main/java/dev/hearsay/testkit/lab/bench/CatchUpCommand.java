@@ -2,15 +2,16 @@
 
 package dev.hearsay.testkit.lab.bench;
 
+import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.Quantity;
 import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.testkit.lab.network.LabHost;
-import java.util.concurrent.Callable;
+import dev.hearsay.testkit.lab.network.LocalNetwork;
+import dev.hearsay.testkit.lab.network.NetworkPlan;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /**
  * The {@code hearsay bench catch-up} command, which measures how fast a new node fetches old
@@ -20,12 +21,10 @@ import picocli.CommandLine.Spec;
     name = "catch-up",
     description =
         "Measures how long a new node takes to catch up with nodes that have the blocks only in"
-            + " their ledgers. Exits with 0 if the new node's ledger is complete in every run.",
-    mixinStandardHelpOptions = true)
-public final class CatchUpCommand implements Callable<Integer> {
+            + " their ledgers. Exits with 0 if the new node's ledger is complete in every run.")
+public final class CatchUpCommand extends BaseCommand {
 
   private final LabHost host;
-  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CatchUpOptions options = new CatchUpOptions();
 
   /** Creates the command. */
@@ -35,15 +34,16 @@ public final class CatchUpCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    UsageCheck.run(spec.commandLine(), options::check);
-    return Benchmark.run(host, spec.commandLine(), options.json(), this::measure);
+    UsageCheck.run(commandLine(), options::check);
+    return Benchmark.run(host, commandLine(), options.json(), this::measure);
   }
 
   private Benchmark.Result measure(Consumer<String> progress)
       throws InterruptedException, NotFormedException {
     progress.accept("creating " + Quantity.of(options.blocks, "block"));
-    try (CatchUpRun run = new CatchUpRun(host, options, progress)) {
-      return run.run();
+    NetworkPlan plan = NetworkPlan.uniform(1, options.peers + 1, NodeSettings.defaults());
+    try (LocalNetwork network = Benchmark.defaultNetwork(host, plan.withBlockLogs())) {
+      return new CatchUpRun(options, network, progress).run();
     }
   }
 }

@@ -4,13 +4,10 @@ package dev.hearsay.testkit.lab.bench;
 
 import dev.hearsay.application.base.Pacer;
 import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.ledger.BlockLogFile;
-import dev.hearsay.testkit.lab.network.LabHost;
 import dev.hearsay.testkit.lab.network.LocalNetwork;
 import dev.hearsay.testkit.lab.network.LocalNode;
-import dev.hearsay.testkit.lab.network.NetworkPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * and not in memory, as is the case after a restart. All nodes run in this process and keep their
  * block logs on disk.
  */
-final class CatchUpRun implements AutoCloseable {
+final class CatchUpRun {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
   private static final long FIRST_BLOCK = 1;
@@ -97,16 +94,11 @@ final class CatchUpRun implements AutoCloseable {
     }
   }
 
-  /** Generates keys and blocks. */
-  CatchUpRun(LabHost host, CatchUpOptions options, Consumer<String> progress) {
+  /** Prepares a measurement on a network that has not been started. */
+  CatchUpRun(CatchUpOptions options, LocalNetwork network, Consumer<String> progress) {
     this.options = options;
     this.progress = progress;
-    this.network =
-        new LocalNetwork(
-            NetworkPlan.uniform(1, options.peers + 1, NodeSettings.defaults()).withBlockLogs(),
-            host.wiring(LabHost.GRPC, LabHost.BC),
-            slot -> List.of(),
-            null);
+    this.network = network;
   }
 
   /**
@@ -151,7 +143,7 @@ final class CatchUpRun implements AutoCloseable {
 
   private Run measure(LocalNode late, BooleanSupplier hasBlocks, BooleanSupplier isComplete)
       throws InterruptedException, NotFormedException {
-    ResourceMeter meter = ResourceMeter.start(network);
+    ResourceMeter meter = new ResourceMeter(network);
     network.start(late.slot().name());
     await(hasBlocks, "the new node has received no blocks");
     double firstMillis = meter.used(0).wallSeconds() * 1_000;
@@ -188,10 +180,5 @@ final class CatchUpRun implements AutoCloseable {
       }
       Pacer.await(POLL_INTERVAL.toNanos());
     }
-  }
-
-  @Override
-  public void close() {
-    network.close();
   }
 }

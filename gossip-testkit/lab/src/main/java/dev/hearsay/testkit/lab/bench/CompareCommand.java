@@ -3,6 +3,7 @@
 package dev.hearsay.testkit.lab.bench;
 
 import dev.hearsay.cli.client.Workload;
+import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.CommandFactory;
 import dev.hearsay.cli.support.DurationConverter;
 import dev.hearsay.cli.support.ExitCodes;
@@ -18,7 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -28,7 +28,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /**
  * The {@code hearsay bench compare} command, which runs the {@code bench dissemination} benchmark
@@ -44,17 +43,14 @@ import picocli.CommandLine.Spec;
           + " several runs.",
       "Also accepts the options of bench dissemination. Exits with 0 if every run produced a"
           + " result."
-    },
-    mixinStandardHelpOptions = true)
-public final class CompareCommand implements Callable<Integer> {
+    })
+public final class CompareCommand extends BaseCommand {
   private static final String STRATEGY = "--strategy";
   private static final String TRANSPORT = "--transport";
   private static final String JSON = "--json";
   private static final int MAX_RUNS = 100;
 
   private final LabHost host;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--runs",
@@ -108,7 +104,7 @@ public final class CompareCommand implements Callable<Integer> {
   }
 
   private int run(List<Program> programs, OutputTarget json) {
-    PrintWriter out = OutputTarget.report(spec.commandLine(), json);
+    PrintWriter out = OutputTarget.report(commandLine(), json);
     List<Benchmark> benchmarks =
         programs.stream().map(program -> new Benchmark(program.name(), new ArrayList<>())).toList();
     for (int run = 1; run <= runs; run++) {
@@ -122,7 +118,7 @@ public final class CompareCommand implements Callable<Integer> {
           benchmarks.get(i).results().add(ProgramRun.resultOf(program.command(), timeout));
         } catch (NoResultException e) {
           String line = OneLineErrors.oneLine(program.option() + ": " + e.getMessage());
-          spec.commandLine().getErr().println("hearsay: " + line);
+          stderr().println("hearsay: " + line);
           return e.exitCode();
         } catch (InterruptedException stopped) {
           return ExitCodes.GOAL_MISSED;
@@ -131,7 +127,7 @@ public final class CompareCommand implements Callable<Integer> {
     }
     Comparison comparison = new Comparison(benchmarks);
     comparison.table().forEach(out::println);
-    json.writeJson(comparison.toJson(), spec.commandLine().getOut());
+    json.writeJson(comparison.toJson(), stdout());
     return ExitCodes.GOAL_MET;
   }
 
@@ -143,7 +139,7 @@ public final class CompareCommand implements Callable<Integer> {
    * @throws ParameterException if an option is invalid or there is nothing to compare
    */
   private List<Program> programs() {
-    UsageCheck.run(spec.commandLine(), () -> UsageCheck.requireRange("--runs", runs, 1, MAX_RUNS));
+    UsageCheck.run(commandLine(), () -> UsageCheck.requireRange("--runs", runs, 1, MAX_RUNS));
     List<String> strategies = listed(STRATEGY);
     List<String> transports = listed(TRANSPORT);
     List<Program> programs = new ArrayList<>();
@@ -157,7 +153,7 @@ public final class CompareCommand implements Callable<Integer> {
       programs.add(new Program("other", "--with " + other, List.of("sh", "-c", other)));
     }
     if (programs.size() < 2) {
-      throw wrong(
+      throw usageError(
           "nothing to compare with: specify two strategies, such as --strategy fabric-push,flood,"
               + " two transports, such as --transport grpc,tcp, or another program using --with");
     }
@@ -166,7 +162,9 @@ public final class CompareCommand implements Callable<Integer> {
 
   /** Returns the comma-separated values of an option, or its default value. */
   private List<String> listed(String option) {
-    String values = given(option).orElse(spec.findOption(option).defaultValueString());
+    String values =
+        given(option)
+            .orElse(commandLine().getCommandSpec().findOption(option).defaultValueString());
     return Stream.of(values.split(",", -1)).map(String::strip).toList();
   }
 
@@ -196,11 +194,11 @@ public final class CompareCommand implements Callable<Integer> {
    * fail later.
    */
   private void check(DisseminationOptions run) {
-    UsageCheck.run(spec.commandLine(), run::check);
+    UsageCheck.run(commandLine(), run::check);
     Workload workload = run.workload();
     Duration shortest = run.warmup.plusNanos(workload.dueNanos(workload.blocks()));
     if (timeout.compareTo(shortest) <= 0) {
-      throw wrong(
+      throw usageError(
           "--timeout %s s is too short for a run, which takes more than %s s"
               .formatted(timeout.toSeconds(), shortest.toSeconds()));
     }
@@ -208,11 +206,7 @@ public final class CompareCommand implements Callable<Integer> {
 
   /** Returns an option's value as the user typed it, or empty if the option was not given. */
   private Optional<String> given(String option) {
-    return Optional.ofNullable(spec.commandLine().getParseResult().matchedOption(option))
+    return Optional.ofNullable(commandLine().getParseResult().matchedOption(option))
         .map(matched -> matched.originalStringValues().getLast());
-  }
-
-  private ParameterException wrong(String line) {
-    return new ParameterException(spec.commandLine(), line);
   }
 }

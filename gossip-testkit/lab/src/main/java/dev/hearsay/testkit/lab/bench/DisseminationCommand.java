@@ -2,17 +2,15 @@
 
 package dev.hearsay.testkit.lab.bench;
 
+import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.Quantity;
 import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.testkit.lab.network.LabHost;
 import dev.hearsay.testkit.lab.network.LocalNetwork;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /**
  * The {@code hearsay bench dissemination} command, which measures the speed and cost of block
@@ -23,12 +21,10 @@ import picocli.CommandLine.Spec;
     description =
         "Starts a network of production nodes in one process, publishes blocks at a steady rate,"
             + " and measures latency and resource usage. Exits with 0 if every node received every"
-            + " block exactly once.",
-    mixinStandardHelpOptions = true)
-public final class DisseminationCommand implements Callable<Integer> {
+            + " block exactly once.")
+public final class DisseminationCommand extends BaseCommand {
 
   private final LabHost host;
-  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private DisseminationOptions options;
 
   /** Creates the command. */
@@ -39,8 +35,8 @@ public final class DisseminationCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    UsageCheck.run(spec.commandLine(), options::check);
-    return Benchmark.run(host, spec.commandLine(), options.json(), this::measure);
+    UsageCheck.run(commandLine(), options::check);
+    return Benchmark.run(host, commandLine(), options.json(), this::measure);
   }
 
   private Benchmark.Result measure(Consumer<String> progress)

@@ -52,11 +52,7 @@ record DisseminationResult(
    * @param heapBytes the heap usage after garbage collection, measured at the start, in each
    *     quarter of the measurement, and at the end
    */
-  record Cost(ResourceMeter.Usage usage, List<Long> heapBytes) {
-    Cost {
-      heapBytes = List.copyOf(heapBytes);
-    }
-  }
+  record Cost(ResourceMeter.Usage usage, List<Long> heapBytes) {}
 
   /** Returns whether every node received every block exactly once. */
   @Override

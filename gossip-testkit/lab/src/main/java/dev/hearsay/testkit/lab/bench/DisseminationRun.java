@@ -18,7 +18,6 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -92,17 +91,17 @@ final class DisseminationRun {
   DisseminationResult run() throws InterruptedException, NotFormedException {
     progress.accept("starting");
     long membershipMillis = form(network);
-    Optional<MemberProcess> further = startExtraMember();
+    MemberProcess extra = options.stoppedMember ? startExtraMember() : null;
     double idle = idle();
     int uncounted = warmUp();
-    if (further.isPresent() && !further.get().suspend()) {
-      throw ended(further.get());
+    if (extra != null && !extra.suspend()) {
+      throw ended(extra);
     }
     progress.accept("measuring " + Quantity.of(workload.blocks(), "block"));
     Map<Rejection, Long> before = network.rejections();
     long makerNanosBefore = maker.cpuNanos;
     try (HeapMonitor heap = HeapMonitor.start(PARTS)) {
-      ResourceMeter meter = ResourceMeter.start(network);
+      ResourceMeter meter = new ResourceMeter(network);
       double publishSeconds = publish(workload, published -> heap.enter(partOf(published)));
       Pacer.pause(COOL_DOWN);
       ResourceMeter.Usage usage = meter.used(maker.cpuNanos - makerNanosBefore);
@@ -133,18 +132,14 @@ final class DisseminationRun {
   /**
    * Starts the member that will be suspended, and waits until the other nodes have discovered it.
    */
-  private Optional<MemberProcess> startExtraMember()
-      throws InterruptedException, NotFormedException {
-    if (!options.stoppedMember) {
-      return Optional.empty();
-    }
+  private MemberProcess startExtraMember() throws InterruptedException, NotFormedException {
     progress.accept("starting an additional member in a separate process");
     MemberProcess member = network.startMemberProcess(host);
     await(FORMATION_TIMEOUT, () -> network.isSeen(member) || !member.isAlive());
     if (!network.isSeen(member)) {
       throw ended(member);
     }
-    return Optional.of(member);
+    return member;
   }
 
   private static NotFormedException ended(MemberProcess member) {
@@ -166,7 +161,7 @@ final class DisseminationRun {
     }
     progress.accept("measuring the idle network");
     Pacer.pause(options.warmup);
-    ResourceMeter meter = ResourceMeter.start(network);
+    ResourceMeter meter = new ResourceMeter(network);
     Pacer.pause(options.idle);
     return meter.used(0).cpuSecondsPerMinute();
   }

@@ -6,7 +6,6 @@ import com.sun.management.GarbageCollectionNotificationInfo;
 import com.sun.management.GcInfo;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
-import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +32,8 @@ final class HeapMonitor implements AutoCloseable {
   private static final long NOTHING = Long.MAX_VALUE;
 
   private final NotificationListener listener = this::collected;
-  private final List<String> pools = heapPools();
+  private final List<String> pools =
+      ResourceMeter.heapPools().stream().map(MemoryPoolMXBean::getName).toList();
   private final AtomicLongArray lowest;
   private final AtomicInteger part = new AtomicInteger();
   private final long start;
@@ -57,13 +57,6 @@ final class HeapMonitor implements AutoCloseable {
     return ManagementFactory.getGarbageCollectorMXBeans().stream()
         .filter(NotificationEmitter.class::isInstance)
         .map(NotificationEmitter.class::cast)
-        .toList();
-  }
-
-  private static List<String> heapPools() {
-    return ManagementFactory.getMemoryPoolMXBeans().stream()
-        .filter(pool -> pool.getType() == MemoryType.HEAP)
-        .map(MemoryPoolMXBean::getName)
         .toList();
   }
 

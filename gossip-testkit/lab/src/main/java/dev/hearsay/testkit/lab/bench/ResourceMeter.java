@@ -56,15 +56,10 @@ final class ResourceMeter {
   private record Reading(
       long atNanos, long cpuNanos, long bytes, long copies, long signatures, long dials) {}
 
-  private ResourceMeter(LocalNetwork network) {
+  ResourceMeter(LocalNetwork network) {
     this.network = network;
-    heap().forEach(MemoryPoolMXBean::resetPeakUsage);
+    heapPools().forEach(MemoryPoolMXBean::resetPeakUsage);
     this.start = read();
-  }
-
-  /** Starts a measurement. */
-  static ResourceMeter start(LocalNetwork network) {
-    return new ResourceMeter(network);
   }
 
   private Reading read() {
@@ -77,7 +72,7 @@ final class ResourceMeter {
         network.sum(NodeStatistics::dials));
   }
 
-  private static List<MemoryPoolMXBean> heap() {
+  static List<MemoryPoolMXBean> heapPools() {
     return ManagementFactory.getMemoryPoolMXBeans().stream()
         .filter(pool -> pool.getType() == MemoryType.HEAP)
         .toList();
@@ -97,7 +92,7 @@ final class ResourceMeter {
         now.bytes() - start.bytes(),
         now.signatures() - start.signatures(),
         now.dials() - start.dials(),
-        heap().stream().mapToLong(pool -> pool.getPeakUsage().getUsed()).sum(),
+        heapPools().stream().mapToLong(pool -> pool.getPeakUsage().getUsed()).sum(),
         ProcessUsage.peakBytes(),
         linksPerNode());
   }

@@ -6,6 +6,7 @@ import static dev.hearsay.testkit.lab.bench.DisseminationRun.DELIVERY_TIMEOUT;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.ByteSizeConverter;
 import dev.hearsay.cli.support.JsonOption;
 import dev.hearsay.cli.support.UsageCheck;
@@ -19,16 +20,13 @@ import dev.hearsay.testkit.lab.network.ProcessUsage;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * The {@code hearsay bench soak} command, which checks that memory stays flat in a long run. It
@@ -39,14 +37,12 @@ import picocli.CommandLine.Spec;
     description =
         "Sends 10 GB of blocks through production nodes in one process as fast as they accept them,"
             + " without writing the blocks to disk. Exits with 0 if memory stays flat after the"
-            + " warm-up and every node received every block exactly once.",
-    mixinStandardHelpOptions = true)
-public final class SoakCommand implements Callable<Integer> {
+            + " warm-up and every node received every block exactly once.")
+public final class SoakCommand extends BaseCommand {
 
   private static final int PERIODS = 10;
 
   private final LabHost host;
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--nodes",
@@ -86,8 +82,8 @@ public final class SoakCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    UsageCheck.run(spec.commandLine(), this::check);
-    return Benchmark.run(host, spec.commandLine(), json.target(), this::measure);
+    UsageCheck.run(commandLine(), this::check);
+    return Benchmark.run(host, commandLine(), json.target(), this::measure);
   }
 
   private void check() {
@@ -102,8 +98,7 @@ public final class SoakCommand implements Callable<Integer> {
       throws InterruptedException, NotFormedException {
     progress.accept("starting");
     NetworkPlan plan = NetworkPlan.uniform(1, nodes, NodeSettings.defaults());
-    try (LocalNetwork network =
-        new LocalNetwork(plan, host.wiring(LabHost.GRPC, LabHost.BC), slot -> List.of(), null)) {
+    try (LocalNetwork network = Benchmark.defaultNetwork(host, plan)) {
       DisseminationRun.form(network);
       IntFunction<Content.Payload> maker = network.blockMaker(clients.count);
       List<Sample> samples = new ArrayList<>();

@@ -5,6 +5,7 @@ package dev.hearsay.testkit.lab.demo;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.log.EventLog;
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.OutputTarget;
 import dev.hearsay.cli.support.Quantity;
@@ -22,7 +23,6 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -30,8 +30,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /**
  * The {@code hearsay demo} command, which starts a network and publishes blocks while the user
@@ -43,9 +41,8 @@ import picocli.CommandLine.Spec;
         "Starts a network of production nodes in one process and shows how they discover each other"
             + " and disseminate blocks. On a terminal, it accepts commands and runs until you type"
             + " 'q', or until the duration has elapsed if --blocks or --duration is given. Without"
-            + " a terminal, it exits when every node has every block.",
-    mixinStandardHelpOptions = true)
-public final class DemoCommand implements Callable<Integer> {
+            + " a terminal, it exits when every node has every block.")
+public final class DemoCommand extends BaseCommand {
   private static final int FAST = 10;
 
   /**
@@ -56,7 +53,6 @@ public final class DemoCommand implements Callable<Integer> {
 
   private final LabHost host;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private DemoOptions options;
 
   /** Creates the command. */
@@ -67,7 +63,7 @@ public final class DemoCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    UsageCheck.run(spec.commandLine(), options::check);
+    UsageCheck.run(commandLine(), options::check);
     options.json().check();
     BlockingQueue<PromptCommand> commands = new LinkedBlockingQueue<>();
     try (Termination termination =
@@ -77,7 +73,7 @@ public final class DemoCommand implements Callable<Integer> {
   }
 
   private int run(BlockingQueue<PromptCommand> commands) {
-    PrintWriter text = OutputTarget.report(spec.commandLine(), options.json());
+    PrintWriter text = OutputTarget.report(commandLine(), options.json());
     text.println("generating keys for " + Quantity.of(options.nodes(), "node"));
     text.flush();
     Display display = display(text);
@@ -95,7 +91,7 @@ public final class DemoCommand implements Callable<Integer> {
       }
       DemoResult result = new DemoRun(options, network, display, commands).run();
       finished.set(true);
-      options.json().writeJson(result.toJson(), spec.commandLine().getOut());
+      options.json().writeJson(result.toJson(), stdout());
       return result.goalMet() ? ExitCodes.GOAL_MET : ExitCodes.GOAL_MISSED;
     } catch (InterruptedException stopped) {
       return ExitCodes.GOAL_MISSED;

@@ -6,20 +6,17 @@ import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.recording.NoRecordingException;
 import dev.hearsay.application.recording.Replay;
 import dev.hearsay.application.recording.ReplayReport;
+import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.OutputTarget;
 import dev.hearsay.testkit.lab.network.LabHost;
 import dev.hearsay.wire.ProtobufCodec;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * The {@code hearsay replay} command, which recreates a node and feeds it the inputs from a
@@ -30,12 +27,10 @@ import picocli.CommandLine.Spec;
     description =
         "Replays a recording made with hearsay node --record: the same node handles the same inputs"
             + " on one thread, without keys or a network. Exits with 0 if the node behaves as"
-            + " recorded.",
-    mixinStandardHelpOptions = true)
-public final class ReplayCommand implements Callable<Integer> {
+            + " recorded.")
+public final class ReplayCommand extends BaseCommand {
 
   private final LabHost host;
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(paramLabel = "FILE", description = "the recording")
   private Path file = Path.of("");
@@ -57,20 +52,18 @@ public final class ReplayCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (until < 0) {
-      throw new ParameterException(spec.commandLine(), "--until " + until + " is negative");
+      throw usageError("--until " + until + " is negative");
     }
     OutputTarget target = OutputTarget.fileOrStandardOutput("--json", json);
     if (target.isSameAs(new OutputTarget.File("FILE", file))) {
-      throw new ParameterException(
-          spec.commandLine(),
-          "--json " + json + " would overwrite the recording; specify another file");
+      throw usageError("--json " + json + " would overwrite the recording; specify another file");
     }
     target.check();
     ReplayReport report = replay();
-    PrintWriter text = OutputTarget.report(spec.commandLine(), target);
+    PrintWriter text = OutputTarget.report(commandLine(), target);
     ReplayText.lines(report).forEach(text::println);
     text.flush();
-    target.writeJson(ReplayJson.of(report), spec.commandLine().getOut());
+    target.writeJson(ReplayJson.of(report), stdout());
     return report.isSame() ? ExitCodes.GOAL_MET : ExitCodes.GOAL_MISSED;
   }
 

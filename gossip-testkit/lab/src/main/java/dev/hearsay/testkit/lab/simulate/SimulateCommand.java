@@ -3,6 +3,7 @@
 package dev.hearsay.testkit.lab.simulate;
 
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.OutputTarget;
 import dev.hearsay.cli.support.UsageCheck;
@@ -10,22 +11,17 @@ import dev.hearsay.testkit.lab.network.LabHost;
 import dev.hearsay.testkit.scenario.ScenarioTooShortException;
 import dev.hearsay.testkit.scenario.Script;
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** The {@code hearsay simulate} command, which simulates a network with faults in virtual time. */
 @Command(
     name = "simulate",
     description =
         "Simulates a network of production nodes in virtual time, with random faults. Exits with 0"
-            + " if no invariant was violated.",
-    mixinStandardHelpOptions = true)
-public final class SimulateCommand implements Callable<Integer> {
+            + " if no invariant was violated.")
+public final class SimulateCommand extends BaseCommand {
   private final LabHost host;
-  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private SimulateOptions options;
 
   /** Creates the command. */
@@ -36,7 +32,7 @@ public final class SimulateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    UsageCheck.run(spec.commandLine(), options::check);
+    UsageCheck.run(commandLine(), options::check);
     options.json().check();
     options.plot().check();
     Runnable unmute = host.muteLog();
@@ -51,8 +47,8 @@ public final class SimulateCommand implements Callable<Integer> {
 
   private boolean run() throws InterruptedException {
 
-    PrintWriter text = OutputTarget.report(spec.commandLine(), options.json(), options.plot());
-    RunOutput output = new RunOutput(text, spec.commandLine().getOut());
+    PrintWriter text = OutputTarget.report(commandLine(), options.json(), options.plot());
+    RunOutput output = new RunOutput(text, stdout());
     if (options.script().isPresent()) {
       return runScript(options.script().get(), output);
     }

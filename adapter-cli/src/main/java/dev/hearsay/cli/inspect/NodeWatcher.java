@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-
 package dev.hearsay.cli.inspect;
 
 import dev.hearsay.application.base.Pacer;
@@ -13,11 +12,11 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /**
- * A node in another process whose state and events appear on the live map. A dedicated thread
+ * Fetches the state and events of a node in another process for the live map. A dedicated thread
  * streams the node's events until this object is closed, and keeps retrying while the node is
  * unresponsive.
  */
-final class RemoteNode implements AutoCloseable {
+final class NodeWatcher implements AutoCloseable {
   private static final Duration RETRY = Duration.ofSeconds(1);
 
   private final AdminClient client;
@@ -27,8 +26,8 @@ final class RemoteNode implements AutoCloseable {
   /** The last known state, which is empty until the first response. */
   private volatile Map<String, Object> network = Map.of();
 
-  /** Creates a node that takes ownership of the client. */
-  RemoteNode(AdminClient client) {
+  /** Creates a watcher that takes ownership of the client. */
+  NodeWatcher(AdminClient client) {
     this.client = client;
   }
 
