@@ -28,14 +28,11 @@ public record Workload(int blocks, int blockBytes, double perSecond) {
    *     the command-line option
    */
   public Workload {
-    if (blocks < 0) {
-      throw new IllegalArgumentException("--blocks " + blocks + " is negative");
-    }
+    UsageCheck.require(blocks >= 0, "--blocks " + blocks + " is negative");
     UsageCheck.requireRange("--block-size", blockBytes, 0, MAX_BLOCK_BYTES);
-    if (!(perSecond > 0 && perSecond <= MAX_PER_SECOND)) {
-      throw new IllegalArgumentException(
-          "--rate " + perSecond + " must be greater than 0 and at most " + MAX_PER_SECOND);
-    }
+    UsageCheck.require(
+        perSecond > 0 && perSecond <= MAX_PER_SECOND,
+        "--rate " + perSecond + " must be greater than 0 and at most " + MAX_PER_SECOND);
   }
 
   /** Returns a workload with the same rate and block size that lasts for {@code time}. */

@@ -98,29 +98,22 @@ final class DisseminationOptions {
     network.strategy();
     int orgs = network.orgs();
     UsageCheck.requireRange("--nodes", nodes, 1, NetworkPlan.MAX_NODES);
-    if (orgs < 1 || nodes % orgs != 0) {
-      throw new IllegalArgumentException(
-          "--orgs " + orgs + " does not divide --nodes " + nodes + " evenly");
-    }
+    UsageCheck.require(
+        orgs >= 1 && nodes % orgs == 0,
+        "--orgs " + orgs + " does not divide --nodes " + nodes + " evenly");
     network.checkPorts(stoppedMember ? nodes + 1 : nodes);
-    if (blocks < 1) {
-      throw new IllegalArgumentException("--blocks 0: nothing to measure");
-    }
-    if (stoppedMember && inMemory) {
-      throw new IllegalArgumentException(
-          "--stopped-member runs in another process, which --transport memory cannot reach; use"
-              + " grpc");
-    }
-    if (stoppedMember && !ofFabric) {
-      throw new IllegalArgumentException(
-          "--stopped-member runs in another process, which supports only --crypto bc; use bc");
-    }
-    if (keptBlocks < 0) {
-      throw new IllegalArgumentException(
-          "--kept-blocks "
-              + keptBlocks
-              + " is negative; use 0 to limit blocks only by size and age");
-    }
+    UsageCheck.require(blocks >= 1, "--blocks 0: nothing to measure");
+    UsageCheck.require(
+        !stoppedMember || !inMemory,
+        "--stopped-member runs in another process, which --transport memory cannot reach; use"
+            + " grpc");
+    UsageCheck.require(
+        !stoppedMember || ofFabric,
+        "--stopped-member runs in another process, which supports only --crypto bc; use bc");
+    UsageCheck.require(
+        keptBlocks >= 0,
+        "--kept-blocks %s is negative; use 0 to limit blocks only by size and age"
+            .formatted(keptBlocks));
   }
 
   /** Returns the workload to measure. */

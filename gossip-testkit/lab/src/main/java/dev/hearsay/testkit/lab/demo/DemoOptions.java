@@ -129,18 +129,13 @@ final class DemoOptions {
     network.strategy();
     int orgs = network.orgs();
     UsageCheck.requireRange("--orgs", orgs, 1, MAX_ORGS);
-    if (peers < 1) {
-      throw new IllegalArgumentException("--peers " + peers + " is less than 1");
-    }
-    if ((long) orgs * peers > NetworkPlan.MAX_NODES) {
-      throw new IllegalArgumentException(
-          "--orgs %s --peers %s: more than %s nodes".formatted(orgs, peers, NetworkPlan.MAX_NODES));
-    }
+    UsageCheck.require(peers >= 1, "--peers " + peers + " is less than 1");
+    UsageCheck.require(
+        (long) orgs * peers <= NetworkPlan.MAX_NODES,
+        "--orgs %s --peers %s: more than %s nodes".formatted(orgs, peers, NetworkPlan.MAX_NODES));
     network.checkPorts(nodes());
     UsageCheck.requirePort("--web", web);
-    if (!duration().isPositive()) {
-      throw new IllegalArgumentException("--duration must be positive");
-    }
+    UsageCheck.require(duration().isPositive(), "--duration must be positive");
   }
 
   /** Returns the total number of nodes. */

@@ -78,14 +78,11 @@ final class BlockOptions {
    * @throws IllegalArgumentException with a one-line message that identifies the option
    */
   void checkLimits() {
-    if (blocks > MAX_BLOCKS) {
-      throw new IllegalArgumentException("--blocks " + blocks + " is more than " + MAX_BLOCKS);
-    }
-    if ((long) blocks * blockSize.bytes() > MAX_BLOCK_BYTES) {
-      throw new IllegalArgumentException(
-          "--blocks %s --block-size %s: more than %s MiB in total"
-              .formatted(blocks, blockSize.bytes(), MAX_BLOCK_BYTES >> 20));
-    }
+    UsageCheck.require(blocks <= MAX_BLOCKS, "--blocks " + blocks + " is more than " + MAX_BLOCKS);
+    UsageCheck.require(
+        (long) blocks * blockSize.bytes() <= MAX_BLOCK_BYTES,
+        "--blocks %s --block-size %s: more than %s MiB in total"
+            .formatted(blocks, blockSize.bytes(), MAX_BLOCK_BYTES >> 20));
   }
 
   /**
@@ -94,11 +91,10 @@ final class BlockOptions {
    * @throws IllegalArgumentException with a one-line message that identifies the invalid option
    */
   Blocks blocks(Size size, Links links) {
-    if (blocks < 0 || blockSize.bytes() < 0) {
-      throw new IllegalArgumentException(
-          "--blocks %s --block-size %s: neither can be negative"
-              .formatted(blocks, blockSize.bytes()));
-    }
+    UsageCheck.require(
+        blocks >= 0 && blockSize.bytes() >= 0,
+        "--blocks %s --block-size %s: neither can be negative"
+            .formatted(blocks, blockSize.bytes()));
     UsageCheck.requireRange(
         "--publishers", publishers, 1, size.nodes() / size.orgs() - size.late());
     UsageCheck.requireRange("--warmup-blocks", warmupBlocks, 0, blocks);

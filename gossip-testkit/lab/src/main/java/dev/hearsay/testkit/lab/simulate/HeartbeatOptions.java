@@ -3,6 +3,7 @@
 package dev.hearsay.testkit.lab.simulate;
 
 import dev.hearsay.cli.support.DurationConverter;
+import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.testkit.scenario.Heartbeats;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -47,20 +48,18 @@ final class HeartbeatOptions {
       return usual;
     }
     checked("--alive-expiration-timeout", timeout);
-    if (timeout.compareTo(usual.aliveTimeInterval()) <= 0) {
-      throw new IllegalArgumentException(
-          "--alive-expiration-timeout %s must be longer than the heartbeat interval, %s"
-              .formatted(ReportFormat.time(timeout), ReportFormat.time(usual.aliveTimeInterval())));
-    }
+    UsageCheck.require(
+        timeout.compareTo(usual.aliveTimeInterval()) > 0,
+        "--alive-expiration-timeout %s must be longer than the heartbeat interval, %s"
+            .formatted(ReportFormat.time(timeout), ReportFormat.time(usual.aliveTimeInterval())));
     return new Heartbeats(usual.aliveTimeInterval(), timeout);
   }
 
   private static Duration checked(String option, Duration time) {
-    if (time.compareTo(SHORTEST) < 0 || time.compareTo(LONGEST) > 0) {
-      throw new IllegalArgumentException(
-          "%s must be between %sms and %sm"
-              .formatted(option, SHORTEST.toMillis(), LONGEST.toMinutes()));
-    }
+    UsageCheck.require(
+        time.compareTo(SHORTEST) >= 0 && time.compareTo(LONGEST) <= 0,
+        "%s must be between %sms and %sm"
+            .formatted(option, SHORTEST.toMillis(), LONGEST.toMinutes()));
     return time;
   }
 }

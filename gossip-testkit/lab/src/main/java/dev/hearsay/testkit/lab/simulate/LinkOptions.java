@@ -3,6 +3,7 @@
 package dev.hearsay.testkit.lab.simulate;
 
 import dev.hearsay.cli.support.GoDuration;
+import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Links;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -14,7 +15,7 @@ import picocli.CommandLine.Option;
 /** The options for the latency, loss and bandwidth of simulated links. */
 final class LinkOptions {
   private static final Duration LONGEST_LATENCY = Duration.ofMinutes(1);
-  private static final Pattern PERCENT = Pattern.compile("(\\d{1,3})(?:\\.(\\d))?%");
+  private static final Pattern PERCENT = Pattern.compile("(\\d{1,3}(?:\\.\\d)?)%");
   private static final int ALL = 1_000;
   private static final Pattern MEGABITS = Pattern.compile("\\d{1,6}(?:\\.\\d{1,3})?");
   private static final int SLOWEST_KILOBITS = 100;
@@ -50,12 +51,11 @@ final class LinkOptions {
     String[] ends = latency.split("\\.\\.", -1);
     Duration shortest = time(ends[0]);
     Duration longest = time(ends[ends.length - 1]);
-    if (ends.length > 2
-        || longest.compareTo(shortest) < 0
-        || longest.compareTo(LONGEST_LATENCY) > 0) {
-      throw new IllegalArgumentException(
-          "--latency " + latency + " is not a range such as 20ms..80ms, up to a minute");
-    }
+    UsageCheck.require(
+        ends.length <= 2
+            && longest.compareTo(shortest) >= 0
+            && longest.compareTo(LONGEST_LATENCY) <= 0,
+        "--latency " + latency + " is not a range such as 20ms..80ms, up to a minute");
     return new Links(shortest, longest, lossPerMille(), uplinkKilobits());
   }
 
@@ -67,10 +67,9 @@ final class LinkOptions {
         MEGABITS.matcher(uplink).matches()
             ? new BigDecimal(uplink).movePointRight(3).intValue()
             : 0;
-    if (kilobits < SLOWEST_KILOBITS || kilobits > FASTEST_KILOBITS) {
-      throw new IllegalArgumentException(
-          "--uplink " + uplink + " is not a number of Mbit/s from 0.1 to 100000, such as 20");
-    }
+    UsageCheck.require(
+        kilobits >= SLOWEST_KILOBITS && kilobits <= FASTEST_KILOBITS,
+        "--uplink " + uplink + " is not a number of Mbit/s from 0.1 to 100000, such as 20");
     return kilobits;
   }
 
@@ -83,17 +82,10 @@ final class LinkOptions {
 
   private int lossPerMille() {
     Matcher percent = PERCENT.matcher(loss);
-    int perMille = percent.matches() ? perMille(percent) : ALL + 1;
-    if (perMille > ALL) {
-      throw new IllegalArgumentException(
-          "--loss " + loss + " is not a percentage such as 5% or 0.5%, up to 100%");
-    }
+    int perMille =
+        percent.matches() ? new BigDecimal(percent.group(1)).movePointRight(1).intValue() : ALL + 1;
+    UsageCheck.require(
+        perMille <= ALL, "--loss " + loss + " is not a percentage such as 5% or 0.5%, up to 100%");
     return perMille;
-  }
-
-  private static int perMille(Matcher percent) {
-    String tenths = percent.group(2);
-    return Integer.parseInt(percent.group(1)) * 10
-        + (tenths == null ? 0 : Integer.parseInt(tenths));
   }
 }

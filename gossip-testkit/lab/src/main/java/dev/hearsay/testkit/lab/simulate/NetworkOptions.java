@@ -77,17 +77,13 @@ final class NetworkOptions {
    * @throws IllegalArgumentException with a one-line message that identifies the option
    */
   void checkLimits() {
-    if (nodes > MAX_NODES) {
-      throw new IllegalArgumentException("--nodes " + nodes + " is more than " + MAX_NODES);
-    }
+    UsageCheck.require(nodes <= MAX_NODES, "--nodes " + nodes + " is more than " + MAX_NODES);
   }
 
   Size size() {
-    if (orgs < 1 || nodes < 2L * orgs) {
-      throw new IllegalArgumentException(
-          "--nodes %s --orgs %s: each organization needs at least two nodes"
-              .formatted(nodes, orgs));
-    }
+    UsageCheck.require(
+        orgs >= 1 && nodes >= 2L * orgs,
+        "--nodes %s --orgs %s: each organization needs at least two nodes".formatted(nodes, orgs));
     UsageCheck.requireRange("--invisible", invisible, 0, nodes / orgs - 1);
     UsageCheck.requireRange("--insiders", insiders, 0, nodes / orgs);
     UsageCheck.requireRange("--late", late, 0, nodes / orgs - 1);

@@ -2,6 +2,7 @@
 
 package dev.hearsay.testkit.lab.simulate;
 
+import dev.hearsay.cli.support.UsageCheck;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,18 +25,15 @@ sealed interface SeedSelection {
 
     /** Checks that the range is neither empty nor too long. */
     public Range {
-      if (last < first || last - first >= MAX_SEEDS) {
-        throw new IllegalArgumentException(
-            "--seeds %s..%s is not a range of 1 to %s seeds".formatted(first, last, MAX_SEEDS));
-      }
+      UsageCheck.require(
+          first <= last && last - first < MAX_SEEDS,
+          "--seeds %s..%s is not a range of 1 to %s seeds".formatted(first, last, MAX_SEEDS));
     }
 
     /** Parses a range such as {@code 1..200}. */
     static Range parse(String text) {
       Matcher form = FORM.matcher(text);
-      if (!form.matches()) {
-        throw new IllegalArgumentException("--seeds " + text + " is not a range such as 1..200");
-      }
+      UsageCheck.require(form.matches(), "--seeds " + text + " is not a range such as 1..200");
       return new Range(Long.parseLong(form.group(1)), Long.parseLong(form.group(2)));
     }
 

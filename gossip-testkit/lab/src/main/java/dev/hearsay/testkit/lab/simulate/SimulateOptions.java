@@ -192,19 +192,16 @@ final class SimulateOptions {
 
   /** Returns the amount of time to simulate. */
   Duration duration() {
-    if (duration.compareTo(SHORTEST) < 0 || duration.compareTo(LONGEST) > 0) {
-      throw new IllegalArgumentException(
-          "--duration must be between %ss and %sh"
-              .formatted(SHORTEST.toSeconds(), LONGEST.toHours()));
-    }
+    UsageCheck.require(
+        duration.compareTo(SHORTEST) >= 0 && duration.compareTo(LONGEST) <= 0,
+        "--duration must be between %ss and %sh"
+            .formatted(SHORTEST.toSeconds(), LONGEST.toHours()));
     return duration;
   }
 
   /** Returns the seeds to run. */
   SeedSelection seeds() {
-    if (seed != null && seeds != null) {
-      throw new IllegalArgumentException("--seed and --seeds are mutually exclusive");
-    }
+    UsageCheck.require(seed == null || seeds == null, "--seed and --seeds are mutually exclusive");
     return seeds == null ? new SeedSelection.One(seedOrOne()) : SeedSelection.Range.parse(seeds);
   }
 
