@@ -2,17 +2,16 @@
 
 package dev.hearsay.cli.client;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hearsay.application.admin.LedgerInfo;
 import dev.hearsay.application.log.PrintableText;
 import dev.hearsay.application.participation.JoinOutcome;
+import dev.hearsay.cli.support.OutputTarget;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.wire.http.AdminProof;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
@@ -131,15 +130,8 @@ public final class AdminClient implements AutoCloseable {
    * @throws AdminException if the node does not respond or the log specification is malformed
    */
   public void setLogSpec(String spec) throws InterruptedException {
-    var ignored = send(request("/logspec").PUT(BodyPublishers.ofString(json(spec))).build());
-  }
-
-  private static String json(String spec) {
-    try {
-      return JSON.std.asString(Map.of("spec", spec));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    String json = OutputTarget.json(Map.of("spec", spec));
+    var ignored = send(request("/logspec").PUT(BodyPublishers.ofString(json)).build());
   }
 
   /**

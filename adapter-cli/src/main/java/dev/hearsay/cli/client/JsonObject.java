@@ -8,6 +8,7 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,11 +91,9 @@ public record JsonObject(Map<String, Object> fields) {
    * if the nested object is absent.
    */
   public String pairs(String name) {
-    return String.join(
-        ", ",
-        of(fields.get(name)).fields().entrySet().stream()
-            .map(field -> field.getKey() + " " + field.getValue())
-            .toList());
+    return object(name).fields().entrySet().stream()
+        .map(field -> field.getKey() + " " + field.getValue())
+        .collect(Collectors.joining(", "));
   }
 
   @SuppressWarnings("unchecked") // The parser creates maps with string keys.

@@ -169,7 +169,8 @@ public sealed interface OutputTarget {
     write(() -> json(fields), out);
   }
 
-  private static String json(Map<String, @Nullable Object> fields) {
+  /** Formats a JSON object on a single line, with its fields in map order. */
+  static String json(Map<String, ?> fields) {
     try {
       return JSON.std.with(JSON.Feature.WRITE_NULL_PROPERTIES).asString(fields);
     } catch (IOException e) {

@@ -8,6 +8,7 @@ import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Image;
 import com.github.dockerjava.api.model.PruneType;
+import dev.hearsay.domain.id.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -15,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -106,17 +106,13 @@ public final class HearsayImage {
 
   /** Returns a tag that changes whenever Hearsay or the JDK changes. */
   private String tag() throws IOException {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      add(digest, Runtime.version().toString());
-      for (String resource : List.of(DOCKERFILE, ASSEMBLER, CONFIGURATION)) {
-        add(digest, resource(resource));
-      }
-      add(digest, program.checksums());
-      return HexFormat.of().formatHex(digest.digest(), 0, TAG_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
+    MessageDigest digest = Sha256.digest();
+    add(digest, Runtime.version().toString());
+    for (String resource : List.of(DOCKERFILE, ASSEMBLER, CONFIGURATION)) {
+      add(digest, resource(resource));
     }
+    add(digest, program.checksums());
+    return HexFormat.of().formatHex(digest.digest(), 0, TAG_BYTES);
   }
 
   private static void add(MessageDigest digest, String text) {
