@@ -3,6 +3,11 @@
 package dev.hearsay.testkit.lab.simulate;
 
 import static dev.hearsay.testkit.lab.load.JsonValues.byName;
+import static dev.hearsay.testkit.lab.simulate.ReportFormat.bytes;
+import static dev.hearsay.testkit.lab.simulate.ReportFormat.count;
+import static dev.hearsay.testkit.lab.simulate.ReportFormat.number;
+import static dev.hearsay.testkit.lab.simulate.ReportFormat.ratio;
+import static dev.hearsay.testkit.lab.simulate.ReportFormat.time;
 
 import dev.hearsay.testkit.fault.Fault;
 import dev.hearsay.testkit.scenario.LatencySummary;
@@ -48,13 +53,10 @@ final class ReportText {
     lines.add(
         "  %-32s %-20s %s, strength %s%%"
             .formatted(
-                ReportFormat.time(start.plus(fault.begin()))
-                    + " to "
-                    + ReportFormat.time(start.plus(fault.end())),
+                time(start.plus(fault.begin())) + " to " + time(start.plus(fault.end())),
                 fault.kind(),
                 nodes(fault.nodes()),
-                ReportFormat.number(
-                    FULL_PERCENT * fault.strength() / (double) Fault.FULL_STRENGTH)));
+                number(FULL_PERCENT * fault.strength() / (double) Fault.FULL_STRENGTH)));
   }
 
   private static String nodes(List<String> names) {
@@ -69,14 +71,14 @@ final class ReportText {
     entry(
         "members",
         members.hasFormed()
-            ? "all nodes knew each other after " + ReportFormat.time(members.formed())
-            : "did not know each other within " + ReportFormat.time(members.formed()));
+            ? "all nodes knew each other after " + time(members.formed())
+            : "did not know each other within " + time(members.formed()));
     entry(
         "recovery",
         (report.violations().isEmpty() ? "complete " : "waited ")
-            + ReportFormat.time(members.healed())
+            + time(members.healed())
             + " after the end of faults and blocks");
-    entry("deaths", ReportFormat.count(members.falseDeaths()) + " false");
+    entry("deaths", count(members.falseDeaths()) + " false");
   }
 
   private void blocks() {
@@ -86,45 +88,39 @@ final class ReportText {
         "blocks",
         "%s of %s deliveries%s"
             .formatted(
-                ReportFormat.count(blocks.latencies().size()),
-                ReportFormat.count(expected),
+                count(blocks.latencies().size()),
+                count(expected),
                 within(blocks.latency(), blocks.latencies().size())));
     long complete = blocks.propagations().stream().filter(Propagation::isComplete).count();
     entry(
         "last node",
         "%s of %s reached every node of an organization%s"
             .formatted(
-                ReportFormat.count(complete),
-                ReportFormat.count(blocks.propagations().size(), "block"),
+                count(complete),
+                count(blocks.propagations().size(), "block"),
                 within(blocks.lastNode(), complete)));
-    entry(
-        "copies",
-        ReportFormat.number(blocks.copiesPerBlock()) + " of each block in an organization");
+    entry("copies", number(blocks.copiesPerBlock()) + " of each block in an organization");
   }
 
   private void uplink(ScenarioReport.UplinkUse use) {
-    entry("uplink", "T = " + ReportFormat.time(use.copyTime()) + " to send one copy of a block");
+    entry("uplink", "T = " + time(use.copyTime()) + " to send one copy of a block");
     if (use.lastNode().max().isPositive()) {
       entry(
           "",
           "last node after %s T (median), %s T (max)"
               .formatted(
-                  ReportFormat.ratio(use.inT(use.lastNode().p50())),
-                  ReportFormat.ratio(use.inT(use.lastNode().max()))));
+                  ratio(use.inT(use.lastNode().p50())), ratio(use.inT(use.lastNode().max()))));
     }
     entry(
         "",
         "%s copies sent per node, %s by the busiest node, counted in bytes"
-            .formatted(
-                ReportFormat.ratio(use.copiesPerNode()),
-                ReportFormat.ratio(use.copiesOfBusiestNode())));
+            .formatted(ratio(use.copiesPerNode()), ratio(use.copiesOfBusiestNode())));
     if (report.settings().blocks().isStream()) {
       entry(
           "",
           "the stream carried %s%% of the uplink; %s%% was offered"
               .formatted(
-                  ReportFormat.number(FULL_PERCENT * use.carried()),
-                  report.settings().blocks().loadPercent()));
+                  number(FULL_PERCENT * use.carried()), report.settings().blocks().loadPercent()));
     }
   }
 
@@ -132,18 +128,14 @@ final class ReportText {
     return count == 0
         ? ""
         : "; p50 %s, p90 %s, p99 %s, max %s"
-            .formatted(
-                ReportFormat.time(times.p50()),
-                ReportFormat.time(times.p90()),
-                ReportFormat.time(times.p99()),
-                ReportFormat.time(times.max()));
+            .formatted(time(times.p50()), time(times.p90()), time(times.p99()), time(times.max()));
   }
 
   private void counts() {
     ScenarioReport.Counts counts = report.counts();
-    entry("sent", ReportFormat.bytes(counts.bytesSent()));
+    entry("sent", bytes(counts.bytesSent()));
     if (report.settings().links().areLossy()) {
-      entry("lost", ReportFormat.count(counts.messagesLost(), "message"));
+      entry("lost", count(counts.messagesLost(), "message"));
     }
     lines.addAll(
         ReportFormat.counts(
@@ -160,7 +152,7 @@ final class ReportText {
     lines.add(
         report.violations().isEmpty()
             ? "all invariants held"
-            : ReportFormat.count(report.violations().size(), "violation"));
+            : count(report.violations().size(), "violation"));
     lines.add(end(report.run(), wallSeconds));
     lines.add("repeat with: " + report.settings().command());
   }
@@ -170,10 +162,10 @@ final class ReportText {
     double simulated = run.simulated().toMillis() / THOUSAND;
     return "%s in %s s, %s times as fast as real time; %s, trace %s"
         .formatted(
-            ReportFormat.time(run.simulated()),
-            ReportFormat.number(wallSeconds),
-            ReportFormat.number(simulated / Math.max(wallSeconds, 1e-3)),
-            ReportFormat.count(run.events(), "event"),
+            time(run.simulated()),
+            number(wallSeconds),
+            number(simulated / Math.max(wallSeconds, 1e-3)),
+            count(run.events(), "event"),
             run.traceHash());
   }
 }

@@ -61,13 +61,10 @@ final class ScriptRun {
   private static List<String> lines(InteractiveNetwork network, Run run, double wallSeconds) {
     List<String> lines = new ArrayList<>();
     lines.add("steps, by time since the start");
-    network
-        .script()
-        .steps()
-        .forEach(step ->
-            lines.add(
-                ReportFormat.line(
-                    ReportFormat.time(step.at()), step.action() + " " + step.value())));
+    for (Script.Step step : network.script().steps()) {
+      lines.add(
+          ReportFormat.line(ReportFormat.time(step.at()), step.action() + " " + step.value()));
+    }
     lines.add("ledger heights");
     network.heights().forEach((node, height) -> lines.add(ReportFormat.line(node, "" + height)));
     lines.add(ReportText.end(run, wallSeconds));

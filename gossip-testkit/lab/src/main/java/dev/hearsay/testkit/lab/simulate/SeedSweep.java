@@ -2,20 +2,27 @@
 
 package dev.hearsay.testkit.lab.simulate;
 
+import static dev.hearsay.testkit.lab.simulate.ReportFormat.count;
+import static dev.hearsay.testkit.lab.simulate.ReportFormat.time;
+
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.scenario.RandomScenarios;
 import dev.hearsay.testkit.scenario.Scenario;
+import dev.hearsay.testkit.scenario.ScenarioReport;
 import dev.hearsay.testkit.scenario.ScenarioSettings;
 import dev.hearsay.testkit.scenario.ScenarioTooShortException;
 import dev.hearsay.wire.ProtobufCodec;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /**
  * Simulates many seeds in parallel and prints a summary. There is one thread per processor, and
@@ -70,15 +77,18 @@ final class SeedSweep {
     return result.failures() == 0;
   }
 
-  private void runAll(CompletionService<RunOutcome> runs, long maxSubmitted)
+  private void runAll(CompletionService<ScenarioReport> runs, long maxSubmitted)
       throws InterruptedException {
+    IdentityHashMap<Future<ScenarioReport>, ScenarioSettings> submitted = new IdentityHashMap<>();
     long next = range.first();
     while (result.seeds() < range.count()) {
-      while (next <= range.last() && next - range.first() < result.seeds() + maxSubmitted) {
+      while (next <= range.last() && submitted.size() < maxSubmitted) {
         ScenarioSettings scenario = scenario(next++);
-        runs.submit(() -> outcome(scenario));
+        submitted.put(
+            runs.submit(() -> new Scenario(scenario, new ProtobufCodec()).run()), scenario);
       }
-      take(runs);
+      Future<ScenarioReport> run = runs.take();
+      add(Objects.requireNonNull(submitted.remove(run)), run);
     }
   }
 
@@ -94,24 +104,16 @@ final class SeedSweep {
     return options.largeBlocks ? RandomScenarios.withLargeBlocks(seed) : RandomScenarios.of(seed);
   }
 
-  private static RunOutcome outcome(ScenarioSettings scenario) {
+  private void add(ScenarioSettings scenario, Future<ScenarioReport> run)
+      throws InterruptedException {
     try {
-      return new RunOutcome.Finished(new Scenario(scenario, new ProtobufCodec()).run());
-    } catch (ScenarioTooShortException e) {
-      throw e;
-    } catch (RuntimeException e) {
-      return new RunOutcome.Crashed(scenario.seed(), scenario.command(), e);
-    }
-  }
-
-  private void take(CompletionService<RunOutcome> runs) throws InterruptedException {
-    try {
-      output.print(result.add(runs.take().get()));
+      output.print(result.add(run.get()));
     } catch (ExecutionException e) {
-      if (e.getCause() instanceof ScenarioTooShortException mistake) {
-        throw mistake;
+      switch (e.getCause()) {
+        case ScenarioTooShortException mistake -> throw mistake;
+        case RuntimeException bug -> output.print(result.addCrash(scenario, bug));
+        case null, default -> throw new IllegalStateException("a run ended without an outcome", e);
       }
-      throw new IllegalStateException("a run ended without an outcome", e);
     }
     if (System.nanoTime() - lastProgressNanos > PROGRESS_INTERVAL.toNanos()) {
       lastProgressNanos = System.nanoTime();
@@ -124,10 +126,10 @@ final class SeedSweep {
     long left = (long) ((range.count() - result.seeds()) / perSecond);
     return "%s of %s seeds, %s failed; about %s left"
         .formatted(
-            ReportFormat.count(result.seeds()),
-            ReportFormat.count(range.count()),
-            ReportFormat.count(result.failures()),
-            ReportFormat.time(Duration.ofSeconds(left)));
+            count(result.seeds()),
+            count(range.count()),
+            count(result.failures()),
+            time(Duration.ofSeconds(left)));
   }
 
   private double seconds() {

@@ -2,6 +2,11 @@
 
 package dev.hearsay.testkit.lab.simulate;
 
+import static dev.hearsay.testkit.lab.simulate.ReportFormat.bytes;
+import static dev.hearsay.testkit.lab.simulate.ReportFormat.count;
+import static dev.hearsay.testkit.lab.simulate.ReportFormat.number;
+import static dev.hearsay.testkit.lab.simulate.ReportFormat.time;
+
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.scenario.Heartbeats;
 import dev.hearsay.testkit.scenario.ScenarioSettings;
@@ -20,27 +25,22 @@ final class SettingsText {
 
   private SettingsText() {}
 
-  static List<String> lines(ScenarioSettings scenario) {
-    return lines(scenario, "seed " + scenario.seed());
-  }
-
-  /** Like {@link #lines(ScenarioSettings)}, for several seeds. */
+  /** Describes a scenario. {@code seeds} is the text for its seed or range of seeds. */
   static List<String> lines(ScenarioSettings scenario, String seeds) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "%s of %s, %s, %s"
             .formatted(
-                ReportFormat.count(scenario.size().nodes(), "node"),
-                ReportFormat.count(scenario.size().orgs(), "organization"),
-                (scenario.links().areLimited() ? "at least " : "")
-                    + ReportFormat.time(scenario.duration()),
+                count(scenario.size().nodes(), "node"),
+                count(scenario.size().orgs(), "organization"),
+                (scenario.links().areLimited() ? "at least " : "") + time(scenario.duration()),
                 seeds));
     lines.add("  links   " + links(scenario.links()));
     lines.add(
         "  blocks  %s of %s, pushed by %s"
             .formatted(
-                ReportFormat.count(scenario.blocks().count()),
-                ReportFormat.bytes(scenario.blocks().bytes()),
+                count(scenario.blocks().count()),
+                bytes(scenario.blocks().bytes()),
                 scenario.nodes().strategy()));
     lines.add("  faults  " + faults(scenario.faults(), scenario.commits()));
     extras(scenario).forEach(line -> lines.add("  also    " + line));
@@ -48,14 +48,11 @@ final class SettingsText {
   }
 
   private static String links(Links links) {
-    String loss =
-        links.areLossy()
-            ? ", loss " + ReportFormat.number(links.lossPerMille() / TENTHS) + "%"
-            : "";
+    String loss = links.areLossy() ? ", loss " + number(links.lossPerMille() / TENTHS) + "%" : "";
     return "latency "
-        + ReportFormat.time(links.shortestLatency())
+        + time(links.shortestLatency())
         + " to "
-        + ReportFormat.time(links.longestLatency())
+        + time(links.longestLatency())
         + loss
         + (links.areLimited() ? ", uplink " + links.uplinkMegabits() + " Mbit/s" : "");
   }
@@ -91,17 +88,16 @@ final class SettingsText {
       extras.add(scenario.blocks().publishers() + " publishers in each organization");
     }
     if (scenario.blocks().warmup() > 0) {
-      extras.add(
-          "the first " + ReportFormat.count(scenario.blocks().warmup(), "block") + " as warm-up");
+      extras.add("the first " + count(scenario.blocks().warmup(), "block") + " as warm-up");
     }
     if (size.invisible() > 0) {
-      extras.add(ReportFormat.count(size.invisible(), "hidden node") + " in each organization");
+      extras.add(count(size.invisible(), "hidden node") + " in each organization");
     }
     if (size.insiders() > 0) {
-      extras.add("a second channel with " + ReportFormat.count(size.insiders(), "node"));
+      extras.add("a second channel with " + count(size.insiders(), "node"));
     }
     if (size.late() > 0) {
-      extras.add(ReportFormat.count(size.late(), "late node") + " in each organization");
+      extras.add(count(size.late(), "late node") + " in each organization");
     }
     if (nodes.faster() > 1) {
       extras.add("all intervals divided by " + nodes.faster());
@@ -114,8 +110,7 @@ final class SettingsText {
       extras.add(
           "a heartbeat every %s, dead after %s without one"
               .formatted(
-                  ReportFormat.time(heartbeats.aliveTimeInterval()),
-                  ReportFormat.time(heartbeats.aliveExpirationTimeout())));
+                  time(heartbeats.aliveTimeInterval()), time(heartbeats.aliveExpirationTimeout())));
     }
     return extras;
   }

@@ -33,7 +33,7 @@ final class SingleRun {
    * method blocks until the thread is interrupted.
    */
   boolean run() throws InterruptedException {
-    output.print(SettingsText.lines(settings));
+    output.print(SettingsText.lines(settings, "seed " + settings.seed()));
     long begin = System.nanoTime();
     long cpuBegin = ProcessUsage.cpuNanos();
     Scenario scenario = new Scenario(settings, new ProtobufCodec());

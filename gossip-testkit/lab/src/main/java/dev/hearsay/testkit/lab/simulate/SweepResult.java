@@ -4,11 +4,15 @@ package dev.hearsay.testkit.lab.simulate;
 
 import static dev.hearsay.testkit.lab.load.JsonValues.byName;
 import static dev.hearsay.testkit.lab.load.JsonValues.hundredths;
+import static dev.hearsay.testkit.lab.simulate.ReportFormat.count;
+import static dev.hearsay.testkit.lab.simulate.ReportFormat.number;
+import static dev.hearsay.testkit.lab.simulate.ReportFormat.time;
 
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.invariant.Violation;
 import dev.hearsay.testkit.scenario.ScenarioReport;
+import dev.hearsay.testkit.scenario.ScenarioSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,51 +41,41 @@ final class SweepResult {
   private Duration simulated = Duration.ZERO;
 
   /**
-   * Adds an outcome. Returns the lines that describe its failure, or an empty list if it succeeded.
+   * Adds a finished run. Returns the lines that describe its failure, or an empty list if it
+   * succeeded.
    */
-  List<String> add(RunOutcome outcome) {
+  List<String> add(ScenarioReport report) {
     seeds++;
-    List<String> failure =
-        switch (outcome) {
-          case RunOutcome.Finished(ScenarioReport report) -> addFinished(report);
-          case RunOutcome.Crashed crashed -> describe(crashed);
-        };
-    if (!failure.isEmpty()) {
-      failures++;
-      if (failed.size() < MAX_FAILED) {
-        failed.add(outcome.seed());
-      }
-    }
-    return failure;
-  }
-
-  private List<String> addFinished(ScenarioReport report) {
     events += report.run().events();
     simulated = simulated.plus(report.run().simulated());
     report.counts().faultsInjected().forEach((kind, count) -> faults.merge(kind, count, Long::sum));
     report.counts().rejections().forEach((kind, count) -> rejections.merge(kind, count, Long::sum));
-    return report.violations().isEmpty() ? List.of() : describe(report);
-  }
-
-  private static List<String> describe(ScenarioReport report) {
-    List<String> lines = new ArrayList<>();
+    if (report.violations().isEmpty()) {
+      return List.of();
+    }
     Violation first = report.violations().getFirst();
     int more = report.violations().size() - 1;
-    lines.add(
-        "seed %s failed: '%s' after %s: %s%s"
-            .formatted(
-                report.settings().seed(),
-                first.rule(),
-                ReportFormat.time(first.at()),
-                first.detail(),
-                more == 0 ? "" : "; and " + more + " more"));
-    lines.add("  " + report.settings().command());
-    return lines;
+    String others = more == 0 ? "" : "; and " + more + " more";
+    return fail(
+        report.settings(),
+        "failed: '%s' after %s: %s%s"
+            .formatted(first.rule(), time(first.at()), first.detail(), others));
   }
 
-  private static List<String> describe(RunOutcome.Crashed crashed) {
-    return List.of(
-        "seed %s crashed: %s".formatted(crashed.seed(), crashed.cause()), "  " + crashed.command());
+  /**
+   * Adds a run that threw an exception, which indicates a bug. Returns the lines that describe it.
+   */
+  List<String> addCrash(ScenarioSettings scenario, RuntimeException cause) {
+    seeds++;
+    return fail(scenario, "crashed: " + cause);
+  }
+
+  private List<String> fail(ScenarioSettings scenario, String problem) {
+    failures++;
+    if (failed.size() < MAX_FAILED) {
+      failed.add(scenario.seed());
+    }
+    return List.of("seed " + scenario.seed() + " " + problem, "  " + scenario.command());
   }
 
   long seeds() {
@@ -98,12 +92,11 @@ final class SweepResult {
     lines.add(
         "%s, %s failed, in %s s; %s simulated, %s times as fast as real time"
             .formatted(
-                ReportFormat.count(seeds, "seed"),
-                ReportFormat.count(failures),
-                ReportFormat.number(wallSeconds),
-                ReportFormat.time(simulated),
-                ReportFormat.number(
-                    simulated.toMillis() / THOUSAND / Math.max(wallSeconds, 1e-3))));
+                count(seeds, "seed"),
+                count(failures),
+                number(wallSeconds),
+                time(simulated),
+                number(simulated.toMillis() / THOUSAND / Math.max(wallSeconds, 1e-3))));
     lines.addAll(ReportFormat.counts("faults", RunJson.faults(asked, faults)));
     lines.addAll(ReportFormat.counts("rejections", byName(rejections)));
     if (!failed.isEmpty()) {

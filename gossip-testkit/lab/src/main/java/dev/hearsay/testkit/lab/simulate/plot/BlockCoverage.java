@@ -12,27 +12,22 @@ import java.util.List;
  */
 final class BlockCoverage {
   private static final int MAX_BLOCKS = 2_000;
-  private static final double NANOS_PER_MILLI = 1e6;
 
   private final List<double[]> arrivals;
   private final List<Integer> others;
 
   BlockCoverage(List<Propagation> propagations) {
     int step = 1 + propagations.size() / MAX_BLOCKS;
-    List<Propagation> chosen =
-        propagations.stream().filter(propagation -> propagation.others() > 0).toList();
     List<Propagation> some =
-        chosen.stream()
-            .filter(propagation -> propagation.number() % step == 0 || step == 1)
+        propagations.stream()
+            .filter(propagation -> propagation.others() > 0 && propagation.number() % step == 0)
             .toList();
     this.arrivals = some.stream().map(BlockCoverage::millis).toList();
     this.others = some.stream().map(Propagation::others).toList();
   }
 
   private static double[] millis(Propagation propagation) {
-    return propagation.arrivals().stream()
-        .mapToDouble(time -> time.toNanos() / NANOS_PER_MILLI)
-        .toArray();
+    return propagation.arrivals().stream().mapToDouble(TimeScale::millis).toArray();
   }
 
   int count() {

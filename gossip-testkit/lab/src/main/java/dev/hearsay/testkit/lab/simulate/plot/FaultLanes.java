@@ -18,7 +18,6 @@ final class FaultLanes {
 
   private static final double LETTER = 6.8;
   private static final double GAP = 10;
-  private static final double NANOS_PER_MILLI = 1e6;
   private static final int NO_LANE = -1;
 
   private final List<Named> named = new ArrayList<>();
@@ -45,17 +44,13 @@ final class FaultLanes {
    */
   FaultLanes(FaultSchedule schedule, Duration begin, TimeScale time) {
     for (Fault fault : schedule.faults()) {
-      double from = millis(begin.plus(fault.begin()));
-      double to = millis(begin.plus(fault.end()));
+      double from = TimeScale.millis(begin.plus(fault.begin()));
+      double to = TimeScale.millis(begin.plus(fault.end()));
       String name = name(fault);
       double left = Panel.WIDTH * time.place(from);
       double right = Math.max(Panel.WIDTH * time.place(to), left + LETTER * name.length());
       named.add(new Named(from, to, name, lane(left, right)));
     }
-  }
-
-  private static double millis(Duration time) {
-    return time.toNanos() / NANOS_PER_MILLI;
   }
 
   private static String name(Fault fault) {

@@ -17,7 +17,6 @@ import java.util.List;
 final class MembershipPanel {
   private static final double HEAD = 50;
   private static final double FOOT = 60;
-  private static final double NANOS_PER_MILLI = 1e6;
 
   private final Svg svg;
   private final double top;
@@ -29,7 +28,7 @@ final class MembershipPanel {
     this.svg = svg;
     this.top = top;
     this.report = report;
-    double end = Math.max(1, report.run().simulated().toNanos() / NANOS_PER_MILLI);
+    double end = Math.max(1, TimeScale.millis(report.run().simulated()));
     TimeScale time = new TimeScale.Linear(end);
     this.lanes = new FaultLanes(report.schedule(), report.members().formed(), time);
     this.panel = new Panel(svg, top + HEAD + lanes.height(), time);
@@ -79,7 +78,7 @@ final class MembershipPanel {
     List<Point> points = new ArrayList<>();
     double share = 0;
     for (MembershipSample moment : report.members().timeline()) {
-      double millis = moment.at().toNanos() / NANOS_PER_MILLI;
+      double millis = TimeScale.millis(moment.at());
       points.add(panel.at(millis, share));
       share = moment.entitled() == 0 ? 1 : (double) moment.known() / moment.entitled();
       points.add(panel.at(millis, share));

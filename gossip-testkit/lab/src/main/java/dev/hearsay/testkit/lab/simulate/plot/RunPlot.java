@@ -2,9 +2,11 @@
 
 package dev.hearsay.testkit.lab.simulate.plot;
 
+import dev.hearsay.cli.support.Quantity;
 import dev.hearsay.testkit.lab.simulate.plot.Svg.Anchor;
 import dev.hearsay.testkit.lab.simulate.plot.Svg.Point;
 import dev.hearsay.testkit.scenario.ScenarioReport;
+import dev.hearsay.testkit.scenario.ScenarioSettings;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,16 +27,13 @@ public final class RunPlot {
    */
   public static String of(ScenarioReport report, PushedDeliveries pushed) {
     Svg svg = new Svg();
+    ScenarioSettings settings = report.settings();
+    String orgs = Quantity.of(settings.size().orgs(), "organization");
     String title =
-        "%s nodes of %s organization%s, seed %s"
-            .formatted(
-                report.settings().size().nodes(),
-                report.settings().size().orgs(),
-                report.settings().size().orgs() == 1 ? "" : "s",
-                report.settings().seed());
+        "%s nodes of %s, seed %s".formatted(settings.size().nodes(), orgs, settings.seed());
     svg.text("title", new Point(Panel.LEFT, 30), Anchor.START, title);
     double top = HEAD;
-    for (String line : lines(report.settings().command())) {
+    for (String line : lines(settings.command())) {
       svg.text("faint", new Point(Panel.LEFT, top), Anchor.START, line);
       top += LINE;
     }

@@ -2,6 +2,7 @@
 
 package dev.hearsay.testkit.lab.simulate.plot;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +23,11 @@ sealed interface TimeScale {
     return longest <= shortest * MAX_LINEAR_RATIO
         ? new Linear(longest * 1.05)
         : Logarithmic.around(shortest, longest);
+  }
+
+  /** Converts a time to the unit of all scales, milliseconds. */
+  static double millis(Duration time) {
+    return time.toNanos() / 1e6;
   }
 
   /** Returns the time at a position from 0 to 1. */
