@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the number of nodes
  * @param orgs the number of organizations
  * @param transport the name of the transport
- * @param formation whether and when all nodes discovered each other
+ * @param membershipMillis the time from the start of the last node until all nodes had discovered
+ *     each other, or null if they never did
  * @param deliveries the block deliveries
  * @param complete whether all blocks were published
  * @param cost the resource usage and rejections
@@ -27,23 +28,10 @@ public record DemoResult(
     int nodes,
     int orgs,
     String transport,
-    Formation formation,
+    @Nullable Long membershipMillis,
     DeliveryReport deliveries,
     boolean complete,
     Cost cost) {
-
-  /** Whether every node has discovered all the nodes that it should. */
-  public sealed interface Formation {
-    /**
-     * The network formed completely.
-     *
-     * @param membershipMillis the time from the start of the last node until the network formed
-     */
-    record Complete(long membershipMillis) implements Formation {}
-
-    /** The network did not form completely. */
-    record Incomplete() implements Formation {}
-  }
 
   /**
    * The resource usage and rejections of all nodes.
@@ -69,11 +57,7 @@ public record DemoResult(
    * received every block exactly once.
    */
   public boolean goalMet() {
-    return hasFormed() && complete && deliveries.isExact();
-  }
-
-  private boolean hasFormed() {
-    return formation instanceof Formation.Complete;
+    return membershipMillis != null && complete && deliveries.isExact();
   }
 
   /** Returns the JSON fields in output order. */
@@ -82,13 +66,8 @@ public record DemoResult(
     json.put("nodes", nodes);
     json.put("orgs", orgs);
     json.put("transport", transport);
-    json.put("converged", hasFormed());
-    json.put(
-        "membershipMillis",
-        switch (formation) {
-          case Formation.Complete(long millis) -> millis;
-          case Formation.Incomplete incomplete -> null;
-        });
+    json.put("converged", membershipMillis != null);
+    json.put("membershipMillis", membershipMillis);
     json.putAll(deliveries.toJson());
     json.put("rejections", byName(cost.rejections()));
     json.put("dials", cost.dials());

@@ -6,7 +6,6 @@ import dev.hearsay.application.base.Pacer;
 import dev.hearsay.cli.client.Workload;
 import dev.hearsay.cli.support.Quantity;
 import dev.hearsay.testkit.lab.demo.DemoResult.Cost;
-import dev.hearsay.testkit.lab.demo.DemoResult.Formation;
 import dev.hearsay.testkit.lab.load.BlockPublisher;
 import dev.hearsay.testkit.lab.load.DeliveryReport;
 import dev.hearsay.testkit.lab.network.FormationProgress;
@@ -44,7 +43,9 @@ final class DemoRun {
   /** Whether blocks are published until the user ends the demo. */
   private final boolean isEndless;
 
-  private Formation formation = new Formation.Incomplete();
+  /** How long the nodes took to discover each other, or null until they have. */
+  private @Nullable Long membershipMillis;
+
   private @Nullable BlockPublisher publisher;
   private boolean quit;
 
@@ -98,8 +99,7 @@ final class DemoRun {
   }
 
   private long pollNanos() {
-    boolean isBusy =
-        formation instanceof Formation.Incomplete || (!isEndless && !everythingIsDelivered());
+    boolean isBusy = membershipMillis == null || (!isEndless && !everythingIsDelivered());
     return (isBusy ? FAST_POLL_INTERVAL : SLOW_POLL_INTERVAL).toNanos();
   }
 
@@ -137,8 +137,8 @@ final class DemoRun {
   }
 
   private void watch(FormationProgress progress, long lastStart, long now) {
-    if (formation instanceof Formation.Incomplete && progress.isComplete()) {
-      formation = new Formation.Complete(TimeUnit.NANOSECONDS.toMillis(now - lastStart));
+    if (membershipMillis == null && progress.isComplete()) {
+      membershipMillis = TimeUnit.NANOSECONDS.toMillis(now - lastStart);
     }
     if (publisher == null && hasFormed() && idle.measure(now)) {
       Workload workload = options.workload();
@@ -156,7 +156,7 @@ final class DemoRun {
    * because blocks are pushed only to known channel peers.
    */
   private boolean hasFormed() {
-    return formation instanceof Formation.Complete && network.channelProgress().isComplete();
+    return membershipMillis != null && network.channelProgress().isComplete();
   }
 
   /**
@@ -186,11 +186,10 @@ final class DemoRun {
         progress.isComplete()
             ? "all nodes know each other"
             : "%s of %s pairs know each other".formatted(progress.known(), progress.expected());
-    return switch (formation) {
-      case Formation.Complete(long millis) ->
-          String.format(Locale.ROOT, "%s; formed in %.2f s%s", membership, millis / 1e3, blocks());
-      case Formation.Incomplete ignored -> membership;
-    };
+    return membershipMillis == null
+        ? membership
+        : String.format(
+            Locale.ROOT, "%s; formed in %.2f s%s", membership, membershipMillis / 1e3, blocks());
   }
 
   private String blocks() {
@@ -208,7 +207,7 @@ final class DemoRun {
         options.nodes(),
         options.network.orgs(),
         network.transport(),
-        formation,
+        membershipMillis,
         network.deliveries().report(0),
         publisher != null && (isEndless || publisher.isDone()),
         new Cost(

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Renders a snapshot as a table with one row per node. Each row shows the members that the node
@@ -47,7 +48,7 @@ final class DemoTable {
   static List<String> explanation(Symbols symbols) {
     return List.of(
         "1 2 3: how each row's node sees these nodes: " + symbols.legend(),
-        Column.ALL.stream()
+        Stream.of(Column.values())
             .map(column -> column.title + ": " + column.meaning)
             .collect(Collectors.joining("; ")));
   }
@@ -198,7 +199,7 @@ final class DemoTable {
         case State.Stopped ignored -> start + "   stopped";
         case State.Paused ignored -> start + "   paused";
         case Running state ->
-            start + matrix(cells(state.summary())) + figures(column -> column.value.apply(state));
+            start + matrix(cells(state.summary())) + figures(column -> column.value(state));
       };
     }
 
@@ -231,51 +232,44 @@ final class DemoTable {
    * A column that appears to the right of the membership matrix. The matrix shows which nodes know
    * each other.
    */
-  private record Column(String title, int width, String meaning, Function<Running, String> value) {
-    private static final Column ALIVE =
-        new Column(
-            "alive",
-            5,
-            "members it considers alive",
-            state -> String.valueOf(state.summary().alive().size()));
-    private static final Column DEAD =
-        new Column(
-            "dead",
-            5,
-            "members it considers dead",
-            state -> String.valueOf(state.summary().dead().size()));
-    private static final Column LINKS =
-        new Column("links", 6, "its connections", state -> String.valueOf(state.summary().links()));
-    private static final Column MESSAGES =
-        new Column(
-            "msg/s",
-            8,
-            "messages sent and received per second",
-            state -> rounded(state.messagesPerSecond()));
-    private static final Column HEIGHT =
-        new Column(
-            "height",
-            7,
-            "blocks in its ledger",
-            state -> Long.toUnsignedString(state.summary().height(LocalNetwork.CHANNEL)));
-    private static final Column LATENCY =
-        new Column(
-            "ms",
-            7,
-            "how long the latest block took to reach it, or - if it is the publisher",
-            state -> rounded(state.latestMillis()));
-    private static final Column UP =
-        new Column("up", 8, "time since it started", state -> clock(state.uptime()));
+  private enum Column {
+    ALIVE("alive", 5, "members it considers alive"),
+    DEAD("dead", 5, "members it considers dead"),
+    LINKS("links", 6, "its connections"),
+    MESSAGES("msg/s", 8, "messages sent and received per second"),
+    HEIGHT("height", 7, "blocks in its ledger"),
+    LATENCY("ms", 7, "how long the latest block took to reach it, or - if it is the publisher"),
+    UP("up", 8, "time since it started");
 
-    private static final List<Column> ALL =
-        List.of(ALIVE, DEAD, LINKS, MESSAGES, HEIGHT, LATENCY, UP);
     private static final List<Column> ESSENTIAL = List.of(ALIVE, DEAD, HEIGHT);
 
     /** The optional columns, most important first. */
     private static final List<Column> OPTIONAL = List.of(LATENCY, MESSAGES, LINKS, UP);
 
+    private final String title;
+    private final int width;
+    private final String meaning;
+
+    Column(String title, int width, String meaning) {
+      this.title = title;
+      this.width = width;
+      this.meaning = meaning;
+    }
+
+    private String value(Running state) {
+      return switch (this) {
+        case ALIVE -> String.valueOf(state.summary().alive().size());
+        case DEAD -> String.valueOf(state.summary().dead().size());
+        case LINKS -> String.valueOf(state.summary().links());
+        case MESSAGES -> rounded(state.messagesPerSecond());
+        case HEIGHT -> Long.toUnsignedString(state.summary().height(LocalNetwork.CHANNEL));
+        case LATENCY -> rounded(state.latestMillis());
+        case UP -> clock(state.uptime());
+      };
+    }
+
     private static int width(Collection<Column> columns) {
-      return columns.stream().mapToInt(Column::width).sum();
+      return columns.stream().mapToInt(column -> column.width).sum();
     }
 
     /** Returns as many columns as fit, in display order. */
@@ -286,7 +280,7 @@ final class DemoTable {
           fitting.add(column);
         }
       }
-      return ALL.stream().filter(fitting::contains).toList();
+      return fitting.stream().sorted().toList();
     }
   }
 

@@ -18,29 +18,24 @@ final class DeliverySums {
   private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-  private final NavigableMap<Long, Long> all;
-  private final NavigableMap<Long, Long> pushed;
-  private final NavigableMap<Long, Long> lastNode;
-  private final NavigableMap<Long, Long> lastNodePushOnly;
+  private final NavigableMap<Long, Long> all = new TreeMap<>();
+  private final NavigableMap<Long, Long> pushed = new TreeMap<>();
+  private final NavigableMap<Long, Long> lastNode = new TreeMap<>();
+  private final NavigableMap<Long, Long> lastNodePushOnly = new TreeMap<>();
   private long published;
   private long expected;
   private long deliveries;
   private long duplicates;
   private long pulled;
 
-  DeliverySums() {
-    all = new TreeMap<>();
-    pushed = new TreeMap<>();
-    lastNode = new TreeMap<>();
-    lastNodePushOnly = new TreeMap<>();
-  }
+  DeliverySums() {}
 
   /** Creates a copy of {@code other}. */
   DeliverySums(DeliverySums other) {
-    all = new TreeMap<>(other.all);
-    pushed = new TreeMap<>(other.pushed);
-    lastNode = new TreeMap<>(other.lastNode);
-    lastNodePushOnly = new TreeMap<>(other.lastNodePushOnly);
+    all.putAll(other.all);
+    pushed.putAll(other.pushed);
+    lastNode.putAll(other.lastNode);
+    lastNodePushOnly.putAll(other.lastNodePushOnly);
     published = other.published;
     expected = other.expected;
     deliveries = other.deliveries;

@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The percentiles of a set of measured latencies. */
@@ -24,17 +23,8 @@ public final class LatencyPercentiles {
     this.ranks = ranks;
   }
 
-  /** Computes the percentiles of latencies given in nanoseconds, in any order. */
-  public static LatencyPercentiles of(long[] nanos) {
-    SortedMap<Long, Long> counts = new TreeMap<>();
-    for (long time : nanos) {
-      counts.merge(time, 1L, Long::sum);
-    }
-    return of(counts);
-  }
-
   /** Computes the percentiles from a map of latencies in nanoseconds to their counts. */
-  static LatencyPercentiles of(SortedMap<Long, Long> counts) {
+  public static LatencyPercentiles of(SortedMap<Long, Long> counts) {
     long[] ranks = counts.values().stream().mapToLong(Long::longValue).toArray();
     Arrays.parallelPrefix(ranks, Long::sum);
     return new LatencyPercentiles(

@@ -6,19 +6,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.testkit.lab.demo.DemoResult.Cost;
-import dev.hearsay.testkit.lab.demo.DemoResult.Formation;
 import dev.hearsay.testkit.lab.load.DeliveryReport;
 import dev.hearsay.testkit.lab.load.LatencyPercentiles;
 import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class DemoResultTest {
   private static final Cost COST = new Cost(30, Map.of(), 1 << 20, null);
 
-  private static final LatencyPercentiles NONE = LatencyPercentiles.of(new long[0]);
+  private static final LatencyPercentiles NONE = LatencyPercentiles.of(new TreeMap<>());
 
-  private static DemoResult result(Formation formation, Cost cost) {
-    return new DemoResult(6, 2, "grpc", formation, deliveries(80, 0), true, cost);
+  private static DemoResult result(@Nullable Long membershipMillis, Cost cost) {
+    return new DemoResult(6, 2, "grpc", membershipMillis, deliveries(80, 0), true, cost);
   }
 
   private static DeliveryReport deliveries(long count, long duplicates) {
@@ -28,7 +29,7 @@ class DemoResultTest {
 
   @Test
   void goalIsMetIfEveryNodeReceivesEveryBlockExactlyOnce() {
-    Formation formed = new Formation.Complete(1);
+    long formed = 1L;
     assertThat(new DemoResult(6, 2, "grpc", formed, deliveries(80, 0), true, COST).goalMet())
         .isTrue();
     assertThat(new DemoResult(6, 2, "grpc", formed, deliveries(79, 0), true, COST).goalMet())
@@ -41,7 +42,7 @@ class DemoResultTest {
 
   @Test
   void jsonFieldsHaveAFixedOrder() {
-    DemoResult result = result(new Formation.Complete(812), COST);
+    DemoResult result = result(812L, COST);
 
     assertThat(result.toJson().keySet())
         .containsExactly(
@@ -69,7 +70,7 @@ class DemoResultTest {
 
   @Test
   void goalIsMissedIfTheNetworkDoesNotForm() {
-    DemoResult result = result(new Formation.Incomplete(), COST);
+    DemoResult result = result(null, COST);
 
     assertThat(result.goalMet()).isFalse();
     assertThat(result.toJson())
@@ -80,7 +81,7 @@ class DemoResultTest {
   @Test
   void idleCostIsWrittenIfMeasured() {
     Cost measured = new Cost(1, Map.of(), 0, 4.2);
-    DemoResult result = result(new Formation.Complete(1), measured);
+    DemoResult result = result(1L, measured);
 
     assertThat(result.toJson()).containsEntry("idleCpuSecondsPerMinute", 4.2);
   }
@@ -90,7 +91,7 @@ class DemoResultTest {
     Map<Rejection, Long> counts = Map.of(Rejection.LANE_FULL, 1L, Rejection.STALE_ALIVE, 3L);
     Cost rejecting = new Cost(1, counts, 0, null);
 
-    assertThat(result(new Formation.Complete(1), rejecting).toJson())
+    assertThat(result(1L, rejecting).toJson())
         .hasEntrySatisfying(
             "rejections", value -> assertThat(value).hasToString("{STALE_ALIVE=3, LANE_FULL=1}"));
   }

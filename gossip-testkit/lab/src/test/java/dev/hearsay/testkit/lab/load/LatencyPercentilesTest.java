@@ -5,6 +5,9 @@ package dev.hearsay.testkit.lab.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +15,8 @@ class LatencyPercentilesTest {
 
   @Test
   void everyPercentileIsAMeasuredTime() {
-    long[] hundred = LongStream.rangeClosed(1, 100).map(i -> (101 - i) * 1_000_000).toArray();
+    SortedMap<Long, Long> hundred = new TreeMap<>();
+    LongStream.rangeClosed(1, 100).forEach(millis -> hundred.put(millis * 1_000_000, 1L));
     LatencyPercentiles times = LatencyPercentiles.of(hundred);
     assertThat(times.count()).isEqualTo(100);
     assertThat(times.millis(50)).isEqualTo(50);
@@ -23,12 +27,13 @@ class LatencyPercentilesTest {
 
   @Test
   void millisecondsHaveThreeDecimalPlaces() {
-    assertThat(LatencyPercentiles.of(new long[] {1_234_567}).millis(50)).isEqualTo(1.235);
+    assertThat(LatencyPercentiles.of(new TreeMap<>(Map.of(1_234_567L, 1L))).millis(50))
+        .isEqualTo(1.235);
   }
 
   @Test
   void withoutMeasurementsThereAreNoPercentiles() {
-    LatencyPercentiles none = LatencyPercentiles.of(new long[0]);
+    LatencyPercentiles none = LatencyPercentiles.of(new TreeMap<>());
     assertThat(none.toJson()).containsEntry("p50", null).containsEntry("max", null);
     assertThatIllegalStateException().isThrownBy(() -> none.millis(50));
   }

@@ -130,7 +130,7 @@ class DemoRunTest {
     DemoResult result = run("--blocks=0", "--duration=1ns");
 
     assertThat(result.goalMet()).isFalse();
-    assertThat(result.formation()).isInstanceOf(DemoResult.Formation.Incomplete.class);
+    assertThat(result.membershipMillis()).isNull();
     assertThat(display.finalStatus()).endsWith("know each other");
   }
 
@@ -243,7 +243,7 @@ class DemoRunTest {
 
     DemoResult result = run("--blocks=20", "--rate=0.01", DURATION);
 
-    assertThat(result.formation()).isInstanceOf(DemoResult.Formation.Complete.class);
+    assertThat(result.membershipMillis()).isNotNull();
     assertThat(result.goalMet()).isFalse();
   }
 
