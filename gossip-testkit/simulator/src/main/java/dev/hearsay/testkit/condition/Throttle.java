@@ -18,17 +18,11 @@ import java.util.function.Supplier;
 public final class Throttle implements LinkCondition {
 
   private static final long NANOS_PER_SECOND = 1_000_000_000L;
-  private static final Duration NEVER = Duration.ofSeconds(Long.MAX_VALUE);
 
   private final Supplier<Duration> elapsed;
   private final int bytesPerSecond;
   private final Duration end;
   private Duration free = Duration.ZERO;
-
-  /** Creates a throttle that never ends. See {@link #Throttle(Supplier, int, Duration)}. */
-  public Throttle(Supplier<Duration> elapsed, int bytesPerSecond) {
-    this(elapsed, bytesPerSecond, NEVER);
-  }
 
   /**
    * Creates a throttle with an empty queue.

@@ -7,20 +7,10 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.testkit.adversary.Adversary;
 import dev.hearsay.testkit.adversary.AdversaryBehavior;
-import dev.hearsay.testkit.adversary.DigestLies;
-import dev.hearsay.testkit.adversary.EndpointProbing;
-import dev.hearsay.testkit.adversary.EquivocatingHeights;
-import dev.hearsay.testkit.adversary.ForgedSignatures;
-import dev.hearsay.testkit.adversary.FutureTimestamps;
 import dev.hearsay.testkit.adversary.MalformedMessages;
-import dev.hearsay.testkit.adversary.ReplayedAlive;
 import dev.hearsay.testkit.adversary.RequestFlood;
-import dev.hearsay.testkit.adversary.StaleTimestamps;
 import dev.hearsay.testkit.simulation.SimulatedNode;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.BiFunction;
 
 /** Faults that introduce Byzantine members into the target node's organization. */
 final class AdversaryFaults {
@@ -29,50 +19,28 @@ final class AdversaryFaults {
 
   private AdversaryFaults() {}
 
-  static Map<FaultKind, FaultAction> all() {
-    Map<FaultKind, FaultAction> all = new EnumMap<>(FaultKind.class);
-    all.put(FaultKind.FORGED_SIGNATURES, adversary((ignored, ignored2) -> new ForgedSignatures()));
-    all.put(FaultKind.REPLAYED_ALIVE, adversary((ignored, ignored2) -> new ReplayedAlive()));
-    all.put(FaultKind.STALE_TIMESTAMPS, adversary((ignored, ignored2) -> new StaleTimestamps()));
-    all.put(FaultKind.FUTURE_TIMESTAMPS, adversary((ignored, ignored2) -> new FutureTimestamps()));
-    all.put(
-        FaultKind.EQUIVOCATING_HEIGHTS,
-        adversary((ignored, ignored2) -> new EquivocatingHeights()));
-    all.put(FaultKind.DIGEST_LIES, adversary((ignored, ignored2) -> new DigestLies()));
-    all.put(FaultKind.REQUEST_FLOOD, adversary(AdversaryFaults::flood));
-    all.put(FaultKind.ENDPOINT_PROBING, adversary((ignored, ignored2) -> new EndpointProbing()));
-    all.put(FaultKind.NONSENSE, adversary(AdversaryFaults::malformed));
-    all.put(FaultKind.SELECTIVE_DROP, AdversaryFaults::selectiveDrop);
-    return all;
-  }
-
   /** Adds an adversary to the target node's organization until the fault ends. */
-  private static FaultAction adversary(
-      BiFunction<FaultContext, Fault, AdversaryBehavior> behavior) {
-    return (context, fault) -> {
-      SimulatedNode target = context.target(fault);
-      String name = context.newName("adversary");
-      Adversary adversary =
-          new Adversary(
-              context.simulation(),
-              new Adversary.Member(
-                  name,
-                  context.newIdentity(target.org(), name),
-                  List.copyOf(target.configurations().keySet())),
-              behavior.apply(context, fault),
-              context.randomness(fault),
-              () -> context.count(fault.kind()));
-      adversary.join();
-      return adversary::leave;
-    };
+  static Runnable join(FaultContext context, Fault fault, AdversaryBehavior behavior) {
+    SimulatedNode target = context.target(fault);
+    String name = context.newName("adversary");
+    List<ChannelId> channels = List.copyOf(target.configurations().keySet());
+    Adversary adversary =
+        new Adversary(
+            context.simulation(),
+            new Adversary.Member(name, context.newIdentity(target.org(), name), channels),
+            behavior,
+            context.randomness(fault),
+            () -> context.count(fault.kind()));
+    adversary.join();
+    return adversary::leave;
   }
 
-  private static AdversaryBehavior flood(FaultContext context, Fault fault) {
-    return new RequestFlood(
-        Math.ceilDiv(MAX_REQUESTS_PER_SECOND * fault.strength(), Fault.FULL_STRENGTH));
+  static Runnable flood(FaultContext context, Fault fault) {
+    int perSecond = Math.ceilDiv(MAX_REQUESTS_PER_SECOND * fault.strength(), Fault.FULL_STRENGTH);
+    return join(context, fault, new RequestFlood(perSecond));
   }
 
-  private static AdversaryBehavior malformed(FaultContext context, Fault fault) {
+  static Runnable malformed(FaultContext context, Fault fault) {
     List<SimulatedNode> nodes = context.simulation().nodes();
     List<ChannelId> channels =
         nodes.stream()
@@ -86,15 +54,15 @@ final class AdversaryFaults {
             .map(node -> node.self().externalEndpoint())
             .filter(endpoint -> !endpoint.isNone())
             .toList();
-    return new MalformedMessages(
-        channels, foreignEndpoints, context.simulation().network().largestMessage());
+    int largest = context.simulation().network().largestMessage();
+    return join(context, fault, new MalformedMessages(channels, foreignEndpoints, largest));
   }
 
   /**
    * Makes the target node discard messages that it should forward or send as responses. Unlike the
    * other faults here, this one does not add a separate adversary.
    */
-  private static Runnable selectiveDrop(FaultContext context, Fault fault) {
+  static Runnable selectiveDrop(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     Randomness randomness = context.randomness(fault);
 

@@ -22,28 +22,11 @@ import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 
 /** Faults in the commit path. */
 final class CommitFaults {
-
-  static final List<FaultKind> KINDS =
-      List.of(
-          FaultKind.CRASH_IN_COMMIT,
-          FaultKind.NEWER_JOIN_BLOCK,
-          FaultKind.FULL_DISK,
-          FaultKind.LOST_DISK,
-          FaultKind.LYING_ORDERER,
-          FaultKind.LYING_HISTORY,
-          FaultKind.WRONG_JOIN_BLOCK,
-          FaultKind.HUNG_DISK,
-          FaultKind.SLOW_CONSUMER,
-          FaultKind.ORDERER_OUTAGE,
-          FaultKind.RESTART_IN_OUTAGE,
-          FaultKind.DEPOSED_LEADER);
 
   private static final int MAX_ROOM = 4;
   private static final int MAX_GAP = 10;
@@ -52,26 +35,8 @@ final class CommitFaults {
 
   private final List<SimulatedHost> hosts;
 
-  private CommitFaults(List<SimulatedHost> hosts) {
-    this.hosts = List.copyOf(hosts);
-  }
-
-  static Map<FaultKind, FaultAction> all(List<SimulatedHost> hosts) {
-    CommitFaults faults = new CommitFaults(hosts);
-    Map<FaultKind, FaultAction> all = new EnumMap<>(FaultKind.class);
-    all.put(FaultKind.CRASH_IN_COMMIT, faults::crashInCommit);
-    all.put(FaultKind.NEWER_JOIN_BLOCK, faults::newerJoinBlock);
-    all.put(FaultKind.FULL_DISK, faults::fullDisk);
-    all.put(FaultKind.LOST_DISK, faults::lostDisk);
-    all.put(FaultKind.LYING_ORDERER, faults::lyingOrderer);
-    all.put(FaultKind.LYING_HISTORY, CommitFaults::lyingHistory);
-    all.put(FaultKind.WRONG_JOIN_BLOCK, faults::wrongJoinBlock);
-    all.put(FaultKind.HUNG_DISK, faults::hungDisk);
-    all.put(FaultKind.SLOW_CONSUMER, faults::slowConsumer);
-    all.put(FaultKind.ORDERER_OUTAGE, faults::ordererOutage);
-    all.put(FaultKind.RESTART_IN_OUTAGE, faults::restartInOutage);
-    all.put(FaultKind.DEPOSED_LEADER, faults::deposedLeader);
-    return all;
+  CommitFaults(List<SimulatedHost> hosts) {
+    this.hosts = hosts;
   }
 
   private List<SimulatedCommitter> committers(Predicate<SimulatedCommitter> filter) {
@@ -88,30 +53,30 @@ final class CommitFaults {
     return channels.get(context.randomness(fault).fork("channel").nextInt(channels.size()));
   }
 
-  private Runnable hungDisk(FaultContext context, Fault fault) {
+  Runnable hungDisk(FaultContext context, Fault fault) {
     oneChannel(context, fault).hangDisk(fault.length(), () -> context.count(fault.kind()));
     return () -> {};
   }
 
-  private Runnable slowConsumer(FaultContext context, Fault fault) {
+  Runnable slowConsumer(FaultContext context, Fault fault) {
     oneChannel(context, fault).slowDownConsumer(fault.length(), () -> context.count(fault.kind()));
     return () -> {};
   }
 
-  private Runnable ordererOutage(FaultContext context, Fault fault) {
+  Runnable ordererOutage(FaultContext context, Fault fault) {
     context.count(fault.kind());
     List<Runnable> restarts =
         committers(each -> true).stream().map(SimulatedCommitter::stopOrderers).toList();
     return () -> restarts.forEach(Runnable::run);
   }
 
-  private Runnable restartInOutage(FaultContext context, Fault fault) {
+  Runnable restartInOutage(FaultContext context, Fault fault) {
     context.plan(fault.length().dividedBy(2), newerJoinBlock(context, fault));
     return ordererOutage(context, fault);
   }
 
   /** The fault is counted only if another node takes over. A static leader just stays frozen. */
-  private Runnable deposedLeader(FaultContext context, Fault fault) {
+  Runnable deposedLeader(FaultContext context, Fault fault) {
     SimulatedCommitter target = oneChannel(context, fault);
     List<SimulatedCommitter> org =
         committers(each ->
@@ -136,7 +101,7 @@ final class CommitFaults {
     };
   }
 
-  private Runnable crashInCommit(FaultContext context, Fault fault) {
+  Runnable crashInCommit(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     List<Runnable> crashes = new ArrayList<>();
     Runnable cancel =
@@ -157,7 +122,7 @@ final class CommitFaults {
    * Restarts the node with a newer join block. The fault is counted only if the ledger has not yet
    * reached that block.
    */
-  private Runnable newerJoinBlock(FaultContext context, Fault fault) {
+  Runnable newerJoinBlock(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     Runnable restart = context.downtime().crash(target);
     return () -> {
@@ -171,7 +136,7 @@ final class CommitFaults {
    * Restarts the node with an empty disk. Half of the time, the node crashes again while it is
    * backfilling. The fault is counted only if there is anything to backfill.
    */
-  private Runnable lostDisk(FaultContext context, Fault fault) {
+  Runnable lostDisk(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     Runnable restart = context.downtime().crash(target);
     return () -> {
@@ -188,7 +153,7 @@ final class CommitFaults {
   }
 
   /** Fills the node's disk and counts each failed write. */
-  private Runnable fullDisk(FaultContext context, Fault fault) {
+  Runnable fullDisk(FaultContext context, Fault fault) {
     Randomness randomness = context.randomness(fault);
     return oneChannel(context, fault)
         .disk()
@@ -198,7 +163,7 @@ final class CommitFaults {
             () -> context.count(fault.kind()));
   }
 
-  private Runnable lyingOrderer(FaultContext context, Fault fault) {
+  Runnable lyingOrderer(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     if (target.isRunning()) {
       OrderedChain chain = oneChannel(context, fault).chain();
@@ -214,7 +179,7 @@ final class CommitFaults {
   }
 
   /** Alters responses on the node's links, so that the lie also covers the blocks in its memory. */
-  private static Runnable lyingHistory(FaultContext context, Fault fault) {
+  static Runnable lyingHistory(FaultContext context, Fault fault) {
     ImposedConditions conditions = new ImposedConditions(context, fault);
     String metadata =
         conditions.randomness().nextInt(2) == 0 ? "damaged" : "x".repeat(PADDING_BYTES);
@@ -250,7 +215,7 @@ final class CommitFaults {
     }
   }
 
-  private Runnable wrongJoinBlock(FaultContext context, Fault fault) {
+  Runnable wrongJoinBlock(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     SimulatedCommitter committer = oneChannel(context, fault);
     Runnable restart = context.downtime().crash(target);

@@ -7,6 +7,7 @@ import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Keeps nodes down for the duration of their faults. A node restarts when the last of its faults
@@ -21,10 +22,10 @@ final class Downtime {
   private static final Duration EXIT_DELAY = Duration.ofSeconds(4);
 
   private final Simulation simulation;
-  private final NodeStarter starter;
+  private final Consumer<SimulatedNode> starter;
   private final Map<String, Integer> faults = new HashMap<>();
 
-  Downtime(Simulation simulation, NodeStarter starter) {
+  Downtime(Simulation simulation, Consumer<SimulatedNode> starter) {
     this.simulation = simulation;
     this.starter = starter;
   }
@@ -60,7 +61,7 @@ final class Downtime {
     return () -> {
       if (faults.merge(node.name(), -1, Integer::sum) == 0) {
         node.kill();
-        starter.start(node);
+        starter.accept(node);
       }
     };
   }
@@ -77,7 +78,7 @@ final class Downtime {
     node.kill();
     node.renew(identity);
     if (isRunning) {
-      starter.start(node);
+      starter.accept(node);
     }
   }
 }

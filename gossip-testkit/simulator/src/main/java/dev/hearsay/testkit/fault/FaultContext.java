@@ -12,20 +12,21 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
-/** The state shared by the {@link FaultAction}s of one {@link FaultInjector}. */
+/** The state shared by the faults of one {@link FaultInjector}. */
 final class FaultContext {
 
   private static final Duration LONGER_THAN_ANY_RUN = Duration.ofDays(3_650);
 
   private final Simulation simulation;
-  private final NodeStarter starter;
+  private final Consumer<SimulatedNode> starter;
   private final Downtime downtime;
   private final ChannelUpdates channelUpdates;
   private final Map<FaultKind, Long> counts = new EnumMap<>(FaultKind.class);
   private int names;
 
-  FaultContext(Simulation simulation, NodeStarter starter) {
+  FaultContext(Simulation simulation, Consumer<SimulatedNode> starter) {
     this.simulation = simulation;
     this.starter = starter;
     this.downtime = new Downtime(simulation, this::start);
@@ -34,7 +35,7 @@ final class FaultContext {
 
   /** Starts a node and gives it any channel configurations that faults have changed. */
   void start(SimulatedNode node) {
-    starter.start(node);
+    starter.accept(node);
     channelUpdates.sendTo(node);
   }
 

@@ -2,34 +2,47 @@
 package dev.hearsay.testkit.fault;
 
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.testkit.adversary.DigestLies;
+import dev.hearsay.testkit.adversary.EndpointProbing;
+import dev.hearsay.testkit.adversary.EquivocatingHeights;
+import dev.hearsay.testkit.adversary.ForgedSignatures;
+import dev.hearsay.testkit.adversary.FutureTimestamps;
+import dev.hearsay.testkit.adversary.ReplayedAlive;
+import dev.hearsay.testkit.adversary.StaleTimestamps;
 import dev.hearsay.testkit.commit.SimulatedHost;
+import dev.hearsay.testkit.condition.Damage;
+import dev.hearsay.testkit.condition.Duplication;
+import dev.hearsay.testkit.condition.Loss;
+import dev.hearsay.testkit.memory.LinkBreak;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Injects a schedule of faults into a simulation and counts their actual effects. */
 @InternalApi
 public final class FaultInjector {
 
-  private static final Map<FaultKind, FaultAction> ACTIONS = actions();
+  private static final List<FaultKind> COMMIT_KINDS =
+      List.copyOf(EnumSet.range(FaultKind.CRASH_IN_COMMIT, FaultKind.DEPOSED_LEADER));
 
   private final Simulation simulation;
   private final FaultContext context;
-  private final Map<FaultKind, FaultAction> actions = new EnumMap<>(ACTIONS);
   private final List<Fault> active = new ArrayList<>();
+  private List<SimulatedHost> hosts = List.of();
 
   /**
    * Creates an injector with no faults scheduled.
    *
-   * @param starter restarts nodes that were down
+   * @param starter starts a stopped node and gives it its bootstrap peers, channels and ledger
+   *     heights
    */
-  public FaultInjector(Simulation simulation, NodeStarter starter) {
+  public FaultInjector(Simulation simulation, Consumer<SimulatedNode> starter) {
     this.simulation = simulation;
     this.context = new FaultContext(simulation, starter);
   }
@@ -40,23 +53,12 @@ public final class FaultInjector {
    * @param hosts the machines of all nodes
    */
   public void enableCommitFaults(List<SimulatedHost> hosts) {
-    actions.putAll(CommitFaults.all(hosts));
-  }
-
-  private static Map<FaultKind, FaultAction> actions() {
-    Map<FaultKind, FaultAction> all = new EnumMap<>(FaultKind.class);
-    all.putAll(LinkFaults.all());
-    all.putAll(PartitionFaults.all());
-    all.putAll(NodeFaults.all());
-    all.putAll(IdentityFaults.all());
-    all.putAll(AdversaryFaults.all());
-    all.putAll(EmbedderFaults.all());
-    return Collections.unmodifiableMap(all);
+    this.hosts = List.copyOf(hosts);
   }
 
   /** Returns the kinds of faults that can be injected into nodes that do not commit blocks. */
   public static Set<FaultKind> kinds() {
-    return Collections.unmodifiableSet(EnumSet.copyOf(ACTIONS.keySet()));
+    return Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.copyOf(COMMIT_KINDS)));
   }
 
   /**
@@ -65,16 +67,13 @@ public final class FaultInjector {
    * channel directly instead of through a configuration block.
    */
   public static Set<FaultKind> kindsWithCommits() {
-    Set<FaultKind> kinds = EnumSet.copyOf(ACTIONS.keySet());
-    kinds.addAll(CommitFaults.KINDS);
-    kinds.removeAll(List.of(FaultKind.CA_CHANGE, FaultKind.CARELESS_EMBEDDER));
-    return Collections.unmodifiableSet(kinds);
+    return Collections.unmodifiableSet(
+        EnumSet.complementOf(EnumSet.of(FaultKind.CA_CHANGE, FaultKind.CARELESS_EMBEDDER)));
   }
 
   /** Returns the kinds of faults that only a scenario with commits can simulate. */
-  @InternalApi
   public static List<FaultKind> commitKinds() {
-    return CommitFaults.KINDS;
+    return COMMIT_KINDS;
   }
 
   /** Schedules all the given faults, relative to the current time. */
@@ -83,15 +82,14 @@ public final class FaultInjector {
   }
 
   private void plan(Fault fault) {
-    FaultAction action = actions.get(fault.kind());
-    if (action == null) {
+    if (hosts.isEmpty() && COMMIT_KINDS.contains(fault.kind())) {
       throw new IllegalArgumentException(fault.kind() + " is not implemented");
     }
     simulation.plan(
         fault.begin(),
         () -> {
           active.add(fault);
-          Runnable undo = action.begin(context, fault);
+          Runnable undo = begin(fault);
           simulation.plan(
               fault.length(),
               () -> {
@@ -99,6 +97,70 @@ public final class FaultInjector {
                 active.remove(fault);
               });
         });
+  }
+
+  /**
+   * Starts a fault. The fault calls {@link FaultContext#count} for each actual effect, such as a
+   * lost message or a killed node.
+   *
+   * @return an action that ends the fault by undoing its effects and nothing else; it is called
+   *     exactly once
+   */
+  private Runnable begin(Fault fault) {
+    CommitFaults commits = new CommitFaults(hosts);
+    return switch (fault.kind()) {
+      case DROP -> LinkFaults.affectMessages(context, fault, Loss::new);
+      case DELAY -> LinkFaults.delay(context, fault);
+      case DUPLICATE -> LinkFaults.affectMessages(context, fault, Duplication::new);
+      case REORDER -> LinkFaults.reorder(context, fault);
+      case CORRUPT -> LinkFaults.affectMessages(context, fault, Damage::flippedBit);
+      case TRUNCATE -> LinkFaults.affectMessages(context, fault, Damage::truncation);
+      case THROTTLE -> LinkFaults.throttle(context, fault);
+      case FAIL_BUT_DELIVER -> LinkFaults.breakLinks(context, fault, LinkBreak.WRITER);
+      case ONE_WAY -> LinkFaults.oneWay(context, fault);
+      case HALF_OPEN -> LinkFaults.halfOpen(context, fault);
+      case RESET -> LinkFaults.reset(context, fault);
+      case PARTITION -> LinkFaults.separate(context, fault, fault.nodes());
+      case ONE_WAY_PARTITION -> LinkFaults.oneWayPartition(context, fault);
+      case BRIDGE_PARTITION -> LinkFaults.bridgePartition(context, fault);
+      case CRASH -> NodeFaults.crash(context, fault);
+      case RESTART -> NodeFaults.restart(context, fault);
+      case NEW_IDENTITY -> NodeFaults.newIdentity(context, fault);
+      case PAUSE -> NodeFaults.pause(context, fault);
+      case SLOW_NODE -> NodeFaults.slowNode(context, fault);
+      case CLOCK_JUMP -> NodeFaults.clockJump(context, fault);
+      case CLOCK_DRIFT -> NodeFaults.clockDrift(context, fault);
+      case IDENTITY_EXPIRY -> IdentityFaults.expiry(context, fault);
+      case RENEWAL -> IdentityFaults.renewal(context, fault);
+      case LATE_RENEWAL -> IdentityFaults.lateRenewal(context, fault);
+      case REVOCATION -> IdentityFaults.revocation(context, fault);
+      case CA_CHANGE -> IdentityFaults.caChange(context, fault);
+      case TLS_SWAP -> IdentityFaults.tlsSwap(context, fault);
+      case TLS_LAPSE -> IdentityFaults.tlsLapse(context, fault);
+      case FORGED_SIGNATURES -> AdversaryFaults.join(context, fault, new ForgedSignatures());
+      case REPLAYED_ALIVE -> AdversaryFaults.join(context, fault, new ReplayedAlive());
+      case STALE_TIMESTAMPS -> AdversaryFaults.join(context, fault, new StaleTimestamps());
+      case FUTURE_TIMESTAMPS -> AdversaryFaults.join(context, fault, new FutureTimestamps());
+      case EQUIVOCATING_HEIGHTS -> AdversaryFaults.join(context, fault, new EquivocatingHeights());
+      case DIGEST_LIES -> AdversaryFaults.join(context, fault, new DigestLies());
+      case REQUEST_FLOOD -> AdversaryFaults.flood(context, fault);
+      case SELECTIVE_DROP -> AdversaryFaults.selectiveDrop(context, fault);
+      case NONSENSE -> AdversaryFaults.malformed(context, fault);
+      case ENDPOINT_PROBING -> AdversaryFaults.join(context, fault, new EndpointProbing());
+      case CARELESS_EMBEDDER -> new CarelessEmbedder(context, fault).begin();
+      case CRASH_IN_COMMIT -> commits.crashInCommit(context, fault);
+      case NEWER_JOIN_BLOCK -> commits.newerJoinBlock(context, fault);
+      case FULL_DISK -> commits.fullDisk(context, fault);
+      case LOST_DISK -> commits.lostDisk(context, fault);
+      case LYING_ORDERER -> commits.lyingOrderer(context, fault);
+      case LYING_HISTORY -> CommitFaults.lyingHistory(context, fault);
+      case WRONG_JOIN_BLOCK -> commits.wrongJoinBlock(context, fault);
+      case HUNG_DISK -> commits.hungDisk(context, fault);
+      case SLOW_CONSUMER -> commits.slowConsumer(context, fault);
+      case ORDERER_OUTAGE -> commits.ordererOutage(context, fault);
+      case RESTART_IN_OUTAGE -> commits.restartInOutage(context, fault);
+      case DEPOSED_LEADER -> commits.deposedLeader(context, fault);
+    };
   }
 
   /** Starts a node that missed the earlier faults, giving it the current channel configurations. */

@@ -9,9 +9,7 @@ import dev.hearsay.testkit.memory.TlsLapse;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Faults that affect identities and certificates. The expiration faults first give the node a
@@ -21,23 +19,11 @@ final class IdentityFaults {
 
   private IdentityFaults() {}
 
-  static Map<FaultKind, FaultAction> all() {
-    Map<FaultKind, FaultAction> all = new EnumMap<>(FaultKind.class);
-    all.put(FaultKind.IDENTITY_EXPIRY, IdentityFaults::expiry);
-    all.put(FaultKind.RENEWAL, IdentityFaults::renewal);
-    all.put(FaultKind.LATE_RENEWAL, IdentityFaults::lateRenewal);
-    all.put(FaultKind.REVOCATION, IdentityFaults::revocation);
-    all.put(FaultKind.CA_CHANGE, IdentityFaults::caChange);
-    all.put(FaultKind.TLS_SWAP, IdentityFaults::tlsSwap);
-    all.put(FaultKind.TLS_LAPSE, IdentityFaults::tlsLapse);
-    return all;
-  }
-
   /**
    * The certificate expires halfway through the fault, and the node keeps using it until the fault
    * ends.
    */
-  private static Runnable expiry(FaultContext context, Fault fault) {
+  static Runnable expiry(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     ValidatedIdentity expiring = giveExpiringIdentity(context, target, half(fault));
     context.plan(
@@ -47,7 +33,7 @@ final class IdentityFaults {
   }
 
   /** The certificate would expire at the end of the fault, but is replaced halfway through. */
-  private static Runnable renewal(FaultContext context, Fault fault) {
+  static Runnable renewal(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     ValidatedIdentity expiring = giveExpiringIdentity(context, target, fault.length());
     context.plan(
@@ -59,7 +45,7 @@ final class IdentityFaults {
    * The certificate expires halfway through the fault, while the node is stopped, and is replaced
    * at the end.
    */
-  private static Runnable lateRenewal(FaultContext context, Fault fault) {
+  static Runnable lateRenewal(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     ValidatedIdentity expiring = giveExpiringIdentity(context, target, half(fault));
     List<Runnable> stops = new ArrayList<>();
@@ -74,7 +60,7 @@ final class IdentityFaults {
    * Revokes the certificate. Each of the other nodes learns of the revocation at a random time in
    * the first half of the fault.
    */
-  private static Runnable revocation(FaultContext context, Fault fault) {
+  static Runnable revocation(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     ValidatedIdentity revoked = target.identity();
     Randomness randomness = context.randomness(fault);
@@ -101,7 +87,7 @@ final class IdentityFaults {
    * updated channel configurations at a random time, and each of the organization's nodes gets a
    * new identity at a separate random time.
    */
-  private static Runnable caChange(FaultContext context, Fault fault) {
+  static Runnable caChange(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     Randomness randomness = context.randomness(fault);
     context.simulation().authority().changeCa(target.org());
@@ -125,7 +111,7 @@ final class IdentityFaults {
    * Swaps the node's TLS certificate and breaks about half of the node's links. As a result,
    * redialed links use the new certificate while the remaining links still use the old one.
    */
-  private static Runnable tlsSwap(FaultContext context, Fault fault) {
+  static Runnable tlsSwap(FaultContext context, Fault fault) {
     Randomness randomness = context.randomness(fault);
     String target = context.target(fault).name();
     MemoryNetwork network = context.simulation().network();
@@ -138,7 +124,7 @@ final class IdentityFaults {
     return () -> {};
   }
 
-  private static Runnable tlsLapse(FaultContext context, Fault fault) {
+  static Runnable tlsLapse(FaultContext context, Fault fault) {
     String target = context.target(fault).name();
     MemoryNetwork network = context.simulation().network();
     TlsLapse lapse =

@@ -1,29 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.fault;
 
-import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.testkit.condition.Blackhole;
-import dev.hearsay.testkit.condition.Corruption;
+import dev.hearsay.testkit.condition.Breakage;
 import dev.hearsay.testkit.condition.Delay;
-import dev.hearsay.testkit.condition.Duplication;
-import dev.hearsay.testkit.condition.FailButDeliver;
-import dev.hearsay.testkit.condition.Loss;
 import dev.hearsay.testkit.condition.Probability;
 import dev.hearsay.testkit.condition.Reordering;
-import dev.hearsay.testkit.condition.Reset;
 import dev.hearsay.testkit.condition.Throttle;
-import dev.hearsay.testkit.condition.Truncation;
 import dev.hearsay.testkit.memory.ForgottenLinks;
+import dev.hearsay.testkit.memory.LinkBreak;
 import dev.hearsay.testkit.memory.LinkCondition;
 import dev.hearsay.testkit.memory.MemoryNetwork;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 
-/** Faults that affect one node's links. */
+/** Faults that affect one node's links or partition the network. */
 final class LinkFaults {
 
   private static final Duration LONGEST_DELAY = Duration.ofSeconds(2);
@@ -39,44 +32,25 @@ final class LinkFaults {
 
   private LinkFaults() {}
 
-  static Map<FaultKind, FaultAction> all() {
-    Map<FaultKind, FaultAction> all = new EnumMap<>(FaultKind.class);
-    all.put(FaultKind.DROP, affectingMessages(Loss::new));
-    all.put(FaultKind.DELAY, LinkFaults::delay);
-    all.put(FaultKind.DUPLICATE, affectingMessages(Duplication::new));
-    all.put(
-        FaultKind.REORDER,
-        affectingMessages(probability -> new Reordering(probability, LONGEST_REORDERING)));
-    all.put(FaultKind.CORRUPT, affectingMessages(Corruption::new));
-    all.put(FaultKind.TRUNCATE, affectingMessages(Truncation::new));
-    all.put(FaultKind.THROTTLE, LinkFaults::throttle);
-    all.put(FaultKind.FAIL_BUT_DELIVER, breakingLinks(FailButDeliver::new));
-    all.put(FaultKind.ONE_WAY, LinkFaults::oneWay);
-    all.put(FaultKind.HALF_OPEN, LinkFaults::halfOpen);
-    all.put(FaultKind.RESET, LinkFaults::reset);
-    return all;
+  /** Affects each message with a probability equal to the fault's strength. */
+  static Runnable affectMessages(
+      FaultContext context, Fault fault, Function<Probability, LinkCondition> condition) {
+    return new ImposedConditions(context, fault)
+        .inBothDirections(random -> condition.apply(new Probability(random, fault.strength())));
   }
 
-  /** Affects each message with a probability equal to the fault's strength. */
-  private static FaultAction affectingMessages(Function<Probability, LinkCondition> condition) {
-    return (context, fault) ->
-        new ImposedConditions(context, fault)
-            .inBothDirections(
-                randomness -> condition.apply(new Probability(randomness, fault.strength())));
+  static Runnable reorder(FaultContext context, Fault fault) {
+    return affectMessages(context, fault, chance -> new Reordering(chance, LONGEST_REORDERING));
   }
 
   /** Breaks a link when a message is written to it, with a probability of at most one in ten. */
-  private static FaultAction breakingLinks(Function<Probability, LinkCondition> condition) {
-    return (context, fault) ->
-        new ImposedConditions(context, fault)
-            .inBothDirections(randomness -> condition.apply(breakProbability(randomness, fault)));
+  static Runnable breakLinks(FaultContext context, Fault fault, LinkBreak effect) {
+    int perMille = Math.ceilDiv(fault.strength(), MESSAGES_PER_BREAK);
+    return new ImposedConditions(context, fault)
+        .inBothDirections(random -> new Breakage(new Probability(random, perMille), effect));
   }
 
-  private static Probability breakProbability(Randomness randomness, Fault fault) {
-    return new Probability(randomness, Math.ceilDiv(fault.strength(), MESSAGES_PER_BREAK));
-  }
-
-  private static Runnable delay(FaultContext context, Fault fault) {
+  static Runnable delay(FaultContext context, Fault fault) {
     Duration jitter = fault.portionOf(LONGEST_DELAY);
     return new ImposedConditions(context, fault)
         .inBothDirections(randomness -> new Delay(randomness, Duration.ZERO, jitter));
@@ -86,7 +60,7 @@ final class LinkFaults {
    * Throttles links. The bandwidth limit is inversely proportional to the square of the fault's
    * strength, so that the possible limits span several orders of magnitude.
    */
-  private static Runnable throttle(FaultContext context, Fault fault) {
+  static Runnable throttle(FaultContext context, Fault fault) {
     long weakness = (long) Fault.FULL_STRENGTH * Fault.FULL_STRENGTH;
     long bytesPerSecond = MIN_BYTES_PER_SECOND * weakness / fault.strength() / fault.strength();
     Simulation simulation = context.simulation();
@@ -96,14 +70,14 @@ final class LinkFaults {
             ignored -> new Throttle(simulation::elapsed, Math.toIntExact(bytesPerSecond), end));
   }
 
-  private static Runnable oneWay(FaultContext context, Fault fault) {
+  static Runnable oneWay(FaultContext context, Fault fault) {
     ImposedConditions conditions = new ImposedConditions(context, fault);
     return conditions.randomness().nextInt(2) == 0
         ? conditions.outbound(ignored -> new Blackhole())
         : conditions.inbound(ignored -> new Blackhole());
   }
 
-  private static Runnable halfOpen(FaultContext context, Fault fault) {
+  static Runnable halfOpen(FaultContext context, Fault fault) {
     MemoryNetwork network = context.simulation().network();
     String believer = fault.nodes().getFirst();
     List<ForgottenLinks> forgotten =
@@ -114,11 +88,32 @@ final class LinkFaults {
     return () -> forgotten.forEach(ForgottenLinks::heal);
   }
 
-  private static Runnable reset(FaultContext context, Fault fault) {
+  static Runnable reset(FaultContext context, Fault fault) {
     String node = fault.nodes().getFirst();
     for (String other : context.others(fault)) {
       context.count(fault.kind(), context.simulation().network().cut(node, other));
     }
-    return breakingLinks(Reset::new).begin(context, fault);
+    return breakLinks(context, fault, LinkBreak.BOTH);
+  }
+
+  static Runnable oneWayPartition(FaultContext context, Fault fault) {
+    return new ImposedConditions(context, fault).inbound(ignored -> new Blackhole());
+  }
+
+  static Runnable bridgePartition(FaultContext context, Fault fault) {
+    return separate(context, fault, fault.nodes().subList(1, fault.nodes().size()));
+  }
+
+  /**
+   * Separates {@code nodes} from all nodes that the fault does not affect, and counts the broken
+   * links.
+   */
+  static Runnable separate(FaultContext context, Fault fault, List<String> nodes) {
+    MemoryNetwork network = context.simulation().network();
+    List<String> others = context.others(fault);
+    for (String node : nodes) {
+      others.forEach(other -> context.count(fault.kind(), network.separate(node, other)));
+    }
+    return () -> nodes.forEach(node -> others.forEach(other -> network.rejoin(node, other)));
   }
 }

@@ -3,8 +3,6 @@ package dev.hearsay.testkit.fault;
 
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import java.time.Duration;
-import java.util.EnumMap;
-import java.util.Map;
 
 /** Faults that affect a node's process and clocks. */
 final class NodeFaults {
@@ -15,27 +13,15 @@ final class NodeFaults {
 
   private NodeFaults() {}
 
-  static Map<FaultKind, FaultAction> all() {
-    Map<FaultKind, FaultAction> all = new EnumMap<>(FaultKind.class);
-    all.put(FaultKind.CRASH, NodeFaults::crash);
-    all.put(FaultKind.RESTART, NodeFaults::restart);
-    all.put(FaultKind.NEW_IDENTITY, NodeFaults::newIdentity);
-    all.put(FaultKind.PAUSE, NodeFaults::pause);
-    all.put(FaultKind.SLOW_NODE, NodeFaults::slowNode);
-    all.put(FaultKind.CLOCK_JUMP, NodeFaults::clockJump);
-    all.put(FaultKind.CLOCK_DRIFT, NodeFaults::clockDrift);
-    return all;
-  }
-
-  private static Runnable crash(FaultContext context, Fault fault) {
+  static Runnable crash(FaultContext context, Fault fault) {
     return context.downtime().crash(countedTarget(context, fault));
   }
 
-  private static Runnable restart(FaultContext context, Fault fault) {
+  static Runnable restart(FaultContext context, Fault fault) {
     return context.downtime().stop(countedTarget(context, fault));
   }
 
-  private static Runnable newIdentity(FaultContext context, Fault fault) {
+  static Runnable newIdentity(FaultContext context, Fault fault) {
     SimulatedNode target = countedTarget(context, fault);
     Runnable undo = context.downtime().crash(target);
     target.renew(context.newIdentity(target));
@@ -43,7 +29,7 @@ final class NodeFaults {
   }
 
   /** Pauses the node and counts the inputs that had to wait. */
-  private static Runnable pause(FaultContext context, Fault fault) {
+  static Runnable pause(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     if (!target.isRunning()) {
       return () -> {};
@@ -55,14 +41,14 @@ final class NodeFaults {
     };
   }
 
-  private static Runnable slowNode(FaultContext context, Fault fault) {
+  static Runnable slowNode(FaultContext context, Fault fault) {
     SimulatedNode target = countedTarget(context, fault);
     Duration perStep = fault.portionOf(SLOWEST_STEP);
     target.slowDown(perStep);
     return () -> target.slowDown(perStep.negated());
   }
 
-  private static Runnable clockJump(FaultContext context, Fault fault) {
+  static Runnable clockJump(FaultContext context, Fault fault) {
     SimulatedNode target = countedTarget(context, fault);
     Duration distance = fault.portionOf(LONGEST_JUMP);
     Duration jump = isForward(context, fault) ? distance : distance.negated();
@@ -70,7 +56,7 @@ final class NodeFaults {
     return () -> target.clock().jump(jump.negated());
   }
 
-  private static Runnable clockDrift(FaultContext context, Fault fault) {
+  static Runnable clockDrift(FaultContext context, Fault fault) {
     SimulatedNode target = countedTarget(context, fault);
     int amount = Math.ceilDiv(LARGEST_DRIFT * fault.strength(), Fault.FULL_STRENGTH);
     int drift = isForward(context, fault) ? amount : -amount;

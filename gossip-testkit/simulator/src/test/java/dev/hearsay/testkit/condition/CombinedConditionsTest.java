@@ -140,6 +140,7 @@ class CombinedConditionsTest extends LinkFixture {
   void probabilityOutOfRangeIsRejected() {
     assertThatThrownBy(() -> probability(1_001)).hasMessageContaining("1001");
     assertThatThrownBy(() -> probability(-1)).hasMessageContaining("-1");
-    assertThatThrownBy(() -> new Throttle(time::elapsed, 0)).hasMessageContaining("0 bytes");
+    assertThatThrownBy(() -> new Throttle(time::elapsed, 0, Duration.ofDays(1)))
+        .hasMessageContaining("0 bytes");
   }
 }

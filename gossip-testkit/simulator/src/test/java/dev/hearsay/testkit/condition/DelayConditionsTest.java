@@ -78,7 +78,7 @@ class DelayConditionsTest extends LinkFixture {
   void throttleLimitsBytesPerSecond() {
     connect();
     int size = WireSize.of(SENT.getFirst());
-    fromAlice(new Throttle(time::elapsed, size));
+    fromAlice(new Throttle(time::elapsed, size, Duration.ofDays(1)));
 
     alice.writeAll(OF_ALICE, SENT.subList(0, 10));
     run(SECOND.multipliedBy(4).plus(LATENCY));
@@ -90,7 +90,7 @@ class DelayConditionsTest extends LinkFixture {
   void throttleDoesNotAccumulateUnusedBandwidth() {
     connect();
     int size = WireSize.of(SENT.getFirst());
-    fromAlice(new Throttle(time::elapsed, size));
+    fromAlice(new Throttle(time::elapsed, size, Duration.ofDays(1)));
     run();
 
     alice.writeAll(OF_ALICE, SENT.subList(0, 3));
@@ -118,7 +118,7 @@ class DelayConditionsTest extends LinkFixture {
   @Test
   void messagesQueuedByAThrottleFillTheWindow() {
     connect();
-    fromAlice(new Throttle(time::elapsed, 10_000));
+    fromAlice(new Throttle(time::elapsed, 10_000, Duration.ofDays(1)));
     Envelope large = Envelope.unsigned(Bytes.wrap(new byte[40_000]));
 
     assertThat(alice.comm().write(OF_ALICE, large)).isTrue();

@@ -9,6 +9,7 @@ import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.testkit.contracts.CommReport;
 import dev.hearsay.testkit.memory.ForgottenLinks;
 import dev.hearsay.testkit.memory.Imposed;
+import dev.hearsay.testkit.memory.LinkBreak;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ class LinkBreakTest extends LinkFixture {
   @Test
   void failButDeliverReportsAFailureAndDeliversTheMessage() {
     connect();
-    fromAlice(new FailButDeliver(probability(ALL)));
+    fromAlice(new Breakage(probability(ALL), LinkBreak.WRITER));
 
     write(SENT.subList(0, 1));
 
@@ -36,7 +37,7 @@ class LinkBreakTest extends LinkFixture {
   void resetLosesMessagesInTransit() {
     connect();
     alice.writeAll(OF_ALICE, SENT.subList(0, 1));
-    fromAlice(new Reset(probability(ALL)));
+    fromAlice(new Breakage(probability(ALL), LinkBreak.BOTH));
 
     write(SENT.subList(1, 2));
 
@@ -48,7 +49,7 @@ class LinkBreakTest extends LinkFixture {
   @Test
   void nodesCanDialAgainAfterAReset() {
     connect();
-    fromAlice(new Reset(probability(ALL)));
+    fromAlice(new Breakage(probability(ALL), LinkBreak.BOTH));
     write(SENT);
 
     alice.comm().dial(SECOND, bob.endpoint());

@@ -121,7 +121,7 @@ class MessageConditionsTest extends LinkFixture {
 
   @Test
   void corruptionFlipsOneBitOfACopy() {
-    fromAlice(new Corruption(probability(ALL)));
+    fromAlice(Damage.flippedBit(probability(ALL)));
 
     write(SENT);
 
@@ -134,7 +134,7 @@ class MessageConditionsTest extends LinkFixture {
 
   @Test
   void everyPartOfAnEnvelopeMayBeCorrupted() {
-    fromAlice(new Corruption(probability(ALL)));
+    fromAlice(Damage.flippedBit(probability(ALL)));
 
     write(Collections.nCopies(100, WITH_SECRET));
 
@@ -143,7 +143,7 @@ class MessageConditionsTest extends LinkFixture {
 
   @Test
   void everyPartOfAnEnvelopeMayBeTruncated() {
-    fromAlice(new Truncation(probability(ALL)));
+    fromAlice(Damage.truncation(probability(ALL)));
 
     write(Collections.nCopies(100, WITH_SECRET));
 
@@ -153,7 +153,7 @@ class MessageConditionsTest extends LinkFixture {
 
   @Test
   void truncationCutsOffTheEnd() {
-    fromAlice(new Truncation(probability(HALF)));
+    fromAlice(Damage.truncation(probability(HALF)));
 
     write(SENT);
 
@@ -167,7 +167,7 @@ class MessageConditionsTest extends LinkFixture {
 
   @Test
   void emptyEnvelopeIsNotChanged() {
-    fromAlice(new Truncation(probability(ALL)));
+    fromAlice(Damage.truncation(probability(ALL)));
 
     write(List.of(Envelope.unsigned(Bytes.EMPTY)));
 
