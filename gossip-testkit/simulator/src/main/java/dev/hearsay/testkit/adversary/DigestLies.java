@@ -23,9 +23,6 @@ public final class DigestLies implements AdversaryBehavior {
 
   private long nonce = 1;
 
-  /** Creates the behavior. */
-  public DigestLies() {}
-
   @Override
   public void received(AdversaryContext context, PeerLink from, SignedMessage message) {
     if (message.content() instanceof Content.GossipHello hello) {

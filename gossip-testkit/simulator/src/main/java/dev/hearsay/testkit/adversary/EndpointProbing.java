@@ -27,9 +27,6 @@ public final class EndpointProbing implements AdversaryBehavior {
   private final List<Envelope> aliveMessages = new ArrayList<>();
   private long nonce;
 
-  /** Creates the behavior. */
-  public EndpointProbing() {}
-
   /** Stores heartbeats for later requests, and requests every identity that is offered. */
   @Override
   public void received(AdversaryContext context, PeerLink from, SignedMessage message) {

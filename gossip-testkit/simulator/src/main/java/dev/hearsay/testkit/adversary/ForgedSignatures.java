@@ -26,9 +26,6 @@ public final class ForgedSignatures implements AdversaryBehavior {
   private static final Endpoint FORGED_ENDPOINT = Endpoint.of("forged.example", 7051);
   private static final long YEAR_NANOS = 365L * 24 * 3_600 * 1_000_000_000L;
 
-  /** Creates the behavior. */
-  public ForgedSignatures() {}
-
   /**
    * Returns a heartbeat that impersonates another node. If accepted, it would replace that node's
    * genuine heartbeats.

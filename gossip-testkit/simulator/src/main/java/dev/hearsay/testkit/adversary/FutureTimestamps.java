@@ -17,9 +17,6 @@ public final class FutureTimestamps implements AdversaryBehavior {
 
   private int sent;
 
-  /** Creates the behavior. */
-  public FutureTimestamps() {}
-
   @Override
   public PeerTime timestamp(AdversaryContext context, PeerTime honest) {
     sent++;

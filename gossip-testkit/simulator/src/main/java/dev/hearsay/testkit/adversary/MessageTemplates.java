@@ -44,8 +44,7 @@ final class MessageTemplates {
   }
 
   static GossipMessage membershipRequest(Envelope self, List<Bytes> known, long nonce) {
-    Content content = new Content.MembershipRequest(self, known);
-    return new GossipMessage(nonce, ChannelId.NONE, TagRules.tagFor(content), content);
+    return GossipMessage.of(nonce, new Content.MembershipRequest(self, known));
   }
 
   static GossipMessage identity(PkiId owner, ValidatedIdentity identity) {
@@ -60,27 +59,23 @@ final class MessageTemplates {
   // ---- pull messages: for blocks if a channel is given, otherwise for identities
 
   static GossipMessage hello(ChannelId channel, long nonce) {
-    return pull(channel, new Content.GossipHello(nonce, Bytes.EMPTY, type(channel)));
+    return inChannel(channel, new Content.GossipHello(nonce, Bytes.EMPTY, type(channel)));
   }
 
   static GossipMessage digest(ChannelId channel, long nonce, List<Bytes> items) {
-    return pull(channel, new Content.DataDigest(nonce, items, type(channel)));
+    return inChannel(channel, new Content.DataDigest(nonce, items, type(channel)));
   }
 
   static GossipMessage request(ChannelId channel, long nonce, List<Bytes> items) {
-    return pull(channel, new Content.DataRequest(nonce, items, type(channel)));
+    return inChannel(channel, new Content.DataRequest(nonce, items, type(channel)));
   }
 
   static GossipMessage update(ChannelId channel, long nonce, List<Envelope> items) {
-    return pull(channel, new Content.DataUpdate(nonce, items, type(channel)));
+    return inChannel(channel, new Content.DataUpdate(nonce, items, type(channel)));
   }
 
   private static PullType type(ChannelId channel) {
     return channel.isNone() ? PullType.IDENTITY : PullType.BLOCK;
-  }
-
-  private static GossipMessage pull(ChannelId channel, Content.Pull content) {
-    return inChannel(channel, content);
   }
 
   static GossipMessage block(ChannelId channel, long number, Bytes bytes) {

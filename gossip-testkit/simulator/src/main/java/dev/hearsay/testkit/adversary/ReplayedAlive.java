@@ -22,9 +22,6 @@ public final class ReplayedAlive implements AdversaryBehavior {
   private final List<SignedMessage> stored = new ArrayList<>();
   private int next;
 
-  /** Creates the behavior. */
-  public ReplayedAlive() {}
-
   @Override
   public void received(AdversaryContext context, PeerLink from, SignedMessage message) {
     switch (message.content()) {

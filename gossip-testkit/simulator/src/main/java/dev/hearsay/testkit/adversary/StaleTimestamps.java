@@ -9,9 +9,6 @@ import dev.hearsay.domain.id.PeerTime;
 @InternalApi
 public final class StaleTimestamps implements AdversaryBehavior {
 
-  /** Creates the behavior. */
-  public StaleTimestamps() {}
-
   @Override
   public void tick(AdversaryContext context) {
     PeerTime now = context.nextTime();

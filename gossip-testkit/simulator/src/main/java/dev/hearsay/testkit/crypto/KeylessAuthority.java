@@ -11,6 +11,7 @@ import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -157,7 +158,7 @@ public final class KeylessAuthority {
    * @param previous the previous block, with or without hashes, or empty if there is none
    */
   public Bytes newBlock(ChannelId channel, long number, Bytes previous, Bytes data) {
-    return newBlock(channel, number, concat(concat(PREVIOUS, hashOf(previous)), data));
+    return newBlock(channel, number, concat(PREVIOUS, hashOf(previous), data));
   }
 
   /**
@@ -179,8 +180,7 @@ public final class KeylessAuthority {
     Bytes origin = KeylessBlock.metadataAndOrigin(orderer, lastConfiguration);
     PeerIdentity signer = orderersOf(orderer);
     Bytes block =
-        withSignature(
-            signer, signBlock(signer, channel, number, concat(concat(link, origin), data)));
+        withSignature(signer, signBlock(signer, channel, number, concat(link, origin, data)));
     originals.put(hashOf(block), block);
     return block;
   }
@@ -271,11 +271,8 @@ public final class KeylessAuthority {
     return concat(channel.name(), Bytes.utf8("\nblock " + Long.toUnsignedString(number) + "\n"));
   }
 
-  static Bytes concat(Bytes first, Bytes second) {
-    byte[] both = new byte[first.length() + second.length()];
-    first.asByteBuffer().get(both, 0, first.length());
-    second.asByteBuffer().get(both, first.length(), second.length());
-    return Bytes.wrap(both);
+  private static Bytes concat(Bytes... pieces) {
+    return Bytes.concat(List.of(pieces));
   }
 
   static Bytes sha256(Bytes prefix, Bytes message) {

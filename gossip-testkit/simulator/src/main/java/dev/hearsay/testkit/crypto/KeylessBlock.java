@@ -5,6 +5,7 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -42,9 +43,8 @@ public record KeylessBlock(
   public static Bytes withMetadata(Bytes block, String metadata) {
     Bytes header = KeylessAuthority.headerOf(block);
     int end = endOfLine(block, header.length());
-    return KeylessAuthority.concat(
-        KeylessAuthority.concat(header, Bytes.utf8(metadata)),
-        block.slice(end, block.length() - end));
+    Bytes rest = block.slice(end, block.length() - end);
+    return Bytes.concat(List.of(header, Bytes.utf8(metadata), rest));
   }
 
   /** Parses a block without verifying it. Returns empty if the block is not in this format. */

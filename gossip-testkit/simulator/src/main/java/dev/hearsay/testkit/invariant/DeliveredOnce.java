@@ -4,7 +4,6 @@ package dev.hearsay.testkit.invariant;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Output;
 import dev.hearsay.domain.block.BlockEvent;
-import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
@@ -42,15 +41,10 @@ final class DeliveredOnce extends ReportingInvariant {
 
   @Override
   public void told(SimulatedNode node, Output output) {
-    switch (output) {
-      case Output.Delivered(long subscription, ChannelMessage message) ->
-          delivered(node, subscription, message);
-      case Output.OfBlocks(long subscription, var channel, BlockEvent.Withdrawn(var range)) ->
-          withdrawn(numbers(node, subscription, channel), range);
-      case Output.OfBlocks(long subscription, var channel, BlockEvent.Skipped ignored) -> {}
-      case Output.Replied ignored -> {}
-      case Output.Lagging ignored -> {}
-      case Output.PassedThrough ignored -> {}
+    super.told(node, output);
+    if (output instanceof Output.OfBlocks(long id, var channel, BlockEvent.Withdrawn(var range))) {
+      // Replacement blocks will arrive with the same numbers.
+      numbers(node, id, channel).clear((int) range.from(), (int) range.to());
     }
   }
 
@@ -65,13 +59,6 @@ final class DeliveredOnce extends ReportingInvariant {
         numbers.set(number);
       }
     }
-  }
-
-  /**
-   * Clears withdrawn block numbers, because replacement blocks will arrive with the same numbers.
-   */
-  private static void withdrawn(BitSet numbers, BlockRange range) {
-    numbers.clear((int) range.from(), (int) range.to());
   }
 
   private BitSet numbers(SimulatedNode node, long subscription, ChannelId channel) {

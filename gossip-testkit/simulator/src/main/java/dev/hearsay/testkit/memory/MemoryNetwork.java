@@ -241,12 +241,8 @@ public final class MemoryNetwork {
    */
   public Set<String> neighbours(String name) {
     return exclusively(() -> {
-      Set<String> names = new TreeSet<>();
       MemoryComm node = running.get(name);
-      if (node != null) {
-        names.addAll(node.remoteNames());
-      }
-      return names;
+      return node == null ? new TreeSet<>() : new TreeSet<>(node.remoteNames());
     });
   }
 
@@ -314,11 +310,8 @@ public final class MemoryNetwork {
       MemoryComm holder = serving.get(endpoint);
       if (holder != null) {
         throw inUse(
-            "address "
-                + endpoint
-                + " is in use by node '"
-                + holder.name()
-                + "': choose another address");
+            "address %s is in use by node '%s': choose another address"
+                .formatted(endpoint, holder.name()));
       }
     }
     if (running.containsKey(node.name())) {

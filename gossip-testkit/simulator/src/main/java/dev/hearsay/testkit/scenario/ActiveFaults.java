@@ -15,8 +15,11 @@ import java.util.stream.Collectors;
 /**
  * Tracks which nodes are currently affected by faults, and may therefore legitimately be declared
  * dead.
+ *
+ * @param schedule the faults, with times relative to the start of the simulation
+ * @param aftermath how long a fault keeps affecting nodes after it ends
  */
-final class ActiveFaults {
+record ActiveFaults(Simulation simulation, FaultSchedule schedule, Duration aftermath) {
 
   /**
    * The faults in which an adversary or an application misbehaves. These faults do not justify
@@ -45,27 +48,9 @@ final class ActiveFaults {
   private static final Set<FaultKind> OF_ONE_CHANNEL =
       Set.of(FaultKind.FULL_DISK, FaultKind.HUNG_DISK, FaultKind.SLOW_CONSUMER);
 
-  private final Simulation simulation;
-  private final FaultSchedule schedule;
-  private final Duration begin;
-  private final Duration aftermath;
-
-  /**
-   * Creates a tracker for the faults in a schedule.
-   *
-   * @param begin the start time of the schedule
-   * @param aftermath how long a fault keeps affecting nodes after it ends
-   */
-  ActiveFaults(Simulation simulation, FaultSchedule schedule, Duration begin, Duration aftermath) {
-    this.simulation = simulation;
-    this.schedule = schedule;
-    this.begin = begin;
-    this.aftermath = aftermath;
-  }
-
   /** Returns the names of the nodes that currently have a fault. */
   Set<String> nodes() {
-    Duration now = simulation.elapsed().minus(begin);
+    Duration now = simulation.elapsed();
     return schedule.faults().stream()
         .filter(fault -> fault.begin().compareTo(now) <= 0 && now.compareTo(fault.end()) < 0)
         .flatMap(fault -> fault.nodes().stream())
@@ -73,22 +58,21 @@ final class ActiveFaults {
   }
 
   boolean affect(SimulatedNode node) {
-    Duration now = simulation.elapsed().minus(begin);
     return schedule.faults().stream()
         .filter(fault -> !WITHOUT_EFFECT_ON_MEMBERSHIP.contains(fault.kind()))
-        .anyMatch(fault -> isActive(fault, now, aftermath) && affects(fault, node));
+        .anyMatch(fault -> isActive(fault, aftermath) && affects(fault, node));
   }
 
   /** Returns whether a current fault may keep a node from passing blocks in all of its channels. */
   boolean obstruct(SimulatedNode node) {
-    Duration now = simulation.elapsed().minus(begin);
     return schedule.faults().stream()
         .filter(fault -> !OF_ONE_CHANNEL.contains(fault.kind()))
-        .anyMatch(fault -> isActive(fault, now, Duration.ZERO) && affects(fault, node));
+        .anyMatch(fault -> isActive(fault, Duration.ZERO) && affects(fault, node));
   }
 
-  private static boolean isActive(Fault fault, Duration now, Duration aftermath) {
-    return fault.begin().compareTo(now) <= 0 && now.compareTo(fault.end().plus(aftermath)) <= 0;
+  private boolean isActive(Fault fault, Duration extension) {
+    Duration now = simulation.elapsed();
+    return fault.begin().compareTo(now) <= 0 && now.compareTo(fault.end().plus(extension)) <= 0;
   }
 
   /**

@@ -5,35 +5,56 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.SimulationListener;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A channel in a {@link Scenario}, with its orderers, its members and their ledgers. */
-interface ChannelUnderTest extends SimulationListener {
+abstract class ChannelUnderTest implements SimulationListener {
+
+  /** The members of each organization. An organization's first member is its anchor peer. */
+  final Map<OrgId, List<SimulatedNode>> members = new LinkedHashMap<>();
+
+  private final int publishersPerOrg;
+
+  ChannelUnderTest(int publishersPerOrg) {
+    this.publishersPerOrg = publishersPerOrg;
+  }
+
+  final List<SimulatedNode> membersOf(OrgId org) {
+    return members.getOrDefault(org, List.of());
+  }
+
+  final List<SimulatedNode> publishers(OrgId org) {
+    return membersOf(org).stream().limit(publishersPerOrg).toList();
+  }
+
+  final boolean isPublisher(SimulatedNode node) {
+    return publishers(node.org()).contains(node);
+  }
+
+  final boolean hasOrganization(OrgId org) {
+    return members.containsKey(org);
+  }
 
   /** Makes a newly started node join the channel and subscribe to it, if the node is a member. */
-  void join(SimulatedNode node);
+  abstract void join(SimulatedNode node);
 
   /** Makes the orderers create the next block, with the given amount of data. */
-  void createBlock(int bytes);
+  abstract void createBlock(int bytes);
 
-  boolean isMember(String node);
-
-  /** Returns the number of channel members in an organization. */
-  int members(OrgId org);
-
-  boolean isPublisher(SimulatedNode node);
-
-  boolean hasOrganization(OrgId org);
+  abstract boolean isMember(String node);
 
   /** Returns the number of the latest block, or 0 if none has been created yet. */
-  long newest();
+  abstract long newest();
 
   /** Returns the orderers' block with the given number, or empty if there is none. */
-  Optional<Bytes> block(long number);
+  abstract Optional<Bytes> block(long number);
 
   /** Returns the height of a member's ledger. */
-  long height(SimulatedNode member);
+  abstract long height(SimulatedNode member);
 
   /** Returns whether a member's application has received a block. */
-  boolean has(SimulatedNode member, long number);
+  abstract boolean has(SimulatedNode member, long number);
 }

@@ -33,7 +33,7 @@ import java.util.function.Predicate;
  * blocks are configuration updates, and whether leaders are elected. Blocks are created in bursts,
  * so that several are forced to disk together.
  */
-final class CommittingChannel implements ChannelUnderTest {
+final class CommittingChannel extends ChannelUnderTest {
 
   private static final int ONE_IN_UPDATE = 4;
   private static final List<Integer> MEAN_BURSTS = List.of(3, 3, 10);
@@ -53,9 +53,7 @@ final class CommittingChannel implements ChannelUnderTest {
 
   private final Simulation simulation;
   private final Randomness randomness;
-  private final int publishersPerOrg;
   private final int meanBurst;
-  private final Map<OrgId, List<SimulatedNode>> members = new LinkedHashMap<>();
   private final Map<String, SimulatedCommitter> committers = new LinkedHashMap<>();
   private final OrderedChain chain;
   private final CommitInvariants invariants;
@@ -73,10 +71,10 @@ final class CommittingChannel implements ChannelUnderTest {
       List<SimulatedHost> hosts,
       ScenarioSettings.Blocks blocks,
       ViolationReporter reporter) {
+    super(blocks.publishers());
     this.simulation = simulation;
     this.randomness = simulation.randomness("chain of " + name);
     this.meanBurst = MEAN_BURSTS.get(randomness.nextInt(MEAN_BURSTS.size()));
-    this.publishersPerOrg = blocks.publishers();
     Map<OrgId, List<Endpoint>> endpoints = new LinkedHashMap<>();
     for (SimulatedHost host : hosts) {
       SimulatedNode node = host.node();
@@ -92,7 +90,8 @@ final class CommittingChannel implements ChannelUnderTest {
     this.invariants = new CommitInvariants(chain, simulation.settings().node(), reporter);
     simulation.listen(invariants);
     // Leadership is a setting of the node, so every channel draws the same value.
-    boolean elects = publishersPerOrg == 1 && simulation.randomness("leadership").nextInt(2) == 0;
+    boolean elects =
+        blocks.publishers() == 1 && simulation.randomness("leadership").nextInt(2) == 0;
     for (SimulatedHost host : hosts) {
       Leadership fixed = isPublisher(host.node()) ? Leadership.STATIC : Leadership.NONE;
       committers.put(
@@ -244,23 +243,6 @@ final class CommittingChannel implements ChannelUnderTest {
   @Override
   public boolean isMember(String node) {
     return committers.containsKey(node);
-  }
-
-  @Override
-  public int members(OrgId org) {
-    return members.getOrDefault(org, List.of()).size();
-  }
-
-  @Override
-  public boolean isPublisher(SimulatedNode node) {
-    return members.getOrDefault(node.org(), List.of()).stream()
-        .limit(publishersPerOrg)
-        .anyMatch(node::equals);
-  }
-
-  @Override
-  public boolean hasOrganization(OrgId org) {
-    return members.containsKey(org);
   }
 
   @Override

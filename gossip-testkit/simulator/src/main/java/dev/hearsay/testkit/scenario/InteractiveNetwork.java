@@ -9,7 +9,6 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.trust.MessageSigner;
 import dev.hearsay.testkit.adversary.ForgedSignatures;
-import dev.hearsay.testkit.crypto.KeylessCrypto;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import dev.hearsay.testkit.simulation.SimulationSettings;
@@ -216,7 +215,7 @@ public final class InteractiveNetwork {
       case "pause" -> pause(node(value, true));
       case "resume" -> resume(node(value, true));
       case "forge" -> forge(simulation.node(value));
-      case "cut" -> cut(value.split(",", -1));
+      case "cut" -> cut(List.of(value.split(",", -1)));
       case "heal" -> heal();
       default -> change(rules.with(action, value));
     }
@@ -273,23 +272,19 @@ public final class InteractiveNetwork {
             .orElseThrow(() -> new IllegalArgumentException("no other node is running"));
     long now = Simulation.EPOCH.plus(simulation.elapsed()).getEpochSecond() * 1_000_000_000L;
     GossipMessage heartbeat = ForgedSignatures.heartbeat(author.pkiId(), new PeerTime(now, 1));
-    KeylessCrypto crypto = new KeylessCrypto(simulation.authority(), liar.identity(), List.of());
-    liar.write(
-        new MessageSigner(crypto, simulation.codec()).sign(heartbeat, Optional.empty()).envelope());
+    MessageSigner signer = new MessageSigner(liar.crypto(), simulation.codec());
+    liar.write(signer.sign(heartbeat, Optional.empty()).envelope());
   }
 
-  private void cut(String... names) {
-    List<SimulatedNode> separated = new ArrayList<>();
-    for (String name : names) {
-      separated.add(simulation.node(name));
-    }
+  private void cut(List<String> names) {
+    List<SimulatedNode> separated = names.stream().map(simulation::node).toList();
     heal();
     for (SimulatedNode node : simulation.nodes()) {
       if (!separated.contains(node)) {
         separated.forEach(other -> simulation.network().separate(other.name(), node.name()));
       }
     }
-    cutOff.addAll(List.of(names));
+    cutOff.addAll(names);
   }
 
   private void heal() {

@@ -72,7 +72,6 @@ public final class Scenario {
   private final BlockPropagation propagation;
   private final NetworkCounters counters;
   private FaultSchedule schedule = FaultSchedule.NONE;
-  private Duration scheduleBegin = Duration.ZERO;
   private ActiveFaults activeFaults;
 
   /** Creates a scenario without starting it. All nodes use {@code codec}. */
@@ -107,7 +106,7 @@ public final class Scenario {
     if (settings.size().insiders() > 0) {
       addChannel(INSIDER_CHANNEL, nodes.insiders(settings.size().insiders()));
     }
-    this.activeFaults = new ActiveFaults(simulation, schedule, Duration.ZERO, Duration.ZERO);
+    this.activeFaults = new ActiveFaults(simulation, schedule, Duration.ZERO);
 
     ExpectedState expected = new Expected();
     RecoverableBlocks recoverable = recoverableBlocks(expected);
@@ -244,8 +243,7 @@ public final class Scenario {
     Duration formed = simulation.elapsed();
     Duration active = plan.length(activeTime());
     schedule = drawFaults(active);
-    scheduleBegin = formed;
-    activeFaults = new ActiveFaults(simulation, schedule, formed, aftermath());
+    activeFaults = new ActiveFaults(simulation, schedule.later(formed), aftermath());
     injector.inject(schedule);
     planBlocks(active);
     for (CommittingChannel channel : committing) {
@@ -447,7 +445,7 @@ public final class Scenario {
   }
 
   private Violation.Run describe() {
-    return new Violation.Run(settings.seed(), schedule.later(scheduleBegin), settings.command());
+    return new Violation.Run(settings.seed(), activeFaults.schedule(), settings.command());
   }
 
   // ---- what invariants expect
@@ -461,7 +459,7 @@ public final class Scenario {
   }
 
   private int members(ChannelId name, OrgId org) {
-    return channel(name).members(org);
+    return channel(name).membersOf(org).size();
   }
 
   private final class Expected implements ExpectedState {

@@ -32,14 +32,13 @@ import java.util.TreeSet;
  * node. The first members of each organization act as publishers: they receive new blocks from the
  * orderers and gossip them.
  */
-final class ScenarioChannel implements ChannelUnderTest {
+final class ScenarioChannel extends ChannelUnderTest {
 
   private static final OrgId ORDERERS = new OrgId("OrdererMSP");
 
   private final Simulation simulation;
   private final ChannelId name;
   private final long subscription;
-  private final int publishersPerOrg;
   private final boolean awaitsReplies;
 
   /**
@@ -52,9 +51,6 @@ final class ScenarioChannel implements ChannelUnderTest {
   private final List<Bytes> blocks = new ArrayList<>();
 
   private final Map<String, Ledger> ledgers = new LinkedHashMap<>();
-
-  /** The members of each organization. An organization's first member is its anchor peer. */
-  private final Map<OrgId, List<SimulatedNode>> members = new LinkedHashMap<>();
 
   private ChannelConfig config;
 
@@ -102,11 +98,11 @@ final class ScenarioChannel implements ChannelUnderTest {
       List<SimulatedNode> admitted,
       int publishersPerOrg,
       boolean awaitsReplies) {
+    super(publishersPerOrg);
     this.simulation = simulation;
     this.name = name;
     this.subscription = subscription;
     this.awaitsReplies = awaitsReplies;
-    this.publishersPerOrg = publishersPerOrg;
     admitted.forEach(this::admit);
     this.config = config(1);
   }
@@ -150,25 +146,6 @@ final class ScenarioChannel implements ChannelUnderTest {
   @Override
   public boolean isMember(String node) {
     return ledgers.containsKey(node);
-  }
-
-  @Override
-  public int members(OrgId org) {
-    return members.getOrDefault(org, List.of()).size();
-  }
-
-  @Override
-  public boolean isPublisher(SimulatedNode node) {
-    return publishers(node.org()).contains(node);
-  }
-
-  private List<SimulatedNode> publishers(OrgId org) {
-    return members.getOrDefault(org, List.of()).stream().limit(publishersPerOrg).toList();
-  }
-
-  @Override
-  public boolean hasOrganization(OrgId org) {
-    return members.containsKey(org);
   }
 
   @Override
@@ -270,7 +247,7 @@ final class ScenarioChannel implements ChannelUnderTest {
 
   @Override
   public void told(SimulatedNode node, Output output) {
-    ChannelUnderTest.super.told(node, output);
+    super.told(node, output);
     if (awaitsReplies && output instanceof Output.Replied replied && isPublisher(node)) {
       // Defer the handling of the reply, because a node may reply before command() has returned the
       // ticket.

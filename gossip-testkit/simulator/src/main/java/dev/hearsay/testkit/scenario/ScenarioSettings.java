@@ -169,11 +169,7 @@ public record ScenarioSettings(
 
     /** Returns the uplink rate in Mbit/s, as an exact decimal number. */
     public String uplinkMegabits() {
-      String fraction = String.valueOf(1_000 + uplinkKilobits % 1_000).substring(1);
-      while (fraction.endsWith("0")) {
-        fraction = fraction.substring(0, fraction.length() - 1);
-      }
-      return uplinkKilobits / 1_000 + (fraction.isEmpty() ? "" : "." + fraction);
+      return Script.thousandths(uplinkKilobits);
     }
 
     long uplinkBytesPerSecond() {

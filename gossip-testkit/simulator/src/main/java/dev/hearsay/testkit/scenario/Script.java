@@ -118,12 +118,16 @@ public record Script(long seed, List<Step> steps) {
 
   /** Formats a time so that {@link #time} can parse it. */
   static String text(Duration time) {
-    long millis = time.toMillis();
-    String decimals = String.valueOf(MILLIS + millis % MILLIS).substring(1);
+    return thousandths(time.toMillis()) + "s";
+  }
+
+  /** Formats a number of thousandths as a decimal number without trailing zeros. */
+  static String thousandths(long count) {
+    String decimals = String.valueOf(1_000 + count % 1_000).substring(1);
     while (decimals.endsWith("0")) {
       decimals = decimals.substring(0, decimals.length() - 1);
     }
-    return millis / MILLIS + (decimals.isEmpty() ? "" : "." + decimals) + "s";
+    return count / 1_000 + (decimals.isEmpty() ? "" : "." + decimals);
   }
 
   @Override

@@ -91,12 +91,8 @@ final class SimulatedProcess {
 
   private void work() {
     while (waiting() > 0 && pauses == 0 && !isStepping && !isBusy()) {
-      step(next());
+      step(urgent.isEmpty() ? ordinary.remove() : urgent.remove());
     }
-  }
-
-  private Input next() {
-    return urgent.isEmpty() ? ordinary.remove() : urgent.remove();
   }
 
   private void step(Input input) {
