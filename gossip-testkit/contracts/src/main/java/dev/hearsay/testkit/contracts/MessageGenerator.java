@@ -14,7 +14,6 @@ import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.Secret;
 import dev.hearsay.domain.message.SecretEnvelope;
 import dev.hearsay.domain.message.Tag;
-import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -45,26 +44,26 @@ public final class MessageGenerator {
     this.contents =
         List.of(
             this::alive,
-            this::membershipRequest,
-            this::membershipResponse,
-            this::connection,
-            this::identity,
-            this::hello,
-            this::digest,
-            this::request,
-            this::update,
+            () -> new Content.MembershipRequest(envelope(), list(this::bytes)),
+            () -> new Content.MembershipResponse(list(this::envelope), list(this::envelope)),
+            () -> new Content.ConnEstablish(pkiId(), peerIdentity(), bytes(), random.nextBoolean()),
+            () -> new Content.PeerIdentityMessage(pkiId(), peerIdentity(), bytes()),
+            () -> new Content.GossipHello(number(), bytes(), pullType()),
+            () -> new Content.DataDigest(number(), list(this::bytes), pullType()),
+            () -> new Content.DataRequest(number(), list(this::bytes), pullType()),
+            () -> new Content.DataUpdate(number(), list(this::envelope), pullType()),
             () -> new Content.DataMessage(payload()),
-            this::stateRequest,
-            this::stateResponse,
+            () -> new Content.RemoteStateRequest(number(), number()),
+            () -> new Content.RemoteStateResponse(list(this::payload)),
             this::stateInfo,
-            this::snapshot,
+            () -> new Content.StateInfoSnapshot(list(this::envelope)),
             () -> new Content.StateInfoPullRequest(bytes()),
-            this::leadership,
+            () -> new Content.LeadershipMessage(pkiId(), time(), random.nextBoolean()),
             () -> new Content.Acknowledgement(text()),
             Content.Empty::new,
             this::privateData,
-            this::privateRequest,
-            this::privateResponse);
+            () -> new Content.RemotePrivateDataRequest(list(this::privateDigest)),
+            () -> new Content.RemotePrivateDataResponse(list(this::privateElement)));
   }
 
   /** Returns a message of each content type, always in the same order. */
@@ -115,59 +114,15 @@ public final class MessageGenerator {
     return random.nextInt(bound);
   }
 
-  // ---- membership and identities ---------------------------------------------------------------
+  // ---- contents --------------------------------------------------------------------------------
 
   private Content alive() {
     Content.Member member = new Content.Member(new Endpoint(text()), bytes(), pkiId());
     return new Content.AliveMessage(member, time(), peerIdentity());
   }
 
-  private Content membershipRequest() {
-    return new Content.MembershipRequest(envelope(), list(this::bytes));
-  }
-
-  private Content membershipResponse() {
-    return new Content.MembershipResponse(list(this::envelope), list(this::envelope));
-  }
-
-  private Content connection() {
-    return new Content.ConnEstablish(pkiId(), peerIdentity(), bytes(), random.nextBoolean());
-  }
-
-  private Content identity() {
-    return new Content.PeerIdentityMessage(pkiId(), peerIdentity(), bytes());
-  }
-
-  // ---- pull ------------------------------------------------------------------------------------
-
-  private Content hello() {
-    return new Content.GossipHello(number(), bytes(), pullType());
-  }
-
-  private Content digest() {
-    return new Content.DataDigest(number(), list(this::bytes), pullType());
-  }
-
-  private Content request() {
-    return new Content.DataRequest(number(), list(this::bytes), pullType());
-  }
-
-  private Content update() {
-    return new Content.DataUpdate(number(), list(this::envelope), pullType());
-  }
-
-  // ---- blocks, channel state -------------------------------------------------------------------
-
   private Content.Payload payload() {
     return new Content.Payload(number(), bytes(), list(this::bytes));
-  }
-
-  private Content stateRequest() {
-    return new Content.RemoteStateRequest(number(), number());
-  }
-
-  private Content stateResponse() {
-    return new Content.RemoteStateResponse(list(this::payload));
   }
 
   private Content stateInfo() {
@@ -180,27 +135,9 @@ public final class MessageGenerator {
     return new Content.Chaincode(text(), text(), bytes());
   }
 
-  private Content snapshot() {
-    return new Content.StateInfoSnapshot(list(this::envelope));
-  }
-
-  private Content leadership() {
-    return new Content.LeadershipMessage(pkiId(), time(), random.nextBoolean());
-  }
-
-  // ---- private data ----------------------------------------------------------------------------
-
   private Content privateData() {
     return new Content.PrivateDataMessage(
         new Content.PrivatePayload(text(), text(), text(), bytes(), number(), collectionConfigs()));
-  }
-
-  private Content privateRequest() {
-    return new Content.RemotePrivateDataRequest(list(this::privateDigest));
-  }
-
-  private Content privateResponse() {
-    return new Content.RemotePrivateDataResponse(list(this::privateElement));
   }
 
   private Content.PrivateDataElement privateElement() {
@@ -213,19 +150,12 @@ public final class MessageGenerator {
 
   /** Returns a serialized {@code CollectionConfigPackage} whose collections have only a name. */
   private Bytes collectionConfigs() {
-    ByteArrayOutputStream configs = new ByteArrayOutputStream();
-    list(() -> Bytes.utf8("collection" + below(10)))
-        .forEach(name -> configs.writeBytes(nest(nest(nest(name))).toArray()));
-    return Bytes.wrap(configs.toByteArray());
+    return Bytes.concat(list(() -> nest(nest(nest(Bytes.utf8("collection" + below(10)))))));
   }
 
   /** Encodes {@code inner}, which must not exceed 127 bytes, as field 1 of a protobuf message. */
   private static Bytes nest(Bytes inner) {
-    ByteArrayOutputStream outer = new ByteArrayOutputStream();
-    outer.write(0x0a);
-    outer.write(inner.length());
-    outer.writeBytes(inner.toArray());
-    return Bytes.wrap(outer.toByteArray());
+    return Bytes.concat(List.of(Bytes.wrap(new byte[] {0x0a, (byte) inner.length()}), inner));
   }
 
   // ---- parts -----------------------------------------------------------------------------------

@@ -284,7 +284,8 @@ public abstract class TransportContract extends ByteStreamContract {
 
   private TransportAdapter create(int port, TlsCredentials files, int maxMessageBytes) {
     Path home = directory.resolve("node-" + ++nodes);
-    return sharedProvider().create(new Node(port, secured() ? files : null, maxMessageBytes, home));
+    return sharedProvider()
+        .create(new TestConfig(port, secured() ? files : null, maxMessageBytes, home));
   }
 
   private static CommStation station(TransportAdapter adapter) {
@@ -331,7 +332,7 @@ public abstract class TransportContract extends ByteStreamContract {
   }
 
   /** The configuration of a node that has no MSP and stores no private data. */
-  private record Node(
+  private record TestConfig(
       int listenPort, @Nullable TlsCredentials files, int maxMessageBytes, Path dataFolder)
       implements ConfiguredNode {
 
