@@ -21,6 +21,28 @@ import java.util.stream.Collectors;
 final class MessageText {
   private final Simulation simulation;
 
+  /** The name of a message, followed by its fields. */
+  private static final class Fields {
+    private final Map<String, String> values = new LinkedHashMap<>();
+
+    Fields(String message) {
+      values.put("message", message);
+    }
+
+    Fields with(String name, Object value) {
+      values.put(name, value.toString());
+      return this;
+    }
+
+    /** Adds the blocks in a response to a pull or to a state transfer request. */
+    Fields withBlocks(List<Content.Payload> blocks) {
+      List<String> numbers =
+          blocks.stream().map(payload -> Long.toUnsignedString(payload.number())).toList();
+      return with("blocks", blocks.isEmpty() ? "none" : String.join(", ", numbers))
+          .with("bytes", blocks.stream().mapToLong(payload -> payload.block().length()).sum());
+    }
+  }
+
   MessageText(Simulation simulation) {
     this.simulation = simulation;
   }
@@ -51,45 +73,27 @@ final class MessageText {
    * Returns a message's content, keyed by field name. The first entry is the name of the message.
    */
   Map<String, String> fields(GossipMessage message) {
-    return BlockParts.isPartMessage(message)
-        ? fieldsOfParts(message.content())
-        : fields(message.content());
+    Content content = message.content();
+    return (BlockParts.isPartMessage(message) ? describePart(content) : describe(content)).values;
   }
 
-  private Map<String, String> fieldsOfParts(Content content) {
-    Map<String, String> fields = new LinkedHashMap<>();
-    switch (content) {
+  private Fields describePart(Content content) {
+    return switch (content) {
       case Content.DataDigest digest ->
-          fields.put(
-              "message",
+          new Fields(
               "DataDigest: block " + Long.toUnsignedString(digest.nonce()) + " follows in parts");
       case Content.DataUpdate update -> {
         // A part consists of the block's announcement, followed by the bytes of the part.
-        fields.put("message", "DataUpdate: here is one part of a block");
+        Fields fields = new Fields("DataUpdate: here is one part of a block");
         if (simulation.decode(update.data().getFirst()).content()
             instanceof Content.DataDigest announcement) {
-          fields.put("block", Long.toUnsignedString(announcement.nonce()));
+          fields.with("block", Long.toUnsignedString(announcement.nonce()));
         }
-        fields.put("part", String.valueOf(update.nonce()));
-        fields.put("bytes", String.valueOf(update.data().getLast().payload().length()));
+        int bytes = update.data().getLast().payload().length();
+        yield fields.with("part", update.nonce()).with("bytes", bytes);
       }
-      default -> fields.put("message", "DataRequest: these are the parts that I still need");
-    }
-    return fields;
-  }
-
-  /** Describes the blocks in a response to a pull or to a state transfer request. */
-  private static void addBlocks(List<Content.Payload> blocks, Map<String, String> fields) {
-    fields.put(
-        "blocks",
-        blocks.isEmpty()
-            ? "none"
-            : blocks.stream()
-                .map(payload -> Long.toUnsignedString(payload.number()))
-                .collect(Collectors.joining(", ")));
-    fields.put(
-        "bytes",
-        String.valueOf(blocks.stream().mapToLong(payload -> payload.block().length()).sum()));
+      default -> new Fields("DataRequest: these are the parts that I still need");
+    };
   }
 
   private List<Content.Payload> blocksIn(Content.DataUpdate update) {
@@ -102,79 +106,59 @@ final class MessageText {
     return blocks;
   }
 
-  private Map<String, String> fields(Content content) {
-    Map<String, String> fields = new LinkedHashMap<>();
-    switch (content) {
-      case Content.AliveMessage alive -> {
-        fields.put("message", "AliveMessage");
-        fields.put("author", nameOf(alive.author()));
-        fields.put("endpoint", alive.membership().externalEndpoint().text());
-        fields.put("sequence number", String.valueOf(alive.time().sequence()));
-      }
-      case Content.StateInfo state -> {
-        fields.put("message", "StateInfo");
-        fields.put("author", nameOf(state.pkiId()));
-        fields.put("ledger height", String.valueOf(state.properties().ledgerHeight()));
-      }
-      case Content.StateInfoSnapshot snapshot -> {
-        fields.put("message", "StateInfoSnapshot");
-        fields.put("state infos", String.valueOf(snapshot.elements().size()));
-      }
+  private Fields describe(Content content) {
+    return switch (content) {
+      case Content.AliveMessage alive ->
+          new Fields("AliveMessage")
+              .with("author", nameOf(alive.author()))
+              .with("endpoint", alive.membership().externalEndpoint().text())
+              .with("sequence number", alive.time().sequence());
+      case Content.StateInfo state ->
+          new Fields("StateInfo")
+              .with("author", nameOf(state.pkiId()))
+              .with("ledger height", state.properties().ledgerHeight());
+      case Content.StateInfoSnapshot snapshot ->
+          new Fields("StateInfoSnapshot").with("state infos", snapshot.elements().size());
       case Content.MembershipRequest ignored ->
-          fields.put("message", "MembershipRequest: which members do you know?");
-      case Content.MembershipResponse response -> {
-        fields.put("message", "MembershipResponse");
-        fields.put("alive", String.valueOf(response.alive().size()));
-        fields.put("dead", String.valueOf(response.dead().size()));
-      }
+          new Fields("MembershipRequest: which members do you know?");
+      case Content.MembershipResponse response ->
+          new Fields("MembershipResponse")
+              .with("alive", response.alive().size())
+              .with("dead", response.dead().size());
       case Content.GossipHello hello ->
-          fields.put("message", "GossipHello: which " + items(hello) + " do you have?");
-      case Content.DataDigest digest -> {
-        fields.put("message", "DataDigest: I have these " + items(digest));
-        fields.put("digests", digests(digest.digests(), digest.type()));
-      }
-      case Content.DataRequest request -> {
-        fields.put("message", "DataRequest: send me these " + items(request));
-        fields.put("digests", digests(request.digests(), request.type()));
-      }
-      case Content.DataUpdate update -> {
-        fields.put("message", "DataUpdate: here are the " + items(update));
-        if (update.type() == PullType.BLOCK) {
-          addBlocks(blocksIn(update), fields);
-        } else {
-          fields.put("identities", String.valueOf(update.data().size()));
-        }
-      }
-      case Content.DataMessage block -> {
-        fields.put("message", "DataMessage");
-        fields.put("block", Long.toUnsignedString(block.payload().number()));
-        fields.put("bytes", String.valueOf(block.payload().block().length()));
-      }
-      case Content.RemoteStateRequest request -> {
-        fields.put("message", "RemoteStateRequest: send me these blocks");
-        fields.put("blocks", request.first() + " to " + request.last());
-      }
-      case Content.RemoteStateResponse response -> {
-        fields.put("message", "RemoteStateResponse");
-        addBlocks(response.payloads(), fields);
-      }
-      case Content.ConnEstablish handshake -> {
-        fields.put("message", "ConnEstablish: this is who I am");
-        fields.put("peer", nameOf(handshake.pkiId()));
-      }
+          new Fields("GossipHello: which " + items(hello) + " do you have?");
+      case Content.DataDigest digest ->
+          new Fields("DataDigest: I have these " + items(digest))
+              .with("digests", digests(digest.digests(), digest.type()));
+      case Content.DataRequest request ->
+          new Fields("DataRequest: send me these " + items(request))
+              .with("digests", digests(request.digests(), request.type()));
+      case Content.DataUpdate update when update.type() == PullType.BLOCK ->
+          new Fields("DataUpdate: here are the blocks").withBlocks(blocksIn(update));
+      case Content.DataUpdate update ->
+          new Fields("DataUpdate: here are the identities")
+              .with("identities", update.data().size());
+      case Content.DataMessage block ->
+          new Fields("DataMessage")
+              .with("block", Long.toUnsignedString(block.payload().number()))
+              .with("bytes", block.payload().block().length());
+      case Content.RemoteStateRequest request ->
+          new Fields("RemoteStateRequest: send me these blocks")
+              .with("blocks", request.first() + " to " + request.last());
+      case Content.RemoteStateResponse response ->
+          new Fields("RemoteStateResponse").withBlocks(response.payloads());
+      case Content.ConnEstablish handshake ->
+          new Fields("ConnEstablish: this is who I am").with("peer", nameOf(handshake.pkiId()));
       case Content.StateInfoPullRequest ignored ->
-          fields.put("message", "StateInfoPullRequest: which state infos do you have?");
-      case Content.Empty ignored -> fields.put("message", "Empty");
-      case Content.Acknowledgement ignored -> fields.put("message", "Acknowledgement");
-      case Content.PeerIdentityMessage ignored -> fields.put("message", "PeerIdentity");
-      case Content.LeadershipMessage ignored -> fields.put("message", "LeadershipMessage");
-      case Content.PrivateDataMessage ignored -> fields.put("message", "PrivateDataMessage");
-      case Content.RemotePrivateDataRequest ignored ->
-          fields.put("message", "RemotePrivateDataRequest");
-      case Content.RemotePrivateDataResponse ignored ->
-          fields.put("message", "RemotePrivateDataResponse");
-    }
-    return fields;
+          new Fields("StateInfoPullRequest: which state infos do you have?");
+      case Content.Empty ignored -> new Fields("Empty");
+      case Content.Acknowledgement ignored -> new Fields("Acknowledgement");
+      case Content.PeerIdentityMessage ignored -> new Fields("PeerIdentity");
+      case Content.LeadershipMessage ignored -> new Fields("LeadershipMessage");
+      case Content.PrivateDataMessage ignored -> new Fields("PrivateDataMessage");
+      case Content.RemotePrivateDataRequest ignored -> new Fields("RemotePrivateDataRequest");
+      case Content.RemotePrivateDataResponse ignored -> new Fields("RemotePrivateDataResponse");
+    };
   }
 
   private String nameOf(PkiId peer) {
