@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.domain.block.BlockMemory;
 import dev.hearsay.domain.block.BlockSettings;
-import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.parts.PartBudgets;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,10 +33,8 @@ class HeapLimitsTest {
 
     long total =
         heap.storedBlocks()
-            + Stream.of(parts.parts(), parts.announcements(), parts.deals())
-                .distinct()
-                .mapToLong(MemoryBudget::maxBytes)
-                .sum()
+            + parts.parts().maxBytes()
+            + parts.announcements().maxBytes()
             + 2 * BlockMemory.forBlockChecks(checks)
             + 3 * BlockMemory.forMessageChecks(checks)
             + BlockMemory.forOffers(checks)

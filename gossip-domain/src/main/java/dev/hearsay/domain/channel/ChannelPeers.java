@@ -68,14 +68,12 @@ final class ChannelPeers implements BlockPeers {
   }
 
   private Lists lists() {
-    Lists known = lists;
-    if (known == null
-        || known.stateInfos() != store.version()
-        || known.roster() != node.members().version()) {
-      known = listed();
-      lists = known;
+    if (lists == null
+        || lists.stateInfos() != store.version()
+        || lists.roster() != node.members().version()) {
+      lists = listed();
     }
-    return known;
+    return lists;
   }
 
   private Lists listed() {
@@ -104,14 +102,12 @@ final class ChannelPeers implements BlockPeers {
   }
 
   private Participants participants() {
-    Participants known = participants;
-    if (known == null
-        || known.participation() != store.participation()
-        || known.roster() != node.members().version()) {
-      known = participating();
-      participants = known;
+    if (participants == null
+        || participants.participation() != store.participation()
+        || participants.roster() != node.members().version()) {
+      participants = participating();
     }
-    return known;
+    return participants;
   }
 
   private Participants participating() {

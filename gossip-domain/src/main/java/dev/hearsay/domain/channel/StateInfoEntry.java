@@ -90,4 +90,12 @@ record StateInfoEntry(SignedMessage message, StateInfo info, OrgId org) {
   Properties properties() {
     return info.properties();
   }
+
+  /** Returns the content of a message, which must be a StateInfo. */
+  static StateInfo stateInfoOf(SignedMessage message) {
+    if (message.content() instanceof StateInfo info) {
+      return info;
+    }
+    throw new IllegalArgumentException("not a state info: " + message);
+  }
 }

@@ -133,9 +133,7 @@ final class StateInfoPublisher {
   }
 
   private void send(SignedMessage latest, Now now) {
-    if (!(latest.content() instanceof StateInfo info)) {
-      throw new IllegalArgumentException("not a StateInfo: " + latest);
-    }
+    StateInfo info = StateInfoEntry.stateInfoOf(latest);
     store.putOwn(StateInfoEntry.of(latest, info, node.self().org()));
     own.published();
     if (!own.isDirty()) {

@@ -78,23 +78,19 @@ final class StateInfoResponder {
     }
 
     SignedMessage message(OrgId receiver) {
-      SignedMessage known = message;
-      if (known == null) {
-        known = encode(newest(receiver));
-        message = known;
+      if (message == null) {
+        message = encode(newest(receiver));
       }
-      return known;
+      return message;
     }
 
     long fingerprint(OrgId receiver) {
-      Long known = fingerprint;
-      if (known == null) {
-        known =
+      if (fingerprint == null) {
+        fingerprint =
             fingerprintOf(
                 store.newestFirst().stream().filter(entry -> isFor(receiver, entry)).toList());
-        fingerprint = known;
       }
-      return known;
+      return fingerprint;
     }
   }
 

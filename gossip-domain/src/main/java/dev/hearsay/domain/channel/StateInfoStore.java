@@ -72,24 +72,11 @@ final class StateInfoStore implements MemoryBudget.Holder {
     this.shares = new FairShares<>(maxEntries, limits.maxStoreBytes());
     this.others =
         new MessageStore<>(
-            MessageStoreSettings.withoutExpiry(maxEntries, limits.maxStoreBytes()), new Rules());
-  }
-
-  private static final class Rules implements MessageRules<PkiId, StateInfoEntry> {
-    @Override
-    public PkiId keyOf(StateInfoEntry entry) {
-      return entry.author();
-    }
-
-    @Override
-    public boolean supersedes(StateInfoEntry fresh, StateInfoEntry stored) {
-      return fresh.info().time().isAfter(stored.info().time());
-    }
-
-    @Override
-    public int weigh(StateInfoEntry entry) {
-      return entry.message().weight();
-    }
+            MessageStoreSettings.withoutExpiry(maxEntries, limits.maxStoreBytes()),
+            new MessageRules<>(
+                StateInfoEntry::author,
+                (fresh, stored) -> fresh.info().time().isAfter(stored.info().time()),
+                entry -> entry.message().weight()));
   }
 
   /** Returns whether {@code info} is newer than the stored StateInfo of its author. */
@@ -167,8 +154,8 @@ final class StateInfoStore implements MemoryBudget.Holder {
     version++;
   }
 
-  /** Removes another peer's StateInfo, and returns whether it was present. */
-  boolean remove(PkiId author) {
+  /** Removes another peer's StateInfo. */
+  void remove(PkiId author) {
     Optional<StateInfoEntry> removed = others.remove(author);
     removed.ifPresent(entry -> {
       releaseEntry(entry);
@@ -176,7 +163,6 @@ final class StateInfoStore implements MemoryBudget.Holder {
       version++;
       participation++;
     });
-    return removed.isPresent();
   }
 
   private void releaseEntry(StateInfoEntry entry) {
@@ -185,13 +171,9 @@ final class StateInfoStore implements MemoryBudget.Holder {
     budget.charge(this, entry.author(), -entry.message().weight());
   }
 
-  /**
-   * Removes other peers' StateInfos that match the filter, and returns whether any were removed.
-   */
-  boolean removeIf(Predicate<StateInfoEntry> filter) {
-    List<StateInfoEntry> removed = others.live().stream().filter(filter).toList();
-    removed.forEach(entry -> remove(entry.author()));
-    return !removed.isEmpty();
+  /** Removes other peers' StateInfos that match the filter. */
+  void removeIf(Predicate<StateInfoEntry> filter) {
+    others.live().stream().filter(filter).toList().forEach(entry -> remove(entry.author()));
   }
 
   /** Returns the other peers' StateInfos, oldest first. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.channel;
 
+import static dev.hearsay.domain.channel.StateInfoEntry.stateInfoOf;
+
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.ResourceUsage;
@@ -57,7 +59,7 @@ final class UnjoinedChannels {
     this.newest =
         new MessageStore<>(
             bounds,
-            MessageRules.signed(UnjoinedChannels::keyOf, message -> stateInfo(message).time()),
+            MessageRules.signed(UnjoinedChannels::keyOf, message -> stateInfoOf(message).time()),
             this::onRemoved);
   }
 
@@ -67,15 +69,8 @@ final class UnjoinedChannels {
   }
 
   private static Key keyOf(SignedMessage message) {
-    StateInfo info = stateInfo(message);
+    StateInfo info = stateInfoOf(message);
     return new Key(info.pkiId(), info.channelMac());
-  }
-
-  private static StateInfo stateInfo(SignedMessage message) {
-    if (message.content() instanceof StateInfo info) {
-      return info;
-    }
-    throw new IllegalArgumentException("not a state info: " + message);
   }
 
   ResourceUsage usage() {
@@ -133,7 +128,7 @@ final class UnjoinedChannels {
 
   /** Stores and relays a verified StateInfo, unless a newer one has arrived in the meantime. */
   void take(VerifiedMessage message, PkiId from, Now now) {
-    StateInfo info = stateInfo(message.signed());
+    StateInfo info = stateInfoOf(message.signed());
     StateInfoEntry entry = StateInfoEntry.of(message.signed(), info, message.author().org());
     if (!isWithinShare(entry.message())) {
       rejectOverShare(entry.message(), from);

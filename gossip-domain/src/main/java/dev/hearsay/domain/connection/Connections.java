@@ -263,11 +263,6 @@ public final class Connections {
     return backlog(Lane.BLOCKS) + context.links().all().stream().mapToLong(Link::unsentBytes).sum();
   }
 
-  /** Returns the number of messages queued in a lane across all peers. */
-  public int backlogCount(Lane lane) {
-    return context.links().queued().messages(lane);
-  }
-
   /** Returns the number of queued messages that contain whole blocks of a channel. */
   public int backlogCount(ChannelId channel) {
     return context.links().queued().messages(channel);

@@ -227,7 +227,6 @@ final class SendQueues {
 
   /** The totals across the send queues of all of a node's peers. */
   static final class Totals {
-    private final Map<Lane, Integer> messages = new EnumMap<>(Lane.class);
     private final Map<Lane, Long> bytes = new EnumMap<>(Lane.class);
     private final Map<ChannelId, Integer> channelMessages = new HashMap<>();
     private final Map<ChannelId, Long> channelBytes = new HashMap<>();
@@ -251,7 +250,6 @@ final class SendQueues {
         heldBytes += (copies.size() - before) * payload.length();
       }
       long weight = (long) change * message.envelope().weight();
-      messages.merge(message.lane(), change, Integer::sum);
       bytes.merge(message.lane(), weight, Long::sum);
       if (!message.blocks().isEmpty()) {
         ChannelId channel = message.blocks().getFirst().channel();
@@ -263,10 +261,6 @@ final class SendQueues {
 
     int messages(ChannelId channel) {
       return channelMessages.getOrDefault(channel, 0);
-    }
-
-    int messages(Lane lane) {
-      return messages.getOrDefault(lane, 0);
     }
 
     long bytes(ChannelId channel) {

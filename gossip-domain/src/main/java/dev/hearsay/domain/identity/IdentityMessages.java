@@ -24,6 +24,14 @@ final class IdentityMessages {
 
   private static final int MAX_EXPIRED = 1_000;
 
+  private static final MessageRules<PkiId, Item> FIRST_WINS =
+      new MessageRules<>(
+          item -> item.identity().pkiId(),
+          (fresh, stored) -> false,
+          item -> item.envelope().weight());
+  private static final MessageRules<PkiId, PkiId> NEWEST_WINS =
+      new MessageRules<>(peer -> peer, (fresh, stored) -> true, peer -> peer.value().length());
+
   /**
    * An identity message and the verified identity that it contains. The message is copied out of
    * the larger buffer in which it arrived.
@@ -43,11 +51,11 @@ final class IdentityMessages {
     items =
         new MessageStore<>(
             MessageStoreSettings.withoutExpiry(settings.maxItems() + 1, settings.maxTotalBytes()),
-            new FirstWins());
+            FIRST_WINS);
     expired =
         new MessageStore<>(
             new MessageStoreSettings(MAX_EXPIRED, Long.MAX_VALUE, settings.expiredRetention()),
-            new NewestWins());
+            NEWEST_WINS);
   }
 
   boolean contains(PkiId peer) {
@@ -103,39 +111,5 @@ final class IdentityMessages {
     }
     expired.expire(now);
     return expired.get(peer).isPresent();
-  }
-
-  private static final class FirstWins implements MessageRules<PkiId, Item> {
-    @Override
-    public PkiId keyOf(Item item) {
-      return item.identity().pkiId();
-    }
-
-    @Override
-    public boolean supersedes(Item fresh, Item stored) {
-      return false;
-    }
-
-    @Override
-    public int weigh(Item item) {
-      return item.envelope().weight();
-    }
-  }
-
-  private static final class NewestWins implements MessageRules<PkiId, PkiId> {
-    @Override
-    public PkiId keyOf(PkiId peer) {
-      return peer;
-    }
-
-    @Override
-    public boolean supersedes(PkiId fresh, PkiId stored) {
-      return true;
-    }
-
-    @Override
-    public int weigh(PkiId peer) {
-      return peer.value().length();
-    }
   }
 }

@@ -4,7 +4,6 @@ package dev.hearsay.domain.identity;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,7 +58,6 @@ final class IdentityTable {
   private final PkiId self;
   private final Map<PkiId, Entry> entries = new LinkedHashMap<>();
   private final TreeSet<Expiry> expiries = new TreeSet<>();
-  private boolean holdsSelf;
   private long uses;
   private long otherBytes;
   private @Nullable List<ValidatedIdentity> listed;
@@ -74,10 +72,13 @@ final class IdentityTable {
   }
 
   void put(ValidatedIdentity identity, long nowNanos) {
+    put(identity, nowNanos, ++uses);
+  }
+
+  private void put(ValidatedIdentity identity, long usedNanos, long use) {
     listed = null;
-    holdsSelf |= identity.pkiId().equals(self);
     Entry entry = new Entry(identity);
-    entry.used(nowNanos, ++uses);
+    entry.used(usedNanos, use);
     entries.put(identity.pkiId(), entry);
     expiries.add(new Expiry(identity.expiresAt(), identity.pkiId()));
     otherBytes += weight(identity);
@@ -87,13 +88,8 @@ final class IdentityTable {
   void replace(ValidatedIdentity identity) {
     Entry old = entries.get(identity.pkiId());
     if (old != null) {
-      listed = null;
       forget(old.identity);
-      Entry entry = new Entry(identity);
-      entry.used(old.usedNanos, old.use);
-      entries.put(identity.pkiId(), entry);
-      expiries.add(new Expiry(identity.expiresAt(), identity.pkiId()));
-      otherBytes += weight(identity);
+      put(identity, old.usedNanos, old.use);
     }
   }
 
@@ -119,7 +115,6 @@ final class IdentityTable {
       return false;
     }
     listed = null;
-    holdsSelf &= !peer.equals(self);
     forget(entry.identity);
     return true;
   }
@@ -129,20 +124,18 @@ final class IdentityTable {
    * or removed.
    */
   List<ValidatedIdentity> all() {
-    List<ValidatedIdentity> known = listed;
-    if (known == null) {
-      known =
+    if (listed == null) {
+      listed =
           entries.values().stream()
               .map(entry -> entry.identity)
               .sorted(Comparator.comparing(ValidatedIdentity::pkiId))
               .toList();
-      listed = known;
     }
-    return known;
+    return listed;
   }
 
   int others() {
-    return holdsSelf ? entries.size() - 1 : entries.size();
+    return contains(self) ? entries.size() - 1 : entries.size();
   }
 
   long otherBytes() {
@@ -170,14 +163,7 @@ final class IdentityTable {
 
   /** Returns the peers whose certificates have expired, in order of expiry. */
   List<PkiId> expiredAt(Instant wall) {
-    List<PkiId> expired = new ArrayList<>();
-    for (Expiry end : expiries) {
-      if (!wall.isAfter(end.at())) {
-        break;
-      }
-      expired.add(end.peer());
-    }
-    return expired;
+    return expiries.stream().takeWhile(end -> wall.isAfter(end.at())).map(Expiry::peer).toList();
   }
 
   /** Returns when the next certificate expires, or {@link Instant#MAX} if none will. */

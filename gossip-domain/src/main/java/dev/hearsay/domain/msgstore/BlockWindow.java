@@ -9,9 +9,9 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A sliding window over a channel's newest blocks. It holds the blocks whose numbers are within a
@@ -167,11 +167,7 @@ public final class BlockWindow<M> {
   }
 
   private Slot<M> at(long number) {
-    @Nullable Slot<M> slot = slots.get(number);
-    if (slot == null) {
-      throw new IllegalStateException("no block " + Long.toUnsignedString(number));
-    }
-    return slot;
+    return Objects.requireNonNull(slots.get(number));
   }
 
   private boolean isTooFarBehind(long number, long highest) {

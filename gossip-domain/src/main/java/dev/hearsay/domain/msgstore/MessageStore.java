@@ -59,8 +59,8 @@ public final class MessageStore<K, M> {
     if (!wouldAccept(message)) {
       return AddResult.REFUSED;
     }
-    K key = rules.keyOf(message);
-    Entry<M> fresh = new Entry<>(message, rules.weigh(message), now.elapsedNanos());
+    K key = rules.keyOf().apply(message);
+    Entry<M> fresh = new Entry<>(message, rules.weigher().applyAsInt(message), now.elapsedNanos());
     if (!couldFit(key, fresh)) {
       return AddResult.FULL;
     }
@@ -78,8 +78,8 @@ public final class MessageStore<K, M> {
    * of true does not guarantee that there is room for the message.
    */
   public boolean wouldAccept(M message) {
-    @Nullable Entry<M> stored = find(rules.keyOf(message));
-    return stored == null || rules.supersedes(message, stored.message());
+    @Nullable Entry<M> stored = find(rules.keyOf().apply(message));
+    return stored == null || rules.supersedes().test(message, stored.message());
   }
 
   /** Returns the live message with the given key, if any. */

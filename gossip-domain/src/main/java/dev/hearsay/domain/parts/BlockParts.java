@@ -104,7 +104,7 @@ public final class BlockParts {
             reputation,
             budgets);
     this.dealer =
-        new Dealer(services, assembler, maxBufferedBytes, budgets.deals(), this::pushWhole);
+        new Dealer(services, assembler, maxBufferedBytes, budgets.parts(), this::pushWhole);
     this.authenticator =
         new PartAuthenticator(services, assembler, budgets.parts(), this::announced);
   }

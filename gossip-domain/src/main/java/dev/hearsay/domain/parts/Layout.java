@@ -57,9 +57,7 @@ record Layout(int size, int shares, int rounds) {
    * @param maxPartBytes the largest part that all members accept
    */
   Layout merged(Duration copyTime, int maxPartBytes) {
-    int needed = Math.ceilDiv(Math.ceilDiv(size, shares), maxPartBytes);
-    long wanted = Math.ceilDiv(copyTime.toNanos(), SHORTEST_ROUND.toNanos());
-    return new Layout(size, shares, Math.clamp(wanted, needed, rounds));
+    return withRounds(Math.ceilDiv(copyTime.toNanos(), SHORTEST_ROUND.toNanos()), maxPartBytes);
   }
 
   /**
@@ -67,8 +65,13 @@ record Layout(int size, int shares, int rounds) {
    * size, so more than two rounds would cost more time than they save.
    */
   Layout compressed() {
-    int needed = Math.ceilDiv(Math.ceilDiv(size, shares), COMPATIBLE_PART_BYTES);
-    return new Layout(size, shares, Math.min(rounds, Math.max(needed, 2)));
+    return withRounds(2, COMPATIBLE_PART_BYTES);
+  }
+
+  /** Reduces the rounds toward the wanted number, as far as the limit on a part's size allows. */
+  private Layout withRounds(long wanted, int maxPartBytes) {
+    int needed = Math.ceilDiv(Math.ceilDiv(size, shares), maxPartBytes);
+    return new Layout(size, shares, (int) Math.min(rounds, Math.max(needed, wanted)));
   }
 
   /**

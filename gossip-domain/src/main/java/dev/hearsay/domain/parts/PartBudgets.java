@@ -8,11 +8,11 @@ import dev.hearsay.domain.msgstore.MemoryBudget;
  * The memory that all of a node's channels share for distributing blocks in parts.
  *
  * @param parts the parts of incomplete blocks, charged to their source, and the messages that are
- *     waiting for a signature check, charged to their sender
+ *     waiting for a signature check, charged to their sender. This budget also covers the blocks
+ *     that this node is about to deal, is dealing, or keeps for repairs
  * @param announcements the announcements of open and finished blocks, charged to their source
- * @param deals the blocks that this node is about to deal, is dealing, or keeps for repairs
  */
-public record PartBudgets(MemoryBudget parts, MemoryBudget announcements, MemoryBudget deals) {
+public record PartBudgets(MemoryBudget parts, MemoryBudget announcements) {
 
   /** The approximate size of the objects that track one message or block. */
   static final int OVERHEAD_BYTES = 1_024;
@@ -28,7 +28,6 @@ public record PartBudgets(MemoryBudget parts, MemoryBudget announcements, Memory
    */
   public static PartBudgets of(long maxBlockBytes, long maxBufferedBytes) {
     long parts = Math.max(maxBufferedBytes, 2 * maxBlockBytes);
-    MemoryBudget shared = new MemoryBudget(parts + parts / 6);
-    return new PartBudgets(shared, new MemoryBudget(parts / 16), shared);
+    return new PartBudgets(new MemoryBudget(parts + parts / 6), new MemoryBudget(parts / 16));
   }
 }

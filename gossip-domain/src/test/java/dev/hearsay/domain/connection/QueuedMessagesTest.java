@@ -53,7 +53,7 @@ class QueuedMessagesTest {
 
     assertThat(backlog(Lane.CONTROL)).isZero();
     assertThat(backlog(Lane.BLOCKS)).isEqualTo(14);
-    assertThat(node.connections.backlogCount(Lane.BLOCKS)).isEqualTo(2);
+    assertThat(node.connections.queuedMessages()).containsEntry(ANN.pkiId(), 3);
     assertThat(backlog(Lane.STATE_INFO)).isEqualTo(5);
     assertThat(node.connections.unsentBytes()).isEqualTo(14 + "first".length());
 
@@ -124,8 +124,8 @@ class QueuedMessagesTest {
     node.advance(Duration.ofMinutes(1));
     for (Lane lane : Lane.values()) {
       assertThat(backlog(lane)).as("%s after the end", lane).isZero();
-      assertThat(node.connections.backlogCount(lane)).as("%s after the end", lane).isZero();
     }
+    assertThat(node.connections.queuedMessages()).isEmpty();
   }
 
   private long waiting() {

@@ -226,7 +226,6 @@ class SendQueuesTest {
     sendBytes(Lane.MEMBERSHIP, 10);
 
     assertThat(node.connections.queuedMessages()).isEqualTo(Map.of(ANN.pkiId(), 3));
-    assertThat(node.connections.backlogCount(Lane.BLOCKS)).isEqualTo(2);
     assertThat(node.connections.unsentBytes()).isEqualTo(50 + "first".length());
     assertThat(node.connections.usages())
         .contains(new ResourceUsage("messages in a send queue", 2, 3));

@@ -268,7 +268,7 @@ class MessageStoreTest {
     MessageStore<PkiId, PkiId> names =
         new MessageStore<>(
             new MessageStoreSettings(10, 1_000, TTL),
-            new Names(),
+            nameRules(),
             gone -> {
               self.getFirst().remove(pki("c"));
               seen.add(self.getFirst().live());
@@ -348,24 +348,11 @@ class MessageStoreTest {
   }
 
   private static MessageStore<PkiId, PkiId> names(MessageStoreSettings settings) {
-    return new MessageStore<>(settings, new Names());
+    return new MessageStore<>(settings, nameRules());
   }
 
   /** A name replaces an equal one. */
-  private static final class Names implements MessageRules<PkiId, PkiId> {
-    @Override
-    public PkiId keyOf(PkiId name) {
-      return name;
-    }
-
-    @Override
-    public boolean supersedes(PkiId fresh, PkiId stored) {
-      return true;
-    }
-
-    @Override
-    public int weigh(PkiId name) {
-      return 1;
-    }
+  private static MessageRules<PkiId, PkiId> nameRules() {
+    return new MessageRules<>(name -> name, (fresh, stored) -> true, name -> 1);
   }
 }

@@ -31,7 +31,7 @@ final class MisbehaviorTest {
   private final PartsFixture fixture = new PartsFixture();
   private final Node liar = fixture.node();
   private final Node source = fixture.node();
-  private final Node b = fixture.node();
+  private final Node b = fixture.node(PartsFixture.MAX_BYTES);
   private final Node c = fixture.node();
   private final Node d = fixture.node();
 

@@ -57,7 +57,7 @@ final class PartBudgetsTest {
   }
 
   private void assertWithinBudgets() {
-    assertThat(List.of(budgets.parts(), budgets.announcements(), budgets.deals()))
+    assertThat(List.of(budgets.parts(), budgets.announcements()))
         .allMatch(budget -> budget.bytes() <= budget.maxBytes());
   }
 
@@ -148,7 +148,7 @@ final class PartBudgetsTest {
 
     quiet.node.parts.stop();
 
-    assertThat(List.of(budgets.parts(), budgets.announcements(), budgets.deals()))
+    assertThat(List.of(budgets.parts(), budgets.announcements()))
         .allMatch(budget -> budget.bytes() == 0);
     assertThat(quiet.node.parts.isInTransit(1)).isFalse();
   }

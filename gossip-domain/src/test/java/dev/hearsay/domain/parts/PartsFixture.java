@@ -76,11 +76,11 @@ final class PartsFixture {
 
   /** The PKI-IDs ascend in the order of the calls. */
   Node node() {
-    return node(
-        new PartBudgets(
-            new MemoryBudget(MAX_BYTES),
-            new MemoryBudget(MAX_BYTES),
-            new MemoryBudget(4L * MAX_BYTES)));
+    return node(4L * MAX_BYTES);
+  }
+
+  Node node(long maxPartBytes) {
+    return node(new PartBudgets(new MemoryBudget(maxPartBytes), new MemoryBudget(MAX_BYTES)));
   }
 
   /**
