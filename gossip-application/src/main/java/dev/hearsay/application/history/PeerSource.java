@@ -4,7 +4,7 @@ package dev.hearsay.application.history;
 import dev.hearsay.application.history.BatchResult.Outcome;
 import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.domain.block.BlockRange;
-import dev.hearsay.domain.block.TransferPeer;
+import dev.hearsay.domain.block.transfer.TransferPeer;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content.Payload;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
-import dev.hearsay.domain.block.StateTransferResponder;
+import dev.hearsay.domain.block.serve.StateTransferResponder;
 import dev.hearsay.domain.channel.ChannelTimer;
 import dev.hearsay.domain.compression.CompressionQueue;
 import dev.hearsay.domain.config.ChannelConfig;

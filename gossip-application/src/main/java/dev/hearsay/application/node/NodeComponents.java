@@ -3,8 +3,8 @@ package dev.hearsay.application.node;
 
 import dev.hearsay.domain.block.BlockMemory;
 import dev.hearsay.domain.block.BlockSettings;
-import dev.hearsay.domain.block.LookAhead;
-import dev.hearsay.domain.block.StateTransferResponder;
+import dev.hearsay.domain.block.serve.StateTransferResponder;
+import dev.hearsay.domain.block.state.LookAhead;
 import dev.hearsay.domain.channel.ChannelNode;
 import dev.hearsay.domain.channel.ChannelState;
 import dev.hearsay.domain.compression.BlockCompression;

@@ -14,7 +14,7 @@ public enum BlockAdmission {
   ALL,
   /**
    * Only the lowest missing blocks are accepted, and only if a higher block has already been
-   * delivered. A subscriber that reads in order is waiting for those missing blocks. {@link
+   * delivered. A subscriber that reads in order is waiting for those missing blocks. {@code
    * LookAhead} limits how many are accepted.
    */
   MISSING,

@@ -47,15 +47,15 @@ public final class BlockMemory {
     return stored;
   }
 
-  PartBudgets parts() {
+  public PartBudgets parts() {
     return parts;
   }
 
-  void channelJoined() {
+  public void channelJoined() {
     channels++;
   }
 
-  void channelLeft() {
+  public void channelLeft() {
     channels--;
   }
 
@@ -63,7 +63,7 @@ public final class BlockMemory {
    * Returns how many offered blocks one channel may track. Peers can offer any numbers, and an
    * offer is too small to be worth evicting, so each channel has an equal share.
    */
-  long offersPerChannel() {
+  public long offersPerChannel() {
     return Math.max(MIN_OFFERS, offers / Math.max(1, channels));
   }
 }

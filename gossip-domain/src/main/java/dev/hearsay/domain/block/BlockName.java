@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import java.util.OptionalLong;
 
 /**
  * The digest that identifies a block in a pull: the block number in decimal, without leading zeros.
  */
-final class BlockName {
+@InternalApi
+public final class BlockName {
 
   private static final int MAX_DIGITS = 20;
   private static final long MAX_BEFORE_LAST_DIGIT = Long.divideUnsigned(-1L, 10);
@@ -15,14 +17,14 @@ final class BlockName {
   private BlockName() {}
 
   /** Returns the digest for an unsigned block number. */
-  static Bytes of(long number) {
+  public static Bytes of(long number) {
     return Bytes.utf8(Long.toUnsignedString(number));
   }
 
   /**
    * Returns the block number that a digest represents, or empty if it is not a valid block digest.
    */
-  static OptionalLong parse(Bytes name) {
+  public static OptionalLong parse(Bytes name) {
     int digits = name.length();
     if (digits == 0 || digits > MAX_DIGITS || (digits > 1 && name.at(0) == '0')) {
       return OptionalLong.empty();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.GossipEvent;
@@ -13,22 +14,24 @@ import dev.hearsay.domain.port.GossipMetrics;
 import java.time.Duration;
 
 /** Reports events about the blocks of one channel. */
-record BlockReports(ChannelId channel, GossipMetrics metrics, Rejections rejections) {
+@InternalApi
+public record BlockReports(ChannelId channel, GossipMetrics metrics, Rejections rejections) {
 
-  BlockReports(ChannelId channel, NodeServices<?> services) {
+  public BlockReports(ChannelId channel, NodeServices<?> services) {
     this(channel, services.metrics(), services.rejections());
   }
 
   /** Reports a rejected block. */
-  void rejected(Rejection reason, PkiId source, long number) {
+  public void rejected(Rejection reason, PkiId source, long number) {
     rejected(reason, source, Long.toUnsignedString(number));
   }
 
-  void rejected(Rejection reason, PkiId source, String detail) {
+  public void rejected(Rejection reason, PkiId source, String detail) {
     rejections.add(reason, source, detail);
   }
 
-  void delivered(long number, Bytes block, BlockRoute route, PkiId from, Duration sinceArrival) {
+  public void delivered(
+      long number, Bytes block, BlockRoute route, PkiId from, Duration sinceArrival) {
     metrics.on(
         new GossipEvent.BlockDelivered(channel, number, route, from, block.length(), sinceArrival));
   }
@@ -37,12 +40,12 @@ record BlockReports(ChannelId channel, GossipMetrics metrics, Rejections rejecti
    * Reports a block that does not belong to the chain. Not used for blocks that have just arrived
    * from a peer.
    */
-  void forked(String source, String detail) {
+  public void forked(String source, String detail) {
     rejections.add(Rejection.WRONG_PREVIOUS_HASH, source, detail);
   }
 
   /** Reports delivered blocks that turned out to belong to a fork. */
-  void withdrawn(BlockRange fork, String reason) {
+  public void withdrawn(BlockRange fork, String reason) {
     forked(
         "earlier deliveries",
         "%s to %s: these blocks %s"
@@ -51,7 +54,7 @@ record BlockReports(ChannelId channel, GossipMetrics metrics, Rejections rejecti
   }
 
   /** Reports that {@code count} blocks below the given number were skipped. */
-  void skipped(long below, long count) {
+  public void skipped(long below, long count) {
     metrics.on(new GossipEvent.BlocksSkipped(channel, below, count));
   }
 }

@@ -23,7 +23,6 @@ public record BlockSettings(
 
   private static final int PULL_INTERVALS_PER_TTL = 100;
   private static final int PULL_INTERVALS_UNTIL_LOST = 3;
-  private static final int SWEEPS_PER_TTL = 100;
 
   /**
    * Limits on the blocks that are stored for other peers.
@@ -47,11 +46,6 @@ public record BlockSettings(
       Require.positive("ttl", ttl);
       Require.that(
           maxBlockCount >= 0, "maxBlockCount", maxBlockCount, "be 0 for no limit, or more");
-    }
-
-    /** Returns the interval between sweeps for expired blocks. */
-    Duration sweepInterval() {
-      return ttl.dividedBy(SWEEPS_PER_TTL);
     }
   }
 

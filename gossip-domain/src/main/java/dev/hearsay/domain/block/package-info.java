@@ -1,18 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Handles a channel's blocks, from arrival to delivery.
+ * Handles a channel's blocks, from arrival to delivery. This package holds the settings and types
+ * that its subpackages share. Each subpackage has one job, and depends only on the ones listed
+ * after it:
  *
- * <ul>
- *   <li><b>Blocks that the node has:</b> {@link dev.hearsay.domain.block.ChannelBlocks} is the
- *       entry point. {@code BlockGate} rejects known blocks before verification, which is
- *       implemented in {@code domain.trust}. {@code DeliveredBlocks} tracks which blocks were
- *       delivered, {@code HashChain} detects forks, {@code BlockStore} keeps blocks for other
- *       peers, and {@code StateTransferResponder} serves ranges of blocks.
- *   <li><b>Missing blocks:</b> {@code BlockFetcher} is the entry point. {@code MissingBlocks}
- *       decides when a block is overdue, one of three mechanisms fetches it, and {@code
- *       LostBlockDetector} decides when to stop waiting for it.
- * </ul>
+ * <ol>
+ *   <li>{@link dev.hearsay.domain.block.accept} verifies, delivers and forwards blocks. Start here.
+ *   <li>{@link dev.hearsay.domain.block.fetch} chooses how to fetch a missing block, and pulls
+ *       recent blocks.
+ *   <li>{@link dev.hearsay.domain.block.serve} reads the blocks that other peers request.
+ *   <li>{@link dev.hearsay.domain.block.transfer} requests ranges of older blocks.
+ *   <li>{@link dev.hearsay.domain.block.missing} decides which blocks are overdue and which are in
+ *       transit.
+ *   <li>{@link dev.hearsay.domain.block.state} records which blocks the node has.
+ * </ol>
  *
  * <h2>Heights</h2>
  *
@@ -49,31 +51,6 @@
  *     <td>{@code MissingBlocks}</td></tr>
  * <tr><td>overdue</td><td>The wait for pushes up to a proven or claimed height ends. Missing blocks
  *     below this height are fetched.</td><td>{@code MissingBlocks}</td></tr>
- * </table>
- *
- * <h2>Fetching</h2>
- *
- * <p>Three mechanisms fetch missing blocks, and the fastest is tried first. None of them requests a
- * block that is already in transit, whether in a response ({@code BlockRequests}), in a slow push
- * ({@code LargePushDetector}), or in {@link dev.hearsay.domain.parts parts}. Each mechanism also
- * keeps its own record of the peers it has asked, because each receives a different kind of
- * response:
- *
- * <table>
- * <caption>Mechanisms for fetching a missing block</caption>
- * <tr><th>Mechanism</th><th>Trigger</th><th>Request tracking</th></tr>
- * <tr><td>{@code LazyPush}, among nodes in the {@link dev.hearsay.domain.routing.PrefixTree}</td>
- *     <td>The block's push is a few milliseconds late.</td>
- *     <td>{@code ExpectedBlocks} tracks requests per block number.</td></tr>
- * <tr><td>{@link dev.hearsay.domain.pull.PullEngine} with {@code BlockPull}</td>
- *     <td>The block is still missing after lazy push. Pull also runs periodically.</td>
- *     <td>{@code PullRound} tracks requests until the round ends, because a request needs the nonce
- *     of a hello.</td></tr>
- * <tr><td>{@code StateTransfer}</td>
- *     <td>The block is older than the blocks that peers offer, many blocks are missing, or the
- *     {@code PushSource} is lost.</td>
- *     <td>{@code RangeRequests} tracks requests, and {@code TransferPeers} tracks how each peer
- *     responds.</td></tr>
  * </table>
  */
 @NullMarked

@@ -2,7 +2,7 @@
 package dev.hearsay.domain.channel;
 
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.block.StateTransferResponder;
+import dev.hearsay.domain.block.serve.StateTransferResponder;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.discovery.MembershipView;
 import dev.hearsay.domain.discovery.SelfDescription;

@@ -5,7 +5,7 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockAdmission;
 import dev.hearsay.domain.block.BlockMemory;
 import dev.hearsay.domain.block.BlockRange;
-import dev.hearsay.domain.block.ChannelBlocks;
+import dev.hearsay.domain.block.accept.ChannelBlocks;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.GossipEvent;
@@ -361,9 +361,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
    * the channel during verification, the channel handles the StateInfo instead.
    */
   private void relay(VerifiedMessage message, PkiId from, Now now) {
-    if (!(message.content() instanceof StateInfo info)) {
-      throw new IllegalArgumentException("not a state info: " + message);
-    }
+    StateInfo info = StateInfoEntry.stateInfoOf(message.signed());
     findUnreleased(info)
         .ifPresentOrElse(
             channel -> channel.receive(message.signed(), info, from, now),

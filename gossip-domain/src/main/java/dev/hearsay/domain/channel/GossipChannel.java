@@ -4,7 +4,7 @@ package dev.hearsay.domain.channel;
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 
 import dev.hearsay.domain.block.BlockMemory;
-import dev.hearsay.domain.block.ChannelBlocks;
+import dev.hearsay.domain.block.accept.ChannelBlocks;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.GossipEvent;
@@ -270,7 +270,7 @@ final class GossipChannel implements ChannelAudience {
    *
    * <p>In contrast, ranges of blocks are served to readers from any organization, even before the
    * reader's StateInfo is known. For range requests, {@link
-   * dev.hearsay.domain.block.StateTransferResponder} evaluates the Readers policy against the
+   * dev.hearsay.domain.block.serve.StateTransferResponder} evaluates the Readers policy against the
    * identity that the requester presented in its handshake.
    */
   private boolean admitPull(ReceivedMessage message) {
@@ -428,9 +428,8 @@ final class GossipChannel implements ChannelAudience {
 
   /** Returns the current state. The same instance is returned until something changes. */
   ChannelView view() {
-    ChannelView current = view;
-    if (current == null || viewVersion != version()) {
-      current =
+    if (view == null || viewVersion != version()) {
+      view =
           new ChannelView(
               config,
               hasLeft(),
@@ -439,10 +438,9 @@ final class GossipChannel implements ChannelAudience {
               blocks.status().pushed(),
               own.latest().orElse(null),
               peers());
-      view = current;
       viewVersion = version();
     }
-    return current;
+    return view;
   }
 
   List<ResourceUsage> usages(Now now) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.channel;
 
-import dev.hearsay.domain.block.BlockFetcher;
+import dev.hearsay.domain.block.fetch.BlockFetcher;
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.id.BlockNumbers;
@@ -208,9 +208,7 @@ final class StateInfoAdmission {
   // ---- applying the result
 
   private void apply(VerifiedMessage message, PkiId from, boolean pushed, Now now) {
-    if (!(message.content() instanceof StateInfo info)) {
-      throw new IllegalArgumentException("not a state info: " + message);
-    }
+    StateInfo info = StateInfoEntry.stateInfoOf(message.signed());
     if (node.isSelf(info.pkiId())) {
       rejections.add(Rejection.OWN_PKI_ID, from, "newer than this node's own state info");
       if (own.raiseIncarnation(info.time(), now)) {

@@ -16,7 +16,7 @@
  *       stores them. {@code StateInfoRequests} requests them, and {@code StateInfoResponder}
  *       answers such requests.
  *   <li>{@code StateInfoPublisher} publishes the {@code LocalStateInfo}.
- *   <li>{@link dev.hearsay.domain.block.ChannelBlocks} handles blocks.
+ *   <li>{@link dev.hearsay.domain.block.accept.ChannelBlocks} handles blocks.
  *   <li>{@code LeadershipMessages} stores leader election messages.
  * </ul>
  *

@@ -33,53 +33,6 @@ public interface PartPeers {
   /** The nonce in the heartbeat messages of a node that accepts parts. */
   long HEARTBEAT_NONCE = ACCEPTS_PARTS | ACCEPTS_LARGE_PARTS | ACCEPTS_COMPRESSION;
 
-  /** An implementation for a node that sends and accepts only whole blocks. */
-  PartPeers NONE =
-      new PartPeers() {
-        @Override
-        public PkiId self() {
-          return PkiId.NONE;
-        }
-
-        @Override
-        public List<Reachable> members() {
-          return List.of();
-        }
-
-        @Override
-        public boolean acceptLargeParts() {
-          return false;
-        }
-
-        @Override
-        public boolean acceptsCompression(PkiId member) {
-          return false;
-        }
-
-        @Override
-        public long heightClaimedBy(PkiId member) {
-          return 0;
-        }
-
-        @Override
-        public void sign(
-            GossipMessage draft,
-            BiConsumer<SignedMessage, Now> onSigned,
-            BiConsumer<String, Now> onFailed) {
-          throw new IllegalStateException("no member accepts parts");
-        }
-
-        @Override
-        public void verify(
-            SignedMessage message,
-            PkiId author,
-            PkiId from,
-            Now now,
-            BiConsumer<VerificationResult<VerifiedMessage>, Now> callback) {
-          throw new IllegalStateException("no member sends parts");
-        }
-      };
-
   /** Returns this node's PKI-ID. */
   PkiId self();
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
+import dev.hearsay.domain.block.accept.ChannelBlocks;
+import dev.hearsay.domain.block.serve.StateTransferResponder;
 import dev.hearsay.domain.compression.CompressionQueue;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.PeerAddress;
@@ -37,6 +39,7 @@ import dev.hearsay.domain.trust.BlockCheck;
 import dev.hearsay.domain.trust.MessageVerifier;
 import dev.hearsay.domain.trust.VerificationResult;
 import dev.hearsay.domain.trust.VerifiedBlock;
+import dev.hearsay.domain.trust.VerifiedMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -50,41 +53,41 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Nodes with the blocks of one channel, in memory and in virtual time. */
-final class BlockFixture {
+public final class BlockFixture {
 
-  static final ChannelId CHANNEL = ChannelId.of("trade");
-  static final ChannelId OTHER = ChannelId.of("other");
-  static final int MAX_MESSAGE_BYTES = 1 << 20;
+  public static final ChannelId CHANNEL = ChannelId.of("trade");
+  public static final ChannelId OTHER = ChannelId.of("other");
+  public static final int MAX_MESSAGE_BYTES = 1 << 20;
 
   /** A sent pull message. */
-  record Sent(String from, String to, Content content) {}
+  public record Sent(String from, String to, Content content) {}
 
-  final VirtualTime time = new VirtualTime();
-  final FakeCodec codec = new FakeCodec();
-  final List<Sent> sent = new ArrayList<>();
-  Duration latency = Duration.ofMillis(10);
-  Predicate<Sent> lost = message -> false;
+  public final VirtualTime time = new VirtualTime();
+  public final FakeCodec codec = new FakeCodec();
+  public final List<Sent> sent = new ArrayList<>();
+  public Duration latency = Duration.ofMillis(10);
+  public Predicate<Sent> lost = message -> false;
 
   /** How long a message takes in addition to the latency. */
   Function<Sent, Duration> delay = message -> Duration.ZERO;
 
-  PartPeers partPeers = PartPeers.NONE;
+  boolean peersAcceptCompression;
 
   private int messages;
   private final Map<PkiId, Node> nodes = new LinkedHashMap<>();
 
-  Node node(String name) {
+  public Node node(String name) {
     return node(name, BlockSettings.defaults());
   }
 
-  Node node(String name, BlockSettings settings) {
+  public Node node(String name, BlockSettings settings) {
     Node node = new Node(name, settings);
     nodes.put(node.identity.pkiId(), node);
     return node;
   }
 
   /** The default settings with other limits; a {@code maxCount} of 0 means no limit. */
-  static BlockSettings settings(BlockSettings.Checks checks, int maxCount, int remembered) {
+  public static BlockSettings settings(BlockSettings.Checks checks, int maxCount, int remembered) {
     return BlockSettings.defaults()
         .with(settings -> {
           BlockSettings.Store store = settings.store;
@@ -94,20 +97,20 @@ final class BlockFixture {
         });
   }
 
-  void advance(Duration duration) {
+  public void advance(Duration duration) {
     time.advance(duration);
   }
 
-  void advanceMillis(long millis) {
+  public void advanceMillis(long millis) {
     time.advance(Duration.ofMillis(millis));
   }
 
-  <C extends Content> List<C> sent(Class<C> kind) {
+  public <C extends Content> List<C> sent(Class<C> kind) {
     return sent.stream().map(Sent::content).filter(kind::isInstance).map(kind::cast).toList();
   }
 
   /** A valid block. Each call returns a copy whose message has different bytes. */
-  SignedMessage block(long number) {
+  public SignedMessage block(long number) {
     return message(CHANNEL, number, FakeCrypto.block(CHANNEL, number));
   }
 
@@ -116,23 +119,23 @@ final class BlockFixture {
    *
    * @param previous the name of the chain to which the block before it belongs
    */
-  SignedMessage linked(long number, String chain, String previous) {
+  public SignedMessage linked(long number, String chain, String previous) {
     return message(CHANNEL, number, FakeCrypto.linkedBlock(CHANNEL, number, chain, previous));
   }
 
   /** A valid block whose message has a little more than {@code size} bytes. */
-  SignedMessage block(long number, int size) {
+  public SignedMessage block(long number, int size) {
     SignedMessage light = block(number);
     Bytes heavy = Bytes.utf8(light.envelope().payload().toUtf8() + " ".repeat(size));
     return new SignedMessage(codec.encodeAs(heavy, light.message()), light.message());
   }
 
   /** A block that fails verification. */
-  SignedMessage forged(long number) {
+  public SignedMessage forged(long number) {
     return message(CHANNEL, number, Bytes.utf8("forged"));
   }
 
-  SignedMessage message(ChannelId channel, long number, Bytes block) {
+  public SignedMessage message(ChannelId channel, long number, Bytes block) {
     return message(
         new GossipMessage(
             0,
@@ -141,57 +144,57 @@ final class BlockFixture {
             new Content.DataMessage(new Content.Payload(number, block, List.of()))));
   }
 
-  SignedMessage message(GossipMessage message) {
+  public SignedMessage message(GossipMessage message) {
     Bytes payload = Bytes.utf8("message " + ++messages);
     return new SignedMessage(codec.encodeAs(payload, message), message);
   }
 
   /** A node that records its calls. */
-  final class Node extends PartialMessenger implements BlockPeers {
+  public final class Node extends PartialMessenger implements BlockPeers {
     final String name;
-    final ValidatedIdentity identity;
-    final RecordedEvents events = new RecordedEvents();
-    final ChannelBlocks blocks;
+    public final ValidatedIdentity identity;
+    public final RecordedEvents events = new RecordedEvents();
+    public final ChannelBlocks blocks;
     final BlockMemory memory;
 
     /** The blocks that this node has in its ledger only. */
-    final Map<Long, Bytes> ledger = new LinkedHashMap<>();
+    public final Map<Long, Bytes> ledger = new LinkedHashMap<>();
 
-    final StateTransferResponder responder;
-    final List<Long> delivered = new ArrayList<>();
-    final List<Long> forwarded = new ArrayList<>();
-    final List<String> givenUp = new ArrayList<>();
-    final List<String> withdrawn = new ArrayList<>();
+    public final StateTransferResponder responder;
+    public final List<Long> delivered = new ArrayList<>();
+    public final List<Long> forwarded = new ArrayList<>();
+    public final List<String> givenUp = new ArrayList<>();
+    public final List<String> withdrawn = new ArrayList<>();
 
     /** All blocks below were delivered, committed or skipped. */
-    long height() {
+    public long height() {
       return blocks.past().stream()
           .filter(range -> range.from() == 0)
           .mapToLong(BlockRange::to)
           .sum();
     }
 
-    final List<Node> known = new ArrayList<>();
-    final List<Node> foreign = new ArrayList<>();
-    final List<Node> tree = new ArrayList<>();
-    final Map<Node, Long> statedHeights = new LinkedHashMap<>();
+    public final List<Node> known = new ArrayList<>();
+    public final List<Node> foreign = new ArrayList<>();
+    public final List<Node> tree = new ArrayList<>();
+    public final Map<Node, Long> statedHeights = new LinkedHashMap<>();
     private final FakeCrypto crypto;
     private final MessageVerifier verifier;
-    Duration checkDuration = Duration.ofMillis(1);
-    Duration readDuration = Duration.ofMillis(1);
-    boolean overloaded;
-    boolean connected = true;
+    public Duration checkDuration = Duration.ofMillis(1);
+    public Duration readDuration = Duration.ofMillis(1);
+    public boolean overloaded;
+    public boolean connected = true;
 
     /** The blocks that are still being sent to every peer. */
-    final Set<Long> sending = new LinkedHashSet<>();
+    public final Set<Long> sending = new LinkedHashSet<>();
 
-    final List<Transfer> transfers = new ArrayList<>();
-    long unsentBytes;
-    int checks;
+    public final List<Transfer> transfers = new ArrayList<>();
+    public long unsentBytes;
+    public int checks;
     int outOfOrder;
 
     /** The nonce of the last received message. */
-    long lastNonce;
+    public long lastNonce;
 
     private int pushes;
 
@@ -223,7 +226,7 @@ final class BlockFixture {
               settings,
               services,
               this,
-              partPeers,
+              new WithoutParts(),
               FakeQueues.blockVerifications(this::verify),
               responder,
               memory,
@@ -248,18 +251,18 @@ final class BlockFixture {
       return blocks;
     }
 
-    Node knows(Node... others) {
+    public Node knows(Node... others) {
       known.addAll(List.of(others));
       return this;
     }
 
-    Node started() {
+    public Node started() {
       blocks.start(time.now());
       return this;
     }
 
     /** Publishes blocks at this node. */
-    Node has(long... numbers) {
+    public Node has(long... numbers) {
       for (long number : numbers) {
         publish(block(number));
       }
@@ -267,7 +270,7 @@ final class BlockFixture {
     }
 
     /** Publishes a block; returns why it is rejected. */
-    Optional<String> publish(SignedMessage message) {
+    public Optional<String> publish(SignedMessage message) {
       BlockLink link =
           message.content() instanceof Content.DataMessage(Content.Payload payload)
               ? crypto.linkOf(payload.block())
@@ -276,30 +279,30 @@ final class BlockFixture {
     }
 
     /** The ledger has all blocks below, and their configurations are in force. */
-    void commit(long height) {
+    public void commit(long height) {
       crypto.reach(height);
       blocks.ledgerHeight(height, time.now());
     }
 
     /** Receives a block; each call uses another sender. */
-    void push(SignedMessage message) {
+    public void push(SignedMessage message) {
       pushFrom("pusher" + pushes++, message);
     }
 
-    void push(long... numbers) {
+    public void push(long... numbers) {
       for (long number : numbers) {
         push(block(number));
       }
     }
 
-    void pushFrom(String peer, SignedMessage message) {
+    public void pushFrom(String peer, SignedMessage message) {
       blocks.receivePushed(
           new ReceivedMessage(
               message, TestIdentities.connectionTo(TestIdentities.peer(peer, TestIdentities.ORG2))),
           time.now());
     }
 
-    void receive(ValidatedIdentity from, GossipMessage message, Now now) {
+    public void receive(ValidatedIdentity from, GossipMessage message, Now now) {
       SignedMessage signed = new SignedMessage(Envelope.unsigned(Bytes.utf8("pull")), message);
       lastNonce = message.nonce();
       ReceivedMessage received = new ReceivedMessage(signed, TestIdentities.connectionTo(from));
@@ -310,11 +313,11 @@ final class BlockFixture {
       }
     }
 
-    void receive(Node from, Content.Pull content) {
+    public void receive(Node from, Content.Pull content) {
       receive(from.identity, new GossipMessage(0, CHANNEL, Tag.CHAN_AND_ORG, content), time.now());
     }
 
-    List<Rejection> rejections() {
+    public List<Rejection> rejections() {
       return events.rejections();
     }
 
@@ -382,7 +385,7 @@ final class BlockFixture {
     }
 
     /** How each delivered block came. */
-    List<BlockRoute> routes() {
+    public List<BlockRoute> routes() {
       return events.of(GossipEvent.BlockDelivered.class).stream()
           .map(GossipEvent.BlockDelivered::route)
           .filter(route -> route != BlockRoute.PUBLISHED)
@@ -423,6 +426,52 @@ final class BlockFixture {
       time.after(
           latency.plus(delay.apply(copy)),
           now -> target.get().receive(from.identity, message, now));
+    }
+  }
+
+  /** Peers that accept only whole blocks. */
+  private final class WithoutParts implements PartPeers {
+    @Override
+    public boolean acceptsCompression(PkiId member) {
+      return peersAcceptCompression;
+    }
+
+    @Override
+    public PkiId self() {
+      return PkiId.NONE;
+    }
+
+    @Override
+    public List<Reachable> members() {
+      return List.of();
+    }
+
+    @Override
+    public boolean acceptLargeParts() {
+      return false;
+    }
+
+    @Override
+    public long heightClaimedBy(PkiId member) {
+      return 0;
+    }
+
+    @Override
+    public void sign(
+        GossipMessage draft,
+        BiConsumer<SignedMessage, Now> onSigned,
+        BiConsumer<String, Now> onFailed) {
+      throw new AssertionError("no member accepts parts");
+    }
+
+    @Override
+    public void verify(
+        SignedMessage message,
+        PkiId author,
+        PkiId from,
+        Now now,
+        BiConsumer<VerificationResult<VerifiedMessage>, Now> callback) {
+      throw new AssertionError("no member sends parts");
     }
   }
 }

@@ -4,21 +4,12 @@ package dev.hearsay.domain.block;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.block.BlockFixture.Node;
-import dev.hearsay.domain.connection.Reachable;
-import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.DataRequest;
 import dev.hearsay.domain.message.Content.DataUpdate;
 import dev.hearsay.domain.message.GossipMessage;
-import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.TagRules;
-import dev.hearsay.domain.parts.PartPeers;
-import dev.hearsay.domain.time.Now;
-import dev.hearsay.domain.trust.VerificationResult;
-import dev.hearsay.domain.trust.VerifiedMessage;
 import java.time.Duration;
-import java.util.List;
-import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,7 +47,7 @@ class LateNodeTest {
 
   @Test
   void blocksInMemoryArePulledWhileALedgerReadHangs() {
-    fixture.partPeers = new AcceptingCompression();
+    fixture.peersAcceptCompression = true;
     Node owner = fixture.node("owner");
     owner.publish(fixture.block(0, 30_000));
     owner.readDuration = Duration.ofHours(1);
@@ -70,47 +61,5 @@ class LateNodeTest {
     fixture.advance(Duration.ofSeconds(5));
 
     assertThat(late.delivered).containsExactly(0L);
-  }
-
-  /** Peers that accept compressed blocks, but no parts. */
-  private static final class AcceptingCompression implements PartPeers {
-    @Override
-    public boolean acceptsCompression(PkiId member) {
-      return true;
-    }
-
-    @Override
-    public PkiId self() {
-      return PkiId.NONE;
-    }
-
-    @Override
-    public List<Reachable> members() {
-      return List.of();
-    }
-
-    @Override
-    public boolean acceptLargeParts() {
-      return false;
-    }
-
-    @Override
-    public long heightClaimedBy(PkiId member) {
-      return 0;
-    }
-
-    @Override
-    public void sign(
-        GossipMessage draft,
-        BiConsumer<SignedMessage, Now> onSigned,
-        BiConsumer<String, Now> onFailed) {}
-
-    @Override
-    public void verify(
-        SignedMessage message,
-        PkiId author,
-        PkiId from,
-        Now now,
-        BiConsumer<VerificationResult<VerifiedMessage>, Now> callback) {}
   }
 }

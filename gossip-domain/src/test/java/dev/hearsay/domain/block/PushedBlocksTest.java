@@ -4,6 +4,7 @@ package dev.hearsay.domain.block;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.block.BlockFixture.Node;
+import dev.hearsay.domain.block.accept.ChannelBlocks;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.message.Content;

@@ -2,7 +2,7 @@
 package dev.hearsay.domain.channel;
 
 import dev.hearsay.domain.block.BlockEvent;
-import dev.hearsay.domain.block.StateTransferResponder;
+import dev.hearsay.domain.block.serve.StateTransferResponder;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.PeerAddress;

@@ -3,7 +3,7 @@ package dev.hearsay.testkit.benchmarks;
 
 import dev.hearsay.application.base.Deflate;
 import dev.hearsay.application.loop.SeededRandomness;
-import dev.hearsay.domain.block.StateTransferResponder;
+import dev.hearsay.domain.block.serve.StateTransferResponder;
 import dev.hearsay.domain.compression.BlockCompression;
 import dev.hearsay.domain.compression.CompressionQueue;
 import dev.hearsay.domain.connection.NodeServices;

@@ -4,10 +4,11 @@ package dev.hearsay.testkit.benchmarks;
 import dev.hearsay.domain.block.BlockMemory;
 import dev.hearsay.domain.block.BlockPeers;
 import dev.hearsay.domain.block.BlockSettings;
-import dev.hearsay.domain.block.ChannelBlocks;
+import dev.hearsay.domain.block.accept.ChannelBlocks;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
+import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.parts.PartPeers;
@@ -16,10 +17,13 @@ import dev.hearsay.domain.time.RateLimiter;
 import dev.hearsay.domain.trust.BlockVerificationQueue;
 import dev.hearsay.domain.trust.MessageVerifier;
 import dev.hearsay.domain.trust.VerificationQueue.Completed;
+import dev.hearsay.domain.trust.VerificationResult;
 import dev.hearsay.domain.trust.VerifiedBlock;
+import dev.hearsay.domain.trust.VerifiedMessage;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
@@ -56,7 +60,7 @@ public class DuplicateBlockBenchmark extends Microbenchmark {
   private int checksNeeded;
 
   /** An empty set of peers, so no blocks are ever requested. */
-  private static final class NoPeers implements BlockPeers {
+  private static final class NoPeers implements BlockPeers, PartPeers {
     @Override
     public List<Reachable> ofOwnOrg() {
       return List.of();
@@ -76,6 +80,40 @@ public class DuplicateBlockBenchmark extends Microbenchmark {
     public long heightClaimedBy(PkiId peer) {
       return 0;
     }
+
+    @Override
+    public boolean acceptsCompression(PkiId member) {
+      return false;
+    }
+
+    @Override
+    public PkiId self() {
+      return PkiId.NONE;
+    }
+
+    @Override
+    public List<Reachable> members() {
+      return List.of();
+    }
+
+    @Override
+    public boolean acceptLargeParts() {
+      return false;
+    }
+
+    @Override
+    public void sign(
+        GossipMessage draft,
+        BiConsumer<SignedMessage, Now> onSigned,
+        BiConsumer<String, Now> onFailed) {}
+
+    @Override
+    public void verify(
+        SignedMessage message,
+        PkiId author,
+        PkiId from,
+        Now now,
+        BiConsumer<VerificationResult<VerifiedMessage>, Now> callback) {}
   }
 
   @Setup
@@ -97,7 +135,7 @@ public class DuplicateBlockBenchmark extends Microbenchmark {
         BlockSettings.defaults(),
         BenchmarkData.services(events),
         new NoPeers(),
-        PartPeers.NONE,
+        new NoPeers(),
         verifications,
         BenchmarkData.idleResponder(crypto),
         new BlockMemory(BlockSettings.Checks.defaults()),

@@ -76,7 +76,7 @@ enum Bug {
 
   /** Delivered blocks are not remembered. */
   BLOCK_DELIVERED_TWICE(
-      "domain.block.DeliveredBlocks",
+      "domain.block.state.DeliveredBlocks",
       "isPast",
       toAnswer(false),
       "each block is delivered at most once"),
@@ -148,7 +148,7 @@ enum Bug {
 
   /** A block that fails its verification counts as delivered, so that a valid copy is rejected. */
   INVALID_BLOCK_COUNTS_AS_DELIVERED(
-      "domain.block.ChannelBlocks",
+      "domain.block.accept.ChannelBlocks",
       "failed",
       first(Bug::countAsDelivered),
       "every expected block is delivered",
@@ -323,7 +323,7 @@ enum Bug {
 
   /** Adds the number of the block in the first argument to the delivered ones. */
   private static void countAsDelivered(CodeBuilder code) {
-    ClassDesc numbers = nameOf("domain.block.DeliveredBlocks");
+    ClassDesc numbers = nameOf("domain.block.state.DeliveredBlocks");
     MethodTypeDesc isPast = MethodTypeDesc.of(ConstantDescs.CD_boolean, ConstantDescs.CD_long);
     MethodTypeDesc add = MethodTypeDesc.of(ConstantDescs.CD_long, ConstantDescs.CD_long);
     numberOfBlock(code).invokevirtual(numbers, "isPast", isPast);
@@ -333,10 +333,10 @@ enum Bug {
 
   /** Puts the delivered numbers and the number of the block on the stack. */
   private static CodeBuilder numberOfBlock(CodeBuilder code) {
-    ClassDesc blocks = nameOf("domain.block.ChannelBlocks");
-    ClassDesc copy = nameOf("domain.block.PendingBlocks$Copy");
+    ClassDesc blocks = nameOf("domain.block.accept.ChannelBlocks");
+    ClassDesc copy = nameOf("domain.block.state.PendingBlocks$Copy");
     return code.aload(code.receiverSlot())
-        .getfield(blocks, "delivered", nameOf("domain.block.DeliveredBlocks"))
+        .getfield(blocks, "delivered", nameOf("domain.block.state.DeliveredBlocks"))
         .aload(code.parameterSlot(0))
         .invokevirtual(copy, "number", MethodTypeDesc.of(ConstantDescs.CD_long));
   }

@@ -1,0 +1,366 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.block.fetch;
+
+import dev.hearsay.domain.block.BlockName;
+import dev.hearsay.domain.block.BlockPeers;
+import dev.hearsay.domain.block.BlockReports;
+import dev.hearsay.domain.block.BlockSettings;
+import dev.hearsay.domain.block.BlockTimer;
+import dev.hearsay.domain.block.missing.BlockRequests;
+import dev.hearsay.domain.block.missing.LargePushDetector;
+import dev.hearsay.domain.block.missing.MissingBlocks;
+import dev.hearsay.domain.block.serve.BlockServer;
+import dev.hearsay.domain.block.state.BlockContext;
+import dev.hearsay.domain.block.state.BlockGate;
+import dev.hearsay.domain.block.state.DeliveredBlocks;
+import dev.hearsay.domain.block.state.PendingBlocks;
+import dev.hearsay.domain.block.state.PendingBlocks.Copy;
+import dev.hearsay.domain.block.transfer.StateTransfer;
+import dev.hearsay.domain.block.transfer.TransferPeers;
+import dev.hearsay.domain.connection.NodeServices;
+import dev.hearsay.domain.event.GossipEvent.BlockRoute;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.ReceivedMessage;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.parts.BlockParts;
+import dev.hearsay.domain.pull.PullEngine;
+import dev.hearsay.domain.pull.PullTopic;
+import dev.hearsay.domain.time.Now;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Fetches a channel's missing blocks using {@link LazyPush}, pull, or {@link StateTransfer}. The
+ * package documentation compares the three mechanisms.
+ *
+ * <ul>
+ *   <li>Lazy push is tried first. Pull starts when {@link MissingBlocks} finds that a block is
+ *       overdue.
+ *   <li>If the node is far behind, or a gap persists, state transfer requests ranges of blocks.
+ *       Pull requests nothing while these ranges are arriving.
+ *   <li>While the {@link PushSource} is lost, state transfer requests blocks as soon as another
+ *       organization has them.
+ *   <li>Blocks that the {@link BlockGate} would reject are not requested.
+ *   <li>Blocks that are already {@linkplain MissingBlocks#isInTransit in transit} are not
+ *       requested.
+ *   <li>Blocks are skipped once {@link LostBlockDetector} concludes that no peer has them, unless
+ *       the lowest of them is arriving.
+ * </ul>
+ *
+ * <p>{@code ChannelBlocks} owns the fetcher and notifies it of block events and timers. The channel
+ * passes it pull messages and the heights that peers claim. The fetcher only reads the channel's
+ * state and makes all changes through the {@link Receiver}. Pull and lazy push also serve requests
+ * from other peers, using the block store.
+ */
+public final class BlockFetcher {
+
+  /**
+   * The number of push timeouts that must pass before a block is pulled. The wait gives lazy push
+   * time to request the block from one or two peers.
+   */
+  private static final int PUSH_TIMEOUTS_BEFORE_PULL = 4;
+
+  /** Receives the results of fetching. */
+  public interface Receiver extends StateTransfer.Receiver {
+
+    /** Skips all missing blocks below the given number, because they will never arrive. */
+    void skipBelow(long bound, Now now);
+  }
+
+  private final BlockSettings settings;
+  private final BlockPeers peers;
+  private final BlockReports reports;
+  private final DeliveredBlocks delivered;
+  private final PendingBlocks pending;
+  private final BlockGate gate;
+  private final BlockParts parts;
+  private final Receiver receiver;
+  private final MissingBlocks missing;
+  private final LostBlockDetector lost;
+  private final LargePushDetector largePushes;
+  private final BlockRequests requests;
+  private final StateTransfer stateTransfer;
+  private final BlockPull blocks;
+  private final PullEngine pull;
+  private final LazyPush lazyPush;
+  private final PushSource source;
+  private boolean stopped;
+
+  public BlockFetcher(BlockContext context, BlockServer server, Receiver receiver) {
+    NodeServices<BlockTimer> services = context.services();
+    this.settings = context.settings();
+    this.peers = context.peers();
+    this.reports = new BlockReports(context.channel(), services);
+    this.delivered = context.delivered();
+    this.pending = context.pending();
+    this.gate = context.gate();
+    this.parts = context.parts();
+    this.receiver = receiver;
+    this.source = new PushSource(services.messenger());
+    this.requests = new BlockRequests(gate.lookAhead(), services.messenger());
+    this.largePushes = new LargePushDetector(context, requests);
+    this.missing = new MissingBlocks(context, requests, largePushes, this::gapTimeout);
+    TransferPeers ranges = new TransferPeers(peers, services.randomness());
+    this.lost = new LostBlockDetector(context, ranges);
+    this.stateTransfer = new StateTransfer(context, ranges, missing, requests, receiver);
+    PullTopic topic = PullTopic.blocksOf(context.channel());
+    this.blocks = new BlockPull(context, requests, server, new PulledBlocks());
+    this.pull =
+        new PullEngine(topic, settings.pull(), blocks, services.withTimers(BlockTimer.Pull::new));
+    this.lazyPush = new LazyPush(context, blocks, pull, missing);
+  }
+
+  private Duration gapTimeout() {
+    Duration lazy = lazyPush.pushTimeout().multipliedBy(PUSH_TIMEOUTS_BEFORE_PULL);
+    boolean isUsed = !peers.inTree().isEmpty();
+    return isUsed && lazy.compareTo(settings.gapPatience()) > 0 ? lazy : settings.gapPatience();
+  }
+
+  /** Returns the lazy push mechanism, which must see every block that is pushed or delivered. */
+  public LazyPush lazyPush() {
+    return lazyPush;
+  }
+
+  public void start() {
+    pull.start();
+  }
+
+  public void stop() {
+    stopped = true;
+    pull.stop();
+  }
+
+  // ---- block lifecycle, in order
+
+  /**
+   * Called when a new block is stored and marked as delivered. The block no longer counts toward
+   * the pull round's limit on outstanding requests. Storing the block may also have opened a gap or
+   * changed which gap is the lowest.
+   */
+  public void stored(long number, int bytes, Now now) {
+    lost.stored(number);
+    largePushes.delivered();
+    pull.accepted(BlockName.of(number), now);
+    missing.check();
+    gate.lookAhead().delivered(bytes);
+    stateTransfer.delivered(now);
+  }
+
+  /**
+   * Called when a peer has pushed a valid block in one piece, even if it was not the first copy.
+   */
+  public void pushedWhole(long number, int bytes, PkiId from, Now now) {
+    largePushes.pushed(number, bytes, from, now);
+  }
+
+  /**
+   * Called when all parts of a block have arrived. The source ignored any request for the block
+   * while it was sending the parts, so that request must not delay fetching if the block is
+   * rejected.
+   */
+  public void assembled(long number, PkiId source, Now now) {
+    requests.answered(source, number, /* bytes= */ 0, now);
+    onPushFrom(source);
+  }
+
+  // ---- duplicate and rejected copies
+
+  /** Called when a copy of a block passes verification, but another copy has already passed. */
+  public void duplicateVerified(long number, Now now) {
+    pull.dropped(BlockName.of(number), now);
+  }
+
+  /**
+   * Called when a copy of a block is rejected. If the copy was invalid, the block is immediately
+   * requested from another peer. If the copy was rejected only because it arrived too early or the
+   * node was overloaded, the block simply remains missing.
+   */
+  public void rejected(Copy copy, Rejection reason, Now now) {
+    if (reason == Rejection.OVERLOADED || reason == Rejection.EARLY_BLOCK) {
+      pull.dropped(BlockName.of(copy.number()), now);
+    } else {
+      pull.rejected(BlockName.of(copy.number()), now);
+      lazyPush.rejected(copy.number(), copy.from(), now);
+    }
+    missing.check();
+    if (copy.route() == BlockRoute.PULLED) {
+      stateTransfer.rejected(copy.from(), now);
+    }
+  }
+
+  // ---- notifications from peers and subscribers
+
+  /**
+   * Records a ledger height published by a peer in the local organization. Missing blocks below
+   * this height will be pulled soon.
+   */
+  public void heightClaimed(long height) {
+    if (!stopped) {
+      missing.heightClaimed(height);
+    }
+  }
+
+  /**
+   * Records a ledger height published by a peer in another organization. Missing blocks below this
+   * height are requested by state transfer unless they arrive some other way.
+   */
+  public void heightClaimedByOtherOrg(long height, Now now) {
+    if (!stopped) {
+      missing.heightClaimedByOtherOrg(height);
+      if (source.checkLost()) {
+        stateTransfer.start(now);
+      }
+    }
+  }
+
+  /**
+   * Records that a peer in the local organization is pushing blocks. Such a peer may have older
+   * blocks, even if its StateInfo is not known yet.
+   */
+  public void onPushFrom(PkiId peer) {
+    lost.onPushFrom(peer);
+    source.pushed(peer);
+  }
+
+  /**
+   * Resumes fetching missing blocks. Called when the gate starts to accept more blocks, or when a
+   * block that was expected in parts will not arrive.
+   */
+  public void resume(Now now) {
+    if (gate.mayPull()) {
+      pull.startRoundUrgently(now);
+      missing.check();
+      stateTransfer.request(now);
+    }
+  }
+
+  /** Asks other peers for the blocks that were expected from a peer that is no longer connected. */
+  public void disconnected(PkiId peer, Now now) {
+    boolean wasExpected = requests.disconnected(peer);
+    if (wasExpected) {
+      gate.lookAhead().interrupted();
+    }
+    wasExpected |= largePushes.disconnected(peer);
+    stateTransfer.disconnected(peer, now);
+    pull.disconnected(peer, now);
+    if (wasExpected) {
+      lazyPush.disconnected(peer, now);
+      resume(now);
+    }
+  }
+
+  // ---- messages
+
+  /**
+   * Handles a pull message that has a legal tag and comes from an eligible peer in the local
+   * organization.
+   */
+  public void receivePull(ReceivedMessage message, Now now) {
+    if (stopped) {
+      return;
+    }
+    if (message.content() instanceof Content.DataUpdate update) {
+      blocks.onUpdate(update.data(), message.from().peer().pkiId(), now);
+    }
+    boolean isLazy =
+        message.content() instanceof Content.Pull content
+            && lazyPush.receive(content, message.from(), now);
+    if (!isLazy) {
+      pull.receive(message, now);
+    }
+  }
+
+  public void receiveRange(long nonce, List<Content.Payload> range, PkiId from, Now now) {
+    stateTransfer.receive(nonce, range, from, now);
+  }
+
+  // ---- timers
+
+  public void timer(BlockTimer timer, Now now) {
+    switch (timer) {
+      case BlockTimer.Pull(var pullTimer) -> pull.timer(pullTimer, now);
+      case BlockTimer.Parts parts -> throw new IllegalArgumentException("not a fetch timer");
+      case BlockTimer.GapDue over -> fetchWhatIsOverdue(now);
+      case BlockTimer.DigestDue over -> lazyPush.digestDue(now);
+      case BlockTimer.RequestDue over -> lazyPush.requestDue(now);
+      case BlockTimer.StateResponseOverdue(long nonce) -> stateTransfer.responseOverdue(nonce, now);
+      case BlockTimer.TransferPauseOver over -> stateTransfer.pauseOver(now);
+      case BlockTimer.Sweep sweep -> {
+        stateTransfer.checkGap(now);
+        skipLostBlocks(now);
+      }
+    }
+  }
+
+  private void fetchWhatIsOverdue(Now now) {
+    MissingBlocks.Due due = missing.gapDue();
+    boolean isArrivingByRange =
+        due.isFarBehind() ? stateTransfer.start(now) : stateTransfer.isDelivering();
+    if (gate.mayPull() && !isArrivingByRange) {
+      switch (due.need()) {
+        case NONE -> {}
+        case SOON -> pull.startRoundSoon(now);
+        case URGENT -> pull.startRoundUrgently(now);
+      }
+    }
+  }
+
+  private void skipLostBlocks(Now now) {
+    long bound = lost.lostBelow(now);
+    if (bound != delivered.height()
+        && delivered.maySkip()
+        && !isArriving(delivered.height(), now)) {
+      receiver.skipBelow(bound, now);
+      missing.check();
+      stateTransfer.request(now);
+    }
+  }
+
+  private boolean isArriving(long number, Now now) {
+    return requests.isArriving(number, now)
+        || parts.isInTransit(number)
+        || pending.contains(number);
+  }
+
+  /** Tells the pull mechanism which blocks are wanted, and receives the pulled blocks. */
+  private final class PulledBlocks implements BlockPull.Receiver {
+
+    /** A copy that was pushed whole does not count, because any peer can push a forged one. */
+    @Override
+    public boolean wants(long number, Now now) {
+      return gate.wants(number)
+          && !pending.containsExpected(number)
+          && !stateTransfer.isDelivering()
+          && !missing.isInTransit(number, now);
+    }
+
+    @Override
+    public boolean isBehind() {
+      return gate.mayPull() && missing.isOverdue() && !stateTransfer.isDelivering();
+    }
+
+    @Override
+    public void listed(PkiId peer, long lowest, Now now) {
+      lost.onListing(peer, lowest, now);
+      skipLostBlocks(now);
+    }
+
+    @Override
+    public void pulled(long number, SignedMessage block, PkiId from, Now now) {
+      receiver.admit(block, from, now).ifPresent(reason -> notAdmitted(number, reason, from, now));
+    }
+
+    /**
+     * Handles a block that was not admitted. If an identical copy is already being verified, the
+     * request stays open until that verification completes.
+     */
+    private void notAdmitted(long number, Rejection reason, PkiId from, Now now) {
+      reports.rejected(reason, from, number);
+      if (reason != Rejection.KNOWN_BLOCK || delivered.isPast(number)) {
+        pull.dropped(BlockName.of(number), now);
+      }
+    }
+  }
+}

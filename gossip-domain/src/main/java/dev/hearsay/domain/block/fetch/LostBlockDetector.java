@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.block.fetch;
+
+import static dev.hearsay.domain.id.BlockNumbers.HIGHEST;
+import static dev.hearsay.domain.id.BlockNumbers.higher;
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+import static dev.hearsay.domain.id.BlockNumbers.lower;
+
+import dev.hearsay.domain.block.BlockPeers;
+import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.block.state.BlockContext;
+import dev.hearsay.domain.block.state.DeliveredBlocks;
+import dev.hearsay.domain.block.transfer.TransferPeers;
+import dev.hearsay.domain.connection.Reachable;
+import dev.hearsay.domain.id.BlockNumbers;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.time.Now;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Decides when to skip missing blocks, so that subscribers do not wait forever. Peers keep blocks
+ * for a limited time, and older blocks are available only from peers that have a ledger.
+ *
+ * <p>The decision is based only on responses from peers, so a disconnected node never skips blocks.
+ *
+ * <ul>
+ *   <li>Blocks below the first block that this node received were published before the node joined.
+ *       They are skipped after {@code BlockSettings.lossPatience} if no peer has them. To establish
+ *       this, the node needs a response from every live peer in the local organization and from
+ *       every other peer that claims to have the blocks. Each response must be either a list of the
+ *       peer's blocks or a range response that omits the missing blocks. The node keeps waiting if
+ *       a peer that may have the blocks has left and could return. It also keeps waiting if a peer
+ *       has pushed a newer block but is not yet known to be in the channel.
+ *   <li>Any other missing blocks are skipped once their gap has remained the lowest gap for as long
+ *       as blocks are stored (their time to live). This happens even if peers claim to have the
+ *       blocks.
+ * </ul>
+ */
+final class LostBlockDetector {
+
+  /** The maximum number of absent peers to wait for. */
+  private static final int MAX_ABSENT = 1_000;
+
+  private final DeliveredBlocks delivered;
+  private final BlockPeers peers;
+  private final TransferPeers ranges;
+  private final Duration lossTimeout;
+  private final Duration lifetime;
+  private final Map<PkiId, Long> lowestOffers = new LinkedHashMap<>();
+  private Set<PkiId> presentPeers = new LinkedHashSet<>();
+  private final Map<PkiId, Long> absentSinceNanos = new LinkedHashMap<>();
+
+  /**
+   * Whether any block has been delivered. If so, {@code firstDelivered} holds the first one's
+   * number.
+   */
+  private boolean begun;
+
+  private long firstDelivered;
+
+  /**
+   * Whether a gap is being watched. The next two fields hold the gap's first block number and the
+   * time when the gap appeared.
+   */
+  private boolean watching;
+
+  private long stuckAt;
+  private long sinceNanos;
+
+  /**
+   * Creates a detector with no missing blocks.
+   *
+   * @param ranges the record of how peers answered range requests
+   */
+  LostBlockDetector(BlockContext context, TransferPeers ranges) {
+    this.delivered = context.delivered();
+    this.peers = context.peers();
+    this.ranges = ranges;
+    this.lossTimeout = context.settings().lossPatience();
+    this.lifetime = context.settings().store().ttl();
+  }
+
+  /** Called when a new block is stored and marked as delivered. */
+  void stored(long number) {
+    if (!begun) {
+      begun = true;
+      firstDelivered = number;
+    }
+  }
+
+  /**
+   * Records that a peer in the local organization pushed a block. Such a peer may also have older
+   * blocks.
+   */
+  void onPushFrom(PkiId peer) {
+    if (presentPeers.size() < MAX_ABSENT) {
+      presentPeers.add(peer);
+    }
+  }
+
+  /**
+   * Called when a peer has sent a complete list of its blocks.
+   *
+   * @param lowest the lowest listed number at or above {@link DeliveredBlocks#height}, or the
+   *     highest possible number if there is none
+   */
+  void onListing(PkiId peer, long lowest, Now now) {
+    if (delivered.hasGap()) {
+      watch(now);
+      lowestOffers.put(peer, lowest);
+    }
+  }
+
+  /**
+   * Determines which blocks are lost. Called periodically, and whenever a peer sends a complete
+   * list of its blocks.
+   *
+   * @return the number below which all missing blocks are lost, or the delivered height if none are
+   */
+  long lostBelow(Now now) {
+    if (!delivered.hasGap()) {
+      watching = false;
+      presentPeers = new LinkedHashSet<>();
+      return delivered.height();
+    }
+    watch(now);
+    updatePeers(
+        peers.ofOwnOrg().stream()
+            .map(Reachable::pkiId)
+            .collect(Collectors.toCollection(LinkedHashSet::new)),
+        now);
+    BlockRange missing = new BlockRange(stuckAt, delivered.firstAboveGap());
+    boolean hasAnyAnswered = !lowestOffers.isEmpty() || ranges.isAnyLacking(stuckAt, now);
+    return hasAnyAnswered ? lostBelow(missing, now) : stuckAt;
+  }
+
+  private void watch(Now now) {
+    if (!watching || stuckAt != delivered.height()) {
+      watching = true;
+      stuckAt = delivered.height();
+      sinceNanos = now.elapsedNanos();
+      lowestOffers.clear();
+    }
+  }
+
+  private void updatePeers(Set<PkiId> alive, Now now) {
+    long above = delivered.firstAboveGap();
+    presentPeers.stream()
+        .filter(peer -> !alive.contains(peer) && absentSinceNanos.size() < MAX_ABSENT)
+        .filter(peer -> isBelow(lowestOffers.getOrDefault(peer, stuckAt), above))
+        .forEach(peer -> absentSinceNanos.put(peer, now.elapsedNanos()));
+    absentSinceNanos.keySet().removeAll(alive);
+    absentSinceNanos.values().removeIf(since -> now.hasPassed(lifetime, since));
+    presentPeers = alive;
+    lowestOffers.keySet().retainAll(alive);
+  }
+
+  private long lostBelow(BlockRange missing, Now now) {
+    long returned = ranges.lowestPresent(missing);
+    if (now.hasPassed(lifetime, sinceNanos)) {
+      return returned;
+    }
+    boolean allHaveAnswered =
+        absentSinceNanos.isEmpty()
+            && !ranges.mayHaveBelow(returned, missing, now)
+            && presentPeers.stream()
+                .allMatch(
+                    peer -> lowestOffers.containsKey(peer) || ranges.lacks(peer, stuckAt, now));
+    return now.hasPassed(lossTimeout, sinceNanos) && allHaveAnswered
+        ? higher(stuckAt, lower(firstDelivered, lower(returned, lowestOffer())))
+        : stuckAt;
+  }
+
+  private long lowestOffer() {
+    return lowestOffers.values().stream().min(BlockNumbers.ORDER).orElse(HIGHEST);
+  }
+}

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+
+/**
+ * Fetches missing blocks. {@code BlockFetcher} is the entry point, and tries the fastest mechanism
+ * first. Each mechanism receives a different kind of response, so each keeps its own record of the
+ * peers that it has asked:
+ *
+ * <ol>
+ *   <li>{@code LazyPush} requests a block whose push is a few milliseconds late. {@code
+ *       ExpectedBlocks} tracks the requests per block number.
+ *   <li>{@code BlockPull} pulls the blocks that are still missing, and also runs periodically.
+ *       {@code PullRound} tracks the requests until the round ends.
+ *   <li>{@code StateTransfer} requests ranges if many blocks are missing, a gap persists, or the
+ *       {@code PushSource} is lost. {@code RangeRequests} tracks the requests.
+ * </ol>
+ *
+ * <p>If the channel has no ledger, {@code LostBlockDetector} decides when to stop waiting.
+ */
+@InternalApi
+@NullMarked
+package dev.hearsay.domain.block.fetch;
+
+import dev.hearsay.domain.InternalApi;
+import org.jspecify.annotations.NullMarked;

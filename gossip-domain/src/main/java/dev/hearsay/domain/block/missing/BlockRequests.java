@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.block.missing;
+
+import dev.hearsay.domain.block.state.LookAhead;
+import dev.hearsay.domain.connection.Messenger;
+import dev.hearsay.domain.connection.Transfer;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.limit.BoundedCollections;
+import dev.hearsay.domain.time.Now;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Tracks the blocks that this node has requested by lazy push, pull or state transfer.
+ *
+ * <ul>
+ *   <li>A requested block is accepted from the peer that was asked, no matter how late it arrives.
+ *   <li>A block is not requested again while the response may still be in transit. The timeout is
+ *       based on the expected size of the response and the speed of earlier responses. It is zero
+ *       for small responses.
+ *   <li>A request does not time out while the peer is sending a large message that may be the
+ *       response.
+ *   <li>The size of the first large block cannot be predicted, so requests for that block time out
+ *       too early if the transport does not report progress. To compensate, the timeout increases
+ *       when many peers in a row fail to answer a request for the same block.
+ * </ul>
+ */
+public final class BlockRequests {
+
+  private static final int REMEMBERED = 4_096;
+  private static final int REMEMBERED_PER_PEER = 8;
+  private static final int PEERS_BEFORE_BACKOFF = 6;
+  private static final int MAX_DOUBLINGS = 4;
+
+  /** The number of timeouts to wait before asking an unresponsive peer for the same block again. */
+  private static final int TIMEOUTS_BEFORE_REPEAT = 4;
+
+  /** How often to check whether a response is still arriving. */
+  private static final Duration RECHECK = Duration.ofMillis(250);
+
+  private record PeerBlock(PkiId peer, long number) {}
+
+  /** A single request message, which may ask for several blocks. */
+  private static final class Request {
+    private final long expectedBytes;
+    private final boolean isPull;
+    private final long sentNanos;
+
+    /**
+     * The number of peers, including this one, that have been asked for the same block one after
+     * another.
+     */
+    private int peersAsked = 1;
+
+    /**
+     * Whether the peer was asked before, in which case its response may be to the earlier request.
+     */
+    private boolean isRepeated;
+
+    private boolean isAnswered;
+
+    Request(long expectedBytes, boolean isPull, long sentNanos) {
+      this.isPull = isPull;
+      this.expectedBytes = expectedBytes;
+      this.sentNanos = sentNanos;
+    }
+  }
+
+  private final LookAhead lookAhead;
+  private final Messenger messenger;
+  private final TransferTimeEstimate responseTime = new TransferTimeEstimate();
+  private final Map<PeerBlock, Request> byPeerAndBlock = BoundedCollections.map(REMEMBERED);
+  private final Map<Long, Request> latest = BoundedCollections.map(REMEMBERED);
+  private final Map<PkiId, Set<Request>> recentByPeer = BoundedCollections.map(REMEMBERED);
+
+  public BlockRequests(LookAhead lookAhead, Messenger messenger) {
+    this.messenger = messenger;
+    this.lookAhead = lookAhead;
+  }
+
+  /**
+   * Records a request.
+   *
+   * @param isPull whether the response is an update rather than a range
+   */
+  public void sent(PkiId peer, List<Long> numbers, boolean isPull, Now now) {
+    long expectedBytes = (long) lookAhead.blocksUpTo(numbers.size()) * lookAhead.blockBytes();
+    Request request = new Request(expectedBytes, isPull, now.elapsedNanos());
+    recentByPeer
+        .computeIfAbsent(peer, first -> BoundedCollections.set(REMEMBERED_PER_PEER))
+        .add(request);
+    for (long number : numbers) {
+      Request samePeer = byPeerAndBlock.remove(new PeerBlock(peer, number));
+      Request anyPeer = latest.remove(number);
+      request.isRepeated |= samePeer != null && !samePeer.isAnswered;
+      if (anyPeer != null && !anyPeer.isAnswered) {
+        int peers = anyPeer.peersAsked + (samePeer == null ? 1 : 0);
+        request.peersAsked = Math.max(request.peersAsked, peers);
+      }
+      byPeerAndBlock.put(new PeerBlock(peer, number), request);
+      latest.put(number, request);
+    }
+  }
+
+  /**
+   * Records a response. Any requested blocks that it omits may be requested again.
+   *
+   * @param number the number of any block in the request
+   * @param bytes the size of the whole response
+   */
+  public void answered(PkiId peer, long number, long bytes, Now now) {
+    Request request = byPeerAndBlock.get(new PeerBlock(peer, number));
+    if (request != null && !request.isAnswered) {
+      request.isAnswered = true;
+      if (!request.isRepeated) {
+        responseTime.learn(bytes, now.since(request.sentNanos));
+      }
+    }
+  }
+
+  /**
+   * Records that a peer sent an empty update. It ends all pulls from the peer, because it does not
+   * specify which request it answers.
+   */
+  public void declined(PkiId peer) {
+    for (Request request : recentByPeer.getOrDefault(peer, Collections.emptySet())) {
+      request.isAnswered |= request.isPull;
+    }
+  }
+
+  /** Ends the recent requests to a peer, and returns whether any of them was outstanding. */
+  public boolean disconnected(PkiId peer) {
+    boolean wasWaiting = false;
+    for (Request request : recentByPeer.getOrDefault(peer, Collections.emptySet())) {
+      wasWaiting |= !request.isAnswered;
+      request.isAnswered = true;
+    }
+    return wasWaiting;
+  }
+
+  /**
+   * Returns whether the block was requested from the peer and has not been received from it yet.
+   */
+  public boolean wasSent(PkiId peer, long number) {
+    return byPeerAndBlock.containsKey(new PeerBlock(peer, number));
+  }
+
+  /** Records that a peer returned a block. Any further copy from that peer is unsolicited. */
+  public void received(PkiId peer, long number) {
+    byPeerAndBlock.remove(new PeerBlock(peer, number));
+  }
+
+  /**
+   * Returns how much longer the block is certain to count as requested, or zero or less if no
+   * request is outstanding.
+   */
+  public Duration timeLeft(long number, Now now) {
+    if (isArriving(number, now)) {
+      return RECHECK;
+    }
+    Request request = latest.get(number);
+    return request == null || request.isAnswered
+        ? Duration.ZERO
+        : timeoutOf(request).plus(backoffOf(request)).minus(now.since(request.sentNanos));
+  }
+
+  /** Returns whether a peer that was asked for the block may be sending the response. */
+  public boolean isArriving(long number, Now now) {
+    for (Transfer transfer : messenger.transfers()) {
+      Request request = byPeerAndBlock.get(new PeerBlock(transfer.peer(), number));
+      if (request != null && mayAnswer(transfer, request, now)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns whether a transfer may be the response to any request. */
+  boolean mayBeResponse(Transfer transfer, Now now) {
+    return recentByPeer.getOrDefault(transfer.peer(), Collections.emptySet()).stream()
+        .anyMatch(request -> mayAnswer(transfer, request, now));
+  }
+
+  private static boolean mayAnswer(Transfer transfer, Request request, Now now) {
+    return !request.isAnswered && transfer.progress().mayCarryResponse(request.sentNanos, now);
+  }
+
+  /** Returns whether the peer recently failed to answer a request for the block. */
+  public boolean hasFailed(PkiId peer, long number, Now now) {
+    Request request = byPeerAndBlock.get(new PeerBlock(peer, number));
+    return request != null
+        && !request.isAnswered
+        && !now.hasPassed(
+            timeoutOf(request).multipliedBy(TIMEOUTS_BEFORE_REPEAT), request.sentNanos);
+  }
+
+  private Duration timeoutOf(Request request) {
+    return responseTime.timeoutFor(request.expectedBytes);
+  }
+
+  private static Duration backoffOf(Request request) {
+    int excess = request.peersAsked - PEERS_BEFORE_BACKOFF;
+    return excess < 0 ? Duration.ZERO : Duration.ofSeconds(1L << Math.min(excess, MAX_DOUBLINGS));
+  }
+}

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.block.missing;
+
+/**
+ * Estimates an upper bound for a delay from samples, as TCP does for its retransmission timeout
+ * (RFC 6298): the smoothed mean plus four times the mean deviation. The caller chooses the unit.
+ */
+final class DelayEstimate {
+
+  private long mean;
+  private long deviation;
+
+  /** Creates an estimate with no samples and a bound of {@code initial}. */
+  DelayEstimate(long initial) {
+    this.deviation = initial / 4;
+  }
+
+  void add(long sample) {
+    deviation += (Math.abs(sample - mean) - deviation) / 4;
+    mean += (sample - mean) / 8;
+  }
+
+  long bound() {
+    return mean + 4 * deviation;
+  }
+}

@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.block.missing;
+
+import static dev.hearsay.domain.id.BlockNumbers.higher;
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+import static dev.hearsay.domain.id.BlockNumbers.lower;
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.block.BlockTimer;
+import dev.hearsay.domain.block.state.BlockContext;
+import dev.hearsay.domain.block.state.DeliveredBlocks;
+import dev.hearsay.domain.block.state.PendingBlocks;
+import dev.hearsay.domain.parts.BlockParts;
+import dev.hearsay.domain.port.Scheduler;
+import dev.hearsay.domain.time.Now;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which blocks are missing and when to fetch them. It tracks the heights that peers claim
+ * and the height below which missing blocks are overdue. See {@link dev.hearsay.domain.block} for a
+ * diagram of all heights.
+ *
+ * <p>A gap below a delivered block proves that a block is missing, whereas a height published by a
+ * peer is only a claim. In both cases, pushes may still be in transit, so a block becomes overdue
+ * only if it is neither delivered nor being verified after a wait of at least {@code gapPatience}.
+ * A claim may be false, so it triggers only a regular pull round. A gap triggers an urgent round,
+ * but each gap does so only once.
+ */
+public final class MissingBlocks {
+
+  /** How urgently missing blocks need to be pulled. */
+  public enum Need {
+    /** No block is missing, or all missing blocks are in transit. */
+    NONE,
+    /**
+     * A block is missing only according to a peer's claim, or a missing block has already been
+     * requested.
+     */
+    SOON,
+    /** A block is known to be missing and has not been requested yet. */
+    URGENT
+  }
+
+  /**
+   * The state of the missing blocks at the end of a waiting period.
+   *
+   * @param isFarBehind whether the lowest gap is too long to close by pull
+   */
+  public record Due(Need need, boolean isFarBehind) {}
+
+  /** The heights at the start of a waiting period. */
+  private record Heights(long delivered, long proven, long claimedOrProven) {}
+
+  private final DeliveredBlocks delivered;
+  private final PendingBlocks pending;
+  private final BlockParts parts;
+  private final BlockRequests requests;
+  private final LargePushDetector largePushes;
+  private final Supplier<Duration> gapTimeout;
+  private final Scheduler<BlockTimer> timers;
+
+  /** The greatest height published by a peer in the local organization. */
+  private long claimed;
+
+  /** The greatest height published by a peer in another organization. */
+  private long claimedByOtherOrg;
+
+  /** The greatest claimed or proven height whose waiting period has ended. */
+  private long overdue;
+
+  /**
+   * The greatest proven height whose waiting period has ended. Gaps below it have already triggered
+   * an urgent pull round.
+   */
+  private long overdueProven;
+
+  /** The heights when the timer was started, or null if it is not running. */
+  private @Nullable Heights waitingSince;
+
+  /**
+   * Creates an instance with no missing blocks.
+   *
+   * @param gapTimeout how long to wait for a push. The resulting {@link BlockTimer.GapDue} timer
+   *     must be routed to {@link #gapDue}
+   */
+  public MissingBlocks(
+      BlockContext context,
+      BlockRequests requests,
+      LargePushDetector largePushes,
+      Supplier<Duration> gapTimeout) {
+    this.delivered = context.delivered();
+    this.pending = context.pending();
+    this.parts = context.parts();
+    this.requests = requests;
+    this.largePushes = largePushes;
+    this.gapTimeout = gapTimeout;
+    this.timers = context.services().timers();
+  }
+
+  // ---- claims
+
+  /** Records a ledger height published by a peer in the local organization. */
+  public void heightClaimed(long height) {
+    claimed = higher(claimed, height);
+    check();
+  }
+
+  /**
+   * Records a ledger height published by a peer in another organization. This does not trigger a
+   * pull, because this node cannot pull blocks from such a peer. The peer does answer range
+   * requests, however.
+   */
+  public void heightClaimedByOtherOrg(long height) {
+    claimedByOtherOrg = higher(claimedByOtherOrg, height);
+    check();
+  }
+
+  private long claimedOrProven() {
+    return higher(claimed, delivered.proven());
+  }
+
+  // ---- waiting for pushes
+
+  /** Starts a waiting period if a block is missing and the timer is not already running. */
+  public void check() {
+    long height = delivered.height();
+    if (waitingSince == null
+        && (isBelow(height, claimedOrProven()) || isFarBelow(height, claimedByOtherOrg))) {
+      waitingSince = new Heights(height, delivered.proven(), claimedOrProven());
+      timers.schedule(gapTimeout.get(), new BlockTimer.GapDue());
+    }
+  }
+
+  /**
+   * Ends the waiting period. Blocks that were missing when the period began are now overdue. Blocks
+   * found to be missing since then get their own waiting period.
+   */
+  public Due gapDue() {
+    Heights before = requireNonNull(waitingSince, "no timer was set");
+    waitingSince = null;
+    Need need = needBelow(before);
+    overdueProven = higher(overdueProven, before.proven());
+    overdue = higher(overdue, before.claimedOrProven());
+    if (isBelow(before.claimedOrProven(), claimedOrProven())
+        || isBelow(before.proven(), delivered.proven())) {
+      check();
+    }
+    boolean isStuck = before.delivered() == delivered.height();
+    boolean waitsForMore = waitingSince != null;
+    return new Due(need, (isStuck || waitsForMore) && isLowestGapLong());
+  }
+
+  private Need needBelow(Heights before) {
+    if (isMissing(overdueProven, before.proven())) {
+      return Need.URGENT;
+    }
+    return isMissing(0, before.claimedOrProven()) ? Need.SOON : Need.NONE;
+  }
+
+  /** Returns whether the lowest gap is far too long to be explained by late pushes. */
+  boolean isLowestGapLong() {
+    long height = delivered.height();
+    return missingFrom(height)
+        .filter(gap -> gap.from() == height && isFarBelow(height, gap.to()))
+        .isPresent();
+  }
+
+  private static boolean isFarBelow(long height, long other) {
+    return isBelow(height + DeliveredBlocks.FAR, other);
+  }
+
+  // ---- blocks to fetch
+
+  /** Returns whether a block is probably in transit, and is therefore not worth requesting. */
+  public boolean isInTransit(long number, Now now) {
+    return parts.isInTransit(number)
+        || requests.timeLeft(number, now).isPositive()
+        || (largePushes.await(number, now) && !isLowestGapLong());
+  }
+
+  /** Returns whether any overdue block is neither delivered nor being verified. */
+  public boolean isOverdue() {
+    return isMissing(0, overdue);
+  }
+
+  /**
+   * Returns the height below which ranges are requested. Heights claimed by peers in other
+   * organizations do not need a waiting period, because those peers do not push blocks to this
+   * node.
+   */
+  private long overdueOrClaimedByOtherOrg() {
+    return higher(overdue, claimedByOtherOrg);
+  }
+
+  /**
+   * Returns whether there is a range to request, or whether there would be one if a pending
+   * verification failed.
+   */
+  public boolean isAnyRangeUndelivered() {
+    return isBelow(delivered.height(), overdueOrClaimedByOtherOrg());
+  }
+
+  /**
+   * Returns the lowest range to request that starts at or above the given number. Blocks that are
+   * being verified are excluded.
+   */
+  public Optional<BlockRange> missingFrom(long number) {
+    long bound = overdueOrClaimedByOtherOrg();
+    long from = firstMissingFrom(number, bound);
+    if (!isBelow(from, bound)) {
+      return Optional.empty();
+    }
+    long end = delivered.firstAbove(from).orElse(bound);
+    return Optional.of(new BlockRange(from, lower(end, pending.firstAbove(from).orElse(end))));
+  }
+
+  /** Returns whether any block in the range is neither delivered nor being verified. */
+  private boolean isMissing(long from, long to) {
+    return isBelow(firstMissingFrom(from, to), to);
+  }
+
+  /**
+   * Returns the lowest number that is not delivered, being verified, or arriving in parts. The
+   * search stops at {@code bound}.
+   */
+  private long firstMissingFrom(long from, long bound) {
+    long number = delivered.firstMissingFrom(from);
+    while (isBelow(number, bound) && (pending.contains(number) || parts.isInTransit(number))) {
+      number = delivered.firstMissingFrom(number + 1);
+    }
+    return number;
+  }
+}

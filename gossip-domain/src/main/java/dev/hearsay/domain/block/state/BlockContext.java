@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.block.state;
+
+import dev.hearsay.domain.block.BlockPeers;
+import dev.hearsay.domain.block.BlockSettings;
+import dev.hearsay.domain.block.BlockTimer;
+import dev.hearsay.domain.connection.NodeServices;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.parts.BlockParts;
+
+/**
+ * The state and services that the components that fetch a channel's blocks share. Only {@code
+ * ChannelBlocks} adds blocks to this state or removes them.
+ */
+public record BlockContext(
+    ChannelId channel,
+    BlockSettings settings,
+    NodeServices<BlockTimer> services,
+    BlockPeers peers,
+    DeliveredBlocks delivered,
+    PendingBlocks pending,
+    BlockStore store,
+    BlockGate gate,
+    BlockParts parts) {}

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.block.state;
+
+import dev.hearsay.domain.block.BlockAdmission;
+import dev.hearsay.domain.block.BlockMemory;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.time.Now;
+import java.util.Optional;
+
+/**
+ * Rejects blocks before verification if they are already known, if they are too large, if
+ * subscribers cannot keep up, or if verification is at capacity. Components that fetch blocks
+ * consult the gate before sending a request.
+ */
+public final class BlockGate {
+
+  private final int maxBlockBytes;
+  private final DeliveredBlocks delivered;
+  private final PendingBlocks pending;
+  private final BlockStore store;
+  private final LookAhead lookAhead;
+  private BlockAdmission admission = BlockAdmission.ALL;
+
+  public BlockGate(
+      int maxBlockBytes,
+      DeliveredBlocks delivered,
+      PendingBlocks pending,
+      BlockStore store,
+      BlockMemory memory) {
+    this.maxBlockBytes = maxBlockBytes;
+    this.delivered = delivered;
+    this.pending = pending;
+    this.store = store;
+    this.lookAhead = new LookAhead(memory);
+  }
+
+  /** Sets which blocks are accepted, and returns whether the new setting is more permissive. */
+  public boolean setAdmission(BlockAdmission allowed) {
+    boolean wider = allowed.compareTo(admission) < 0;
+    admission = allowed;
+    lookAhead.restrictToOneBlock(allowed == BlockAdmission.NEXT);
+    return wider;
+  }
+
+  /**
+   * Returns the look-ahead limit, which determines how far beyond the lowest missing block this
+   * node requests ranges. While subscribers are lagging, the same limit applies to the blocks that
+   * the node accepts.
+   */
+  public LookAhead lookAhead() {
+    return lookAhead;
+  }
+
+  /** Returns whether a block with this number would currently be accepted. */
+  public boolean wants(long number) {
+    return rejectionOf(number).isEmpty();
+  }
+
+  /** Returns whether at least one pulled block could currently be accepted. */
+  public boolean mayPull() {
+    return switch (admission) {
+      case ALL, NEXT -> true;
+      case MISSING -> delivered.hasGap();
+      case NONE -> false;
+    };
+  }
+
+  /**
+   * Admits a block for verification. A block that was reassembled from parts is admitted even if it
+   * is already known, because verifying it shows whether the source of the parts distributed a
+   * valid block.
+   *
+   * @return the reason if the block is rejected, or empty if it is admitted
+   */
+  public Optional<Rejection> admit(PendingBlocks.Copy copy, Now now) {
+    Optional<Rejection> rejection = rejectionOf(copy.number());
+    if (rejection.isPresent() && !(copy.isAssembled() && delivered.isPast(copy.number()))) {
+      return rejection;
+    }
+    if (copy.size() > maxBlockBytes) {
+      return Optional.of(Rejection.OVERSIZED_MESSAGE);
+    }
+    return pending.admit(copy, now);
+  }
+
+  /** Returns the reason, if any, to reject a block with this number regardless of its content. */
+  private Optional<Rejection> rejectionOf(long number) {
+    boolean admitted =
+        switch (admission) {
+          case ALL ->
+              !delivered.isFull()
+                  || delivered.isPast(number)
+                  || delivered.isMissing(number, lookAhead.blocks());
+          case MISSING -> delivered.isMissing(number, lookAhead.blocks());
+          case NEXT -> number == delivered.height() || delivered.isPast(number);
+          case NONE -> false;
+        };
+    if (!admitted) {
+      return Optional.of(Rejection.SUBSCRIBER_FULL);
+    }
+    return delivered.isPast(number) ? Optional.of(rejectionOfKnown(number)) : Optional.empty();
+  }
+
+  /**
+   * Returns the rejection reason for a block that was delivered, is in the ledger, or was skipped.
+   */
+  public Rejection rejectionOfKnown(long number) {
+    return delivered.isOld(number) && !store.contains(number)
+        ? Rejection.OLD_BLOCK
+        : Rejection.KNOWN_BLOCK;
+  }
+}

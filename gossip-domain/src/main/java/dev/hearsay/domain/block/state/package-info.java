@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+
+/**
+ * Records which of a channel's blocks the node has. {@code PendingBlocks} holds the blocks that are
+ * being verified, {@code DeliveredBlocks} remembers the delivered numbers, and {@code BlockStore}
+ * keeps recent blocks for other peers. Based on these and the {@code LookAhead}, {@code BlockGate}
+ * decides which blocks are accepted.
+ */
+@InternalApi
+@NullMarked
+package dev.hearsay.domain.block.state;
+
+import dev.hearsay.domain.InternalApi;
+import org.jspecify.annotations.NullMarked;

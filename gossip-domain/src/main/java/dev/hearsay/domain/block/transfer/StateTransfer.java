@@ -1,0 +1,363 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.block.transfer;
+
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+import static dev.hearsay.domain.id.BlockNumbers.lower;
+
+import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.block.BlockReports;
+import dev.hearsay.domain.block.BlockTimer;
+import dev.hearsay.domain.block.missing.BlockRequests;
+import dev.hearsay.domain.block.missing.MissingBlocks;
+import dev.hearsay.domain.block.state.BlockContext;
+import dev.hearsay.domain.block.state.BlockGate;
+import dev.hearsay.domain.block.state.DeliveredBlocks;
+import dev.hearsay.domain.block.state.LookAhead;
+import dev.hearsay.domain.block.transfer.RangeRequests.Request;
+import dev.hearsay.domain.compression.BlockCompression;
+import dev.hearsay.domain.connection.Messenger;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Content.Payload;
+import dev.hearsay.domain.message.Content.RemoteStateRequest;
+import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.message.TagRules;
+import dev.hearsay.domain.port.BlockMessages;
+import dev.hearsay.domain.port.MessageCodec;
+import dev.hearsay.domain.port.Randomness;
+import dev.hearsay.domain.port.Scheduler;
+import dev.hearsay.domain.time.Now;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Requests ranges of older blocks from several peers in parallel.
+ *
+ * <p>Fabric peers offer only their newest eleven blocks by pull, but serve older blocks from their
+ * ledgers. When this node is far behind, or the lowest gap has not moved for a while, the missing
+ * blocks are therefore requested from peers that claim to have them. Each peer is asked for a
+ * different range, one range at a time. {@link TransferPeers} chooses the peers and ranges. If no
+ * peer can be asked, the transfer waits. It does not end until the gap is closed.
+ *
+ * <p>Only one request is sent at first. Once a block from the response is delivered, more requests
+ * follow. These requests extend only a limited distance beyond the lowest missing block, because a
+ * ledger cannot append later blocks until that block arrives.
+ *
+ * <p>A request times out after three seconds, or later if {@link BlockRequests} still expects it. A
+ * late response is still accepted. The blocks are verified like any others.
+ */
+public final class StateTransfer {
+
+  /** The maximum difference between the first and last number of a range that Fabric will serve. */
+  static final long MAX_SPAN = 10;
+
+  /** The maximum number of peers that are asked concurrently. */
+  static final int MAX_REQUESTS = 8;
+
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(3);
+
+  /** Receives fetched blocks. */
+  public interface Receiver {
+
+    /**
+     * Submits a requested block for verification.
+     *
+     * @return the reason if the block is rejected without verification, or empty if it is being
+     *     verified
+     */
+    Optional<Rejection> admit(SignedMessage block, PkiId from, Now now);
+  }
+
+  private final ChannelId channel;
+  private final Messenger messenger;
+  private final MessageCodec codec;
+  private final Scheduler<BlockTimer> timers;
+  private final Randomness randomness;
+  private final BlockReports reports;
+  private final DeliveredBlocks delivered;
+  private final MissingBlocks missing;
+  private final BlockGate gate;
+  private final Receiver receiver;
+  private final LookAhead lookAhead;
+  private final TransferPeers peers;
+  private final BlockRequests allRequests;
+  private final RangeRequests requests = new RangeRequests();
+
+  /** The first block number in the gap as of the previous check, or -1 if there was no gap. */
+  private long seen = -1;
+
+  /** Whether state transfer is being used to close the gap. */
+  private boolean active;
+
+  /** Whether a request has returned blocks, and requests have been outstanding ever since. */
+  private boolean isServed;
+
+  /**
+   * Whether every permitted request has been sent. If so, no more can be sent until a block is
+   * delivered.
+   */
+  private boolean isFull;
+
+  private boolean waiting;
+
+  public StateTransfer(
+      BlockContext context,
+      TransferPeers peers,
+      MissingBlocks missing,
+      BlockRequests allRequests,
+      Receiver receiver) {
+    this.channel = context.channel();
+    this.messenger = context.services().messenger();
+    this.codec = context.services().codec();
+    this.timers = context.services().timers();
+    this.randomness = context.services().randomness();
+    this.reports = new BlockReports(context.channel(), context.services());
+    this.delivered = context.delivered();
+    this.missing = missing;
+    this.gate = context.gate();
+    this.receiver = receiver;
+    this.peers = peers;
+    this.allRequests = allRequests;
+    this.lookAhead = context.gate().lookAhead();
+  }
+
+  // ---- requests
+
+  /**
+   * Starts requesting the blocks in the lowest gap if the gap has not moved since the previous
+   * call. Called periodically.
+   */
+  public void checkGap(Now now) {
+    peers.forgetAllWithout(delivered.height());
+    long begin = wantedFrom(delivered.height()).map(BlockRange::from).orElse(-1L);
+    active |= begin != -1 && begin == seen;
+    seen = begin;
+    request(now);
+  }
+
+  /**
+   * Starts requesting blocks immediately, because push and pull would take too long.
+   *
+   * @return whether any request is outstanding
+   */
+  public boolean start(Now now) {
+    active = true;
+    request(now);
+    return !requests.isEmpty();
+  }
+
+  /**
+   * Returns whether state transfer is delivering the missing blocks, in which case no other
+   * fetching is needed.
+   */
+  public boolean isDelivering() {
+    return active && isServed && !requests.isEmpty();
+  }
+
+  /** Called when a block is delivered, which may allow more blocks to be requested. */
+  public void delivered(Now now) {
+    if (isFull || requests.isEmpty()) {
+      request(now);
+    }
+  }
+
+  /** Sends as many requests as possible if state transfer is active. */
+  public void request(Now now) {
+    active &= missing.isAnyRangeUndelivered();
+    while (active && requests.size() < MAX_REQUESTS && requestNext(now)) {
+      isFull = false;
+    }
+  }
+
+  /**
+   * Returns the lowest range to request that starts at or above the given number. Returns empty if
+   * there is no such range or the gate would reject its blocks.
+   */
+  private Optional<BlockRange> wantedFrom(long number) {
+    return missing.missingFrom(number).filter(range -> gate.wants(range.from()));
+  }
+
+  /** Returns the same range as {@link #wantedFrom}, but excluding blocks that are in transit. */
+  private Optional<BlockRange> requestableFrom(long number, Now now) {
+    Optional<BlockRange> range = wantedFrom(number);
+    while (range.isPresent() && missing.isInTransit(range.get().from(), now)) {
+      range = wantedFrom(range.get().from() + 1);
+    }
+    return range.map(free -> endBeforeTransit(free, now));
+  }
+
+  private BlockRange endBeforeTransit(BlockRange range, Now now) {
+    for (long step = 1; step <= MAX_SPAN && isBelow(range.from() + step, range.to()); step++) {
+      if (missing.isInTransit(range.from() + step, now)) {
+        return new BlockRange(range.from(), range.from() + step);
+      }
+    }
+    return range;
+  }
+
+  private boolean requestNext(Now now) {
+    long ahead = lookAhead.blocks();
+    Optional<BlockRange> free =
+        requests
+            .lowestFree(number -> requestableFrom(number, now))
+            .filter(range ->
+                isBelow(range.from() - delivered.height(), lookAhead.isSizeKnown() ? ahead : 1));
+    isFull = free.isEmpty();
+    return free.isPresent()
+        && request(free.get(), delivered.height() + ahead - free.get().from(), now);
+  }
+
+  private boolean request(BlockRange range, long most, Now now) {
+    Optional<TransferPeers.Target> next = peers.next(range, most, requests, now);
+    if (next.isPresent()) {
+      send(next.get(), now);
+    } else if (!waiting && requests.isEmpty()) {
+      peers.shortestPause(now).ifPresent(this::await);
+    }
+    return next.isPresent();
+  }
+
+  private void send(TransferPeers.Target target, Now now) {
+    long nonce = BlockCompression.newNonce(randomness);
+    requests.add(new Request(nonce, target.peer().pkiId(), target.range()));
+    allRequests.sent(target.peer().pkiId(), numbersOf(target.range()), /* isPull= */ false, now);
+    GossipMessage message =
+        new GossipMessage(nonce, channel, TagRules.tagFor(target.range()), target.range());
+    messenger.send(target.peer().address(), message, now);
+    timers.schedule(RESPONSE_TIMEOUT, new BlockTimer.StateResponseOverdue(nonce));
+  }
+
+  private void await(Duration pause) {
+    waiting = true;
+    timers.schedule(pause, new BlockTimer.TransferPauseOver());
+  }
+
+  /** Called when the pause in requests to a peer ends. */
+  public void pauseOver(Now now) {
+    waiting = false;
+    request(now);
+  }
+
+  /** Handles a request timeout. The timeout is extended if the blocks may still be in transit. */
+  public void responseOverdue(long nonce, Now now) {
+    Optional<Request> unanswered = requests.find(nonce);
+    if (unanswered.isEmpty()) {
+      return;
+    }
+    Request request = unanswered.get();
+    Duration left = allRequests.timeLeft(request.range().first(), now);
+    if (left.isPositive()) {
+      timers.schedule(left, new BlockTimer.StateResponseOverdue(nonce));
+    } else {
+      expire(request, now);
+      request(now);
+    }
+  }
+
+  /**
+   * Ends the request to a disconnected peer and pauses further requests to it. The next range is
+   * shorter, as after a timeout, because an oversized response also closes the link.
+   */
+  public void disconnected(PkiId peer, Now now) {
+    requests
+        .sentTo(peer)
+        .ifPresent(request -> {
+          expire(request, now);
+          rejected(peer, now);
+        });
+  }
+
+  private void expire(Request request, Now now) {
+    requests.expire(request);
+    isServed &= !requests.isEmpty();
+    peers.silent(request.peer(), request.range(), now);
+  }
+
+  // ---- responses
+
+  /**
+   * Handles a response. A response is accepted only once and only from the peer that was asked, no
+   * matter how late it arrives.
+   */
+  public void receive(long nonce, List<Payload> payloads, PkiId from, Now now) {
+    Optional<Request> request = requests.answer(nonce, from);
+    if (request.isEmpty()) {
+      reports.rejected(Rejection.UNSOLICITED, from, nonce);
+    } else if (payloads.size() > MAX_SPAN + 1) {
+      reports.rejected(Rejection.TOO_MANY_ELEMENTS, from, payloads.size());
+      rejected(from, now);
+    } else {
+      long bytes = payloads.stream().mapToLong(payload -> payload.block().length()).sum();
+      allRequests.answered(from, request.get().range().first(), bytes, now);
+      payloads.forEach(payload -> admit(payload, request.get(), now));
+      answered(request.get(), payloads, now);
+    }
+  }
+
+  private void admit(Payload payload, Request request, Now now) {
+    allRequests.received(request.peer(), payload.number());
+    SignedMessage block = asMessage(payload);
+    Optional<Rejection> rejection =
+        request.covers(payload.number())
+            ? receiver.admit(block, request.peer(), now)
+            : Optional.of(Rejection.UNEXPECTED_ELEMENT);
+    rejection.ifPresent(reason -> reports.rejected(reason, request.peer(), payload.number()));
+  }
+
+  /** Records how useful a response was, and requests more blocks. */
+  private void answered(Request request, List<Payload> payloads, Now now) {
+    long first = request.range().first();
+    boolean isUseful = payloads.stream().anyMatch(payload -> payload.number() == first);
+    isServed = isUseful || (isServed && !requests.isEmpty());
+    if (!isUseful) {
+      peers.lacks(request.peer(), request.range(), now);
+    } else if (wasRefused(first)) {
+      peers.rejected(request.peer(), now);
+    } else {
+      peers.answered(request.peer(), request.range());
+    }
+    request(now);
+  }
+
+  /**
+   * Returns whether a block that just arrived is still wanted, meaning that it was not delivered
+   * and is not being verified.
+   */
+  private boolean wasRefused(long number) {
+    return wantedFrom(number).filter(range -> range.from() == number).isPresent();
+  }
+
+  /** Pauses requests to a peer that returned an invalid block. */
+  public void rejected(PkiId peer, Now now) {
+    peers.rejected(peer, now);
+    request(now);
+  }
+
+  /** Wraps a block in a data message, dropping any private data that came with it. */
+  private SignedMessage asMessage(Payload payload) {
+    boolean isCompressed = BlockCompression.isCompressed(payload);
+    return BlockMessages.encode(
+        codec,
+        channel,
+        isCompressed ? payload : new Payload(payload.number(), payload.block(), List.of()));
+  }
+
+  /**
+   * Returns the block numbers in a range, up to the number of blocks that a Fabric peer serves per
+   * request.
+   */
+  public static List<Long> numbersOf(RemoteStateRequest range) {
+    List<Long> numbers = new ArrayList<>();
+    if (!isBelow(range.last(), range.first())) {
+      long span = lower(range.last() - range.first(), MAX_SPAN);
+      for (long i = 0; i <= span; i++) {
+        numbers.add(range.first() + i);
+      }
+    }
+    return numbers;
+  }
+}

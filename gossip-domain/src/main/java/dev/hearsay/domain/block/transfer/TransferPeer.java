@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.block.transfer;
+
+import static dev.hearsay.domain.id.BlockNumbers.HIGHEST;
+import static dev.hearsay.domain.id.BlockNumbers.higher;
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+import static dev.hearsay.domain.id.BlockNumbers.lower;
+
+import dev.hearsay.domain.message.Content.RemoteStateRequest;
+import dev.hearsay.domain.port.Randomness;
+import dev.hearsay.domain.time.Now;
+import java.time.Duration;
+
+/**
+ * Tracks how one peer answers range requests: how many blocks it returns at a time, where its
+ * ledger starts, and whether requests to it are paused.
+ *
+ * <p>A peer ignores ranges that exceed its configured limit, and answers late if its blocks are
+ * large. The span of a request (its last block number minus its first) is therefore halved after a
+ * timeout, and doubled after two good responses. If a request with a doubled span times out, many
+ * more good responses are required before the span is doubled again, because each failed attempt
+ * costs a timeout. If a request for a single block times out, requests to the peer are paused, and
+ * the pause grows each time.
+ */
+public final class TransferPeer {
+
+  private static final int ANSWERS_BEFORE_GROWTH = 2;
+  private static final int LATER_GROWTH_FACTOR = 16;
+  private static final int MAX_ANSWERS_BEFORE_GROWTH = 8_192;
+  private static final long MAX_PAUSE_MILLIS = 60_000;
+  private static final int MAX_DOUBLINGS = 6;
+  private static final int JITTER_FRACTION = 4;
+
+  /** How long to remember that a block is absent from the peer's ledger. */
+  private static final Duration ABSENCE_MEMORY = Duration.ofMinutes(1);
+
+  private final Randomness randomness;
+  private long span;
+  private int answersWithSpan;
+  private int answersBeforeGrowth = ANSWERS_BEFORE_GROWTH;
+  private boolean grown;
+  private int timeouts;
+  private boolean hasAnswered;
+
+  private int pauses;
+  private Duration pause = Duration.ZERO;
+  private long pausedNanos;
+
+  private long absentBelow;
+  private long absentNanos;
+  private long present = HIGHEST;
+
+  /** Creates the state for a peer that is first asked for the longest range that Fabric serves. */
+  public TransferPeer(Randomness randomness) {
+    this(StateTransfer.MAX_SPAN, randomness);
+  }
+
+  /**
+   * Creates the state for a peer that has not been asked yet.
+   *
+   * @param span the difference between the last and the first number of the first range to request
+   */
+  TransferPeer(long span, Randomness randomness) {
+    this.span = span;
+    this.randomness = randomness;
+  }
+
+  /** Returns the maximum difference between the last and the first number of the next range. */
+  public long span() {
+    return span;
+  }
+
+  /**
+   * Returns the number of timeouts since the peer's last response. A timeout does not count if the
+   * request was the first attempt with a doubled span.
+   */
+  int timeouts() {
+    return timeouts;
+  }
+
+  /** Returns whether the peer has ever returned blocks. */
+  boolean hasAnswered() {
+    return hasAnswered;
+  }
+
+  /** Returns the time until the peer can be asked again, or zero if it can be asked now. */
+  public Duration pauseLeft(Now now) {
+    return now.hasPassed(pause, pausedNanos) ? Duration.ZERO : pause.minus(now.since(pausedNanos));
+  }
+
+  /** Returns the block number below which the peer's ledger is known to have no blocks. */
+  long absentBelow(Now now) {
+    return now.hasPassed(ABSENCE_MEMORY, absentNanos) ? 0 : absentBelow;
+  }
+
+  /**
+   * Returns the lowest block number that the peer is known to have, or the highest possible number
+   * if none is known.
+   */
+  long present() {
+    return present;
+  }
+
+  /** Records that the peer returned at least the first block of a range. */
+  public void answered(RemoteStateRequest range) {
+    hasAnswered = true;
+    timeouts = 0;
+    pauses = 0;
+    present = lower(present, range.first());
+    if (range.last() - range.first() == span) {
+      answersWithSpan++;
+      answersBeforeGrowth = grown ? ANSWERS_BEFORE_GROWTH : answersBeforeGrowth;
+      grown = false;
+    }
+    if (answersWithSpan >= answersBeforeGrowth && span < StateTransfer.MAX_SPAN) {
+      span = Math.clamp(2 * span, 1, StateTransfer.MAX_SPAN);
+      answersWithSpan = 0;
+      grown = true;
+    }
+  }
+
+  /** Records that the peer's response did not include the first block of a range. */
+  void lacks(long first, Now now) {
+    timeouts = 0;
+    pauses = 0;
+    absentBelow = higher(absentBelow(now), first + 1);
+    absentNanos = now.elapsedNanos();
+    present = isBelow(first, present) ? present : HIGHEST;
+  }
+
+  /** Records that the peer did not respond in time. */
+  public void silent(RemoteStateRequest range, Now now) {
+    if (grown) {
+      answersBeforeGrowth =
+          Math.min(answersBeforeGrowth * LATER_GROWTH_FACTOR, MAX_ANSWERS_BEFORE_GROWTH);
+      grown = false;
+    } else {
+      timeouts++;
+    }
+    if (range.first() == range.last()) {
+      pause(now);
+    }
+    answersWithSpan = 0;
+    span = (range.last() - range.first()) / 2;
+  }
+
+  /**
+   * Pauses requests to the peer. The first pause lasts about one second, and the length doubles
+   * with each later pause, up to a limit.
+   */
+  public void pause(Now now) {
+    long millis = Math.min(1_000L << Math.min(pauses, MAX_DOUBLINGS), MAX_PAUSE_MILLIS);
+    pause = Duration.ofMillis(millis - randomness.nextInt((int) millis / JITTER_FRACTION));
+    pausedNanos = now.elapsedNanos();
+    pauses++;
+  }
+}

@@ -1,0 +1,234 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.block.transfer;
+
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+import static dev.hearsay.domain.id.BlockNumbers.lower;
+
+import dev.hearsay.domain.block.BlockPeers;
+import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.connection.Reachable;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Content.RemoteStateRequest;
+import dev.hearsay.domain.port.Randomness;
+import dev.hearsay.domain.time.Now;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the peer and the range for the next range request.
+ *
+ * <p>Any peer in the channel can be asked if it claims to have the block and has no outstanding
+ * request. Peers with the fewest consecutive timeouts are preferred, then peers in the local
+ * organization, then peers that have answered before. A peer whose ledger starts partway through
+ * the chain is not used as long as another peer has all blocks.
+ *
+ * <p>If every peer responds that it does not have the lowest missing block, the peers' ledgers must
+ * all start after that block. A binary search with single-block requests then finds the first block
+ * that is available.
+ */
+public final class TransferPeers {
+
+  private final BlockPeers peers;
+  private final Randomness randomness;
+  private final Map<PkiId, TransferPeer> known = new LinkedHashMap<>();
+
+  /** The initial span for peers that have not been asked yet, taken from the most recent result. */
+  private long lastSpan = StateTransfer.MAX_SPAN;
+
+  /** A request to send. */
+  record Target(Reachable peer, RemoteStateRequest range) {}
+
+  public TransferPeers(BlockPeers peers, Randomness randomness) {
+    this.peers = peers;
+    this.randomness = randomness;
+  }
+
+  /**
+   * Returns the next request for a missing range, or empty if no peer can be asked right now.
+   *
+   * @param limit the maximum number of blocks to request
+   * @param inFlight the outstanding requests
+   */
+  Optional<Target> next(BlockRange missing, long limit, RangeRequests inFlight, Now now) {
+    List<Reachable> suitable = best(missing, missing.from() + 1, now);
+    if (suitable.isEmpty() && inFlight.isEmpty()) {
+      return search(missing, now);
+    }
+    return anyOf(suitable, peer -> inFlight.sentTo(peer.pkiId()).isEmpty())
+        .map(peer -> {
+          long span = lower(of(peer).span(), lower(limit, missing.to() - missing.from()) - 1);
+          return new Target(peer, new RemoteStateRequest(missing.from(), missing.from() + span));
+        });
+  }
+
+  /**
+   * Randomly chooses a peer with no outstanding request, preferring peers that have answered
+   * before.
+   */
+  private Optional<Reachable> anyOf(List<Reachable> suitable, Predicate<Reachable> isFree) {
+    return Stream.<Predicate<Reachable>>of(peer -> of(peer).hasAnswered(), peer -> true)
+        .flatMap(preferred -> randomness.choose(suitable, 1, preferred.and(isFree)).stream())
+        .findFirst();
+  }
+
+  /** Forgets the peers that do not claim to have the given block. */
+  void forgetAllWithout(long number) {
+    Set<PkiId> kept = new LinkedHashSet<>();
+    above(number).forEach(peer -> kept.add(peer.pkiId()));
+    known.keySet().retainAll(kept);
+  }
+
+  private Optional<Target> search(BlockRange gap, Now now) {
+    long end = lowestPresent(gap);
+    return anyOf(best(gap, end, now), peer -> true)
+        .map(peer -> {
+          long begin = of(peer).absentBelow(now);
+          long middle = begin + Long.divideUnsigned(endOf(peer, end) - begin, 2);
+          return new Target(peer, new RemoteStateRequest(middle, middle));
+        });
+  }
+
+  /** Returns the peers that claim to have the block, with peers in the local organization first. */
+  private List<Reachable> above(long number) {
+    List<Reachable> all = new ArrayList<>(peers.ofOwnOrgAbove(number));
+    all.addAll(peers.ofOtherOrgsAbove(number));
+    return all;
+  }
+
+  /**
+   * Returns the best peers to ask. A peer is considered only if it may have one of the gap's blocks
+   * below {@code end}.
+   */
+  private List<Reachable> best(BlockRange gap, long end, Now now) {
+    List<Reachable> own = available(peers.ofOwnOrgAbove(gap.from()), end, now);
+    List<Reachable> others = available(peers.ofOtherOrgsAbove(gap.from()), end, now);
+    int fewest =
+        Stream.concat(own.stream(), others.stream())
+            .mapToInt(peer -> of(peer).timeouts())
+            .min()
+            .orElse(0);
+    return Stream.of(own, others)
+        .map(group -> group.stream().filter(peer -> of(peer).timeouts() == fewest).toList())
+        .filter(group -> !group.isEmpty())
+        .findFirst()
+        .map(group -> withAllBlocks(group, now))
+        .orElse(List.of());
+  }
+
+  /**
+   * Returns the peers that are not known to be missing any blocks, or the whole group if there are
+   * no such peers.
+   */
+  private List<Reachable> withAllBlocks(List<Reachable> group, Now now) {
+    List<Reachable> complete =
+        group.stream().filter(peer -> of(peer).absentBelow(now) == 0).toList();
+    return complete.isEmpty() ? group : complete;
+  }
+
+  private List<Reachable> available(List<Reachable> candidates, long end, Now now) {
+    return candidates.stream()
+        .filter(peer -> mayHaveBelow(end, peer, now) && of(peer).pauseLeft(now).isZero())
+        .toList();
+  }
+
+  /**
+   * Returns the lowest block number in the gap that a peer has returned, or the end of the gap if
+   * no peer has returned any of its blocks.
+   */
+  public long lowestPresent(BlockRange gap) {
+    long lowest = gap.to();
+    for (Reachable peer : above(gap.from())) {
+      long present = of(peer).present();
+      lowest = isBelow(present, gap.from()) ? lowest : lower(lowest, present);
+    }
+    return lowest;
+  }
+
+  /**
+   * Returns whether any peer may have one of the gap's blocks below {@code end}. A peer may have a
+   * block if it claims to have the block and is not known to be missing it.
+   */
+  public boolean mayHaveBelow(long end, BlockRange gap, Now now) {
+    return above(gap.from()).stream().anyMatch(peer -> mayHaveBelow(end, peer, now));
+  }
+
+  private boolean mayHaveBelow(long end, Reachable peer, Now now) {
+    return isBelow(of(peer).absentBelow(now), endOf(peer, end));
+  }
+
+  /** Returns the peer's claimed ledger height, capped at {@code end}. */
+  private long endOf(Reachable peer, long end) {
+    return lower(end, peers.heightClaimedBy(peer.pkiId()));
+  }
+
+  /** Returns whether the peer has responded that it does not have the block. */
+  public boolean lacks(PkiId peer, long number, Now now) {
+    return known.containsKey(peer) && isBelow(number, stored(peer).absentBelow(now));
+  }
+
+  /** Returns whether any peer has responded that it does not have the block. */
+  public boolean isAnyLacking(long number, Now now) {
+    return known.keySet().stream().anyMatch(peer -> lacks(peer, number, now));
+  }
+
+  /**
+   * Returns the time until the first paused peer can be asked again, or empty if none is paused.
+   */
+  Optional<Duration> shortestPause(Now now) {
+    return known.values().stream()
+        .map(peer -> peer.pauseLeft(now))
+        .filter(Duration::isPositive)
+        .min(Duration::compareTo);
+  }
+
+  /** Returns a peer's state. Nothing is stored for a peer until it has responded or timed out. */
+  private TransferPeer of(Reachable peer) {
+    TransferPeer asked = known.get(peer.pkiId());
+    return asked == null ? unasked() : asked;
+  }
+
+  private TransferPeer unasked() {
+    return new TransferPeer(lastSpan, randomness);
+  }
+
+  private TransferPeer stored(PkiId peer) {
+    return known.computeIfAbsent(peer, unknown -> unasked());
+  }
+
+  // ---- responses
+
+  /** Records that a peer returned at least the first block of a range. */
+  void answered(PkiId peer, RemoteStateRequest range) {
+    lastSpan = stored(peer).span();
+    stored(peer).answered(range);
+  }
+
+  /** Records that a peer's response did not include the first block of a range. */
+  void lacks(PkiId peer, RemoteStateRequest range, Now now) {
+    stored(peer).lacks(range.first(), now);
+  }
+
+  /** Records that a peer did not respond in time. */
+  void silent(PkiId peer, RemoteStateRequest range, Now now) {
+    stored(peer).silent(range, now);
+    lastSpan = stored(peer).span();
+  }
+
+  /**
+   * Pauses requests to a peer because a block that it returned was rejected, or its link has
+   * closed. Further rejected blocks in the same response do not extend the pause.
+   */
+  void rejected(PkiId peer, Now now) {
+    if (stored(peer).pauseLeft(now).isZero()) {
+      stored(peer).pause(now);
+    }
+  }
+}
