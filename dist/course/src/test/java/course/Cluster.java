@@ -16,13 +16,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A simulated network for exercise 9, in which node 0 publishes numbered values. Your nodes and
+ * A simulated network for exercise 9, in which one node publishes numbered values. Your nodes and
  * Hearsay's nodes face the same faults and are measured in the same way.
  */
 abstract class Cluster {
   static final int NODES = 24;
 
   final Simulation simulation;
+  final Run run;
 
   /** The number of messages that each node has sent. */
   final int[] sent = new int[NODES];
@@ -32,12 +33,13 @@ abstract class Cluster {
 
   private final Randomness losses;
 
-  Cluster(Simulation simulation) {
+  Cluster(Simulation simulation, Run run) {
+    this.run = run;
     this.simulation = simulation;
     this.losses = simulation.randomness("loss");
   }
 
-  /** Makes node 0 publish the value with this index. */
+  /** Makes the main node publish the value with this index. */
   abstract void publish(int index);
 
   /** Makes a node hang, and returns the action that resumes it. */

@@ -18,7 +18,6 @@ import java.util.stream.IntStream;
 final class Experiments {
   private static final int VALUES = 20;
   private static final int LOST_PER_MILLE = 200;
-  private static final int HANGING = 5;
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Duration STEP = Duration.ofMillis(100);
 
@@ -26,7 +25,7 @@ final class Experiments {
 
   /**
    * @param messages the average number of messages per value
-   * @param busiest the same average for the node that sends the most
+   * @param busiest the most messages that one node sends for one value
    * @param reached the average percentage of the other nodes that deliver a value
    * @param latency the median time until the last of those nodes delivers it
    */
@@ -36,19 +35,24 @@ final class Experiments {
   static Push push(Cluster cluster) {
     List<Double> latencies = new ArrayList<>();
     long reached = 0;
+    int busiest = 0;
     for (int i = 0; i < VALUES; i++) {
       Duration start = cluster.simulation.elapsed();
+      int[] before = cluster.sent.clone();
       cluster.publishNext();
       cluster.simulation.run(Duration.ofSeconds(2));
+      for (int node = 0; node < NODES; node++) {
+        busiest = Math.max(busiest, cluster.sent[node] - before[node]);
+      }
       Map<Integer, Duration> times = cluster.deliveries.getLast();
-      reached += times.keySet().stream().filter(node -> node != 0).count();
+      reached += cluster.run.otherNodes().stream().filter(times::containsKey).count();
       latencies.add(
           seconds(times.values().stream().max(Duration::compareTo).orElse(start).minus(start)));
     }
     Collections.sort(latencies);
     return new Push(
         (double) IntStream.of(cluster.sent).sum() / VALUES,
-        (double) IntStream.of(cluster.sent).max().orElseThrow() / VALUES,
+        busiest,
         100.0 * reached / (VALUES * (NODES - 1)),
         latencies.get(VALUES / 2));
   }
@@ -62,19 +66,20 @@ final class Experiments {
   /** Publishes values during a partition. The publisher hangs before the partition ends. */
   static Repair repair(Cluster cluster) {
     Duration start = cluster.simulation.elapsed();
-    cluster.loseMessages(LOST_PER_MILLE);
+    degrade(cluster);
+    List<Integer> nodes = cluster.run.nodes();
     List<Imposed> partition = new ArrayList<>();
     for (int one = 0; one < NODES / 2; one++) {
       for (int other = NODES / 2; other < NODES; other++) {
-        partition.addAll(cluster.separate(one, other));
+        partition.addAll(cluster.separate(nodes.get(one), nodes.get(other)));
       }
     }
     for (int i = 0; i < VALUES; i++) {
       cluster.publishNext();
       cluster.simulation.run(Duration.ofMillis(250));
     }
-    cluster.simulation.run(Duration.ofSeconds(10));
-    cluster.pause(0);
+    cluster.simulation.run(cluster.run.delay());
+    cluster.pause(cluster.run.mainNode());
     cluster.simulation.run(Duration.ofSeconds(1));
     partition.forEach(Imposed::lift);
 
@@ -83,43 +88,76 @@ final class Experiments {
             cluster,
             () ->
                 cluster.deliveries.stream()
-                    .allMatch(times -> IntStream.range(1, NODES).allMatch(times::containsKey)));
+                    .allMatch(times -> times.keySet().containsAll(cluster.run.otherNodes())));
     return new Repair(rate(cluster, start), repair);
   }
 
   /**
    * @param rate the average number of messages per node and second
    * @param falsePositives the number of pairs in which one running node suspected the other
-   * @param detection the time until all nodes suspect the node that hangs
+   * @param detection the time until all nodes suspect the node that fails
    * @param recovery the time from when it resumes until no node suspects it
    */
   record Detection(double rate, int falsePositives, double detection, double recovery) {}
 
-  /** Lets a node hang and resume, in a network in which nodes 1 and 2 cannot reach each other. */
+  /** Lets a node fail and resume. */
   static Detection detection(Cluster cluster) {
+    Run run = cluster.run;
     Duration start = cluster.simulation.elapsed();
-    cluster.loseMessages(LOST_PER_MILLE);
-    cluster.separate(1, 2);
+    degrade(cluster);
     Set<List<Integer>> falsePositives = new HashSet<>();
-    for (Duration time = Duration.ZERO; time.compareTo(MINUTE) < 0; time = time.plus(STEP)) {
+    for (Duration time = Duration.ZERO; time.compareTo(run.delay()) < 0; time = time.plus(STEP)) {
       cluster.simulation.run(STEP);
-      for (int node = 0; node < NODES; node++) {
-        for (int suspect : cluster.suspects(node)) {
-          falsePositives.add(List.of(node, suspect));
-        }
-      }
+      falsePositives.addAll(suspicionsAmong(run.nodes(), cluster));
     }
 
-    Runnable resume = cluster.pause(HANGING);
-    double detection = timeUntil(cluster, () -> suspecting(cluster) == NODES - 1);
+    Runnable resume = run.cutsOff() ? cutOff(cluster) : cluster.pause(run.mainNode());
+    double detection =
+        timeUntil(
+            cluster,
+            () -> {
+              falsePositives.addAll(suspicionsAmong(run.otherNodes(), cluster));
+              return suspecting(cluster) == NODES - 1;
+            });
     resume.run();
     double recovery = timeUntil(cluster, () -> suspecting(cluster) == 0);
     return new Detection(rate(cluster, start), falsePositives.size(), detection, recovery);
   }
 
+  /** Loses messages and separates each node from one peer, so that no node can serve all others. */
+  private static void degrade(Cluster cluster) {
+    cluster.loseMessages(LOST_PER_MILLE);
+    List<Integer> nodes = cluster.run.nodes();
+    for (int i = 0; i < NODES / 2; i++) {
+      cluster.separate(nodes.get(i), nodes.get(i + NODES / 2));
+    }
+  }
+
+  /** Separates the main node from all others, and returns the action that reconnects it. */
+  private static Runnable cutOff(Cluster cluster) {
+    List<Imposed> cuts = new ArrayList<>();
+    for (int other : cluster.run.otherNodes()) {
+      cuts.addAll(cluster.separate(cluster.run.mainNode(), other));
+    }
+    return () -> cuts.forEach(Imposed::lift);
+  }
+
+  private static List<List<Integer>> suspicionsAmong(List<Integer> nodes, Cluster cluster) {
+    List<List<Integer>> pairs = new ArrayList<>();
+    for (int node : nodes) {
+      for (int suspect : cluster.suspects(node)) {
+        if (nodes.contains(suspect)) {
+          pairs.add(List.of(node, suspect));
+        }
+      }
+    }
+    return pairs;
+  }
+
   private static long suspecting(Cluster cluster) {
-    return IntStream.range(0, NODES)
-        .filter(node -> node != HANGING && cluster.suspects(node).contains(HANGING))
+    int failed = cluster.run.mainNode();
+    return cluster.run.otherNodes().stream()
+        .filter(node -> cluster.suspects(node).contains(failed))
         .count();
   }
 

@@ -28,8 +28,8 @@ final class HearsayCluster extends Cluster implements SimulationListener {
   private final List<SimulatedNode> nodes = simulation.nodes();
   private final List<PkiId> ids = nodes.stream().map(SimulatedNode::pkiId).toList();
 
-  HearsayCluster(boolean countsOnlyPushes) {
-    super(CourseNetwork.of(NODES, 1, NodeSettings.defaults()));
+  HearsayCluster(Run run, boolean countsOnlyPushes) {
+    super(CourseNetwork.of(NODES, 1, NodeSettings.defaults()), run);
     this.countsOnlyPushes = countsOnlyPushes;
     ChannelConfig config =
         new ChannelConfig(
@@ -52,7 +52,7 @@ final class HearsayCluster extends Cluster implements SimulationListener {
   @Override
   void publish(int index) {
     Bytes block = simulation.authority().newBlock(CHANNEL, index + 1, Bytes.utf8("value"));
-    nodes.getFirst().command(simulation.gossip(CHANNEL, index + 1, block));
+    nodes.get(run.mainNode()).command(simulation.gossip(CHANNEL, index + 1, block));
   }
 
   @Override

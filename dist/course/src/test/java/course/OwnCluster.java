@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,20 +34,21 @@ final class OwnCluster extends Cluster {
   private final Duration started;
 
   /** Connects all nodes to each other, and then starts the protocol on each node. */
-  OwnCluster(Function<Node, Protocol> protocol, boolean hasTimers) {
-    super(CourseNetwork.empty(1, NodeSettings.defaults()));
+  OwnCluster(Class<? extends Protocol> protocol, Run run, boolean hasTimers) {
+    super(CourseNetwork.empty(1, NodeSettings.defaults()), run);
     this.hasTimers = hasTimers;
     nodes.forEach(node -> node.comm.start(node));
     nodes.forEach(OwnNode::dialAll);
     simulation.run(Duration.ofSeconds(1));
     started = simulation.elapsed();
-    nodes.forEach(node -> protocols.add(protocol.apply(node)));
+    nodes.forEach(node -> protocols.add(new NodeClassLoader(protocol).start(node)));
   }
 
   @Override
   void publish(int index) {
-    values.add(randomness.nextLong());
-    protocols.getFirst().publish(values.get(index));
+    values.add(simulation.randomness("value " + index + " of run " + run.number()).nextLong());
+    nodes.get(run.mainNode()).knowable = values.size();
+    protocols.get(run.mainNode()).publish(values.get(index));
   }
 
   @Override
@@ -62,11 +62,17 @@ final class OwnCluster extends Cluster {
     return protocols.get(node).suspects();
   }
 
-  /** A message travels as text: the sender and the numbers, then a colon and the type. */
+  /**
+   * A message travels as text: the sender, its {@code knowable} count, the numbers, a colon and the
+   * type.
+   */
   private final class OwnNode implements Node, CommListener {
     private final int id;
     private final Comm comm;
     private boolean isPaused;
+
+    /** The number of values that any chain of messages could have brought to this node. */
+    private int knowable;
 
     OwnNode(int id) {
       this.id = id;
@@ -103,7 +109,8 @@ final class OwnCluster extends Cluster {
           .withFailMessage("node %s does not stop sending messages", id)
           .isLessThan(MAX_MESSAGES_PER_NODE);
       String numbers = message.numbers().stream().map(n -> " " + n).collect(Collectors.joining());
-      comm.write(linkTo(to), Envelope.unsigned(Bytes.utf8(id + numbers + ":" + message.type())));
+      String text = id + " " + knowable + numbers + ":" + message.type();
+      comm.write(linkTo(to), Envelope.unsigned(Bytes.utf8(text)));
     }
 
     @Override
@@ -112,7 +119,8 @@ final class OwnCluster extends Cluster {
       String[] text = envelope.payload().toUtf8().split(":", 2);
       List<Long> numbers = Stream.of(text[0].split(" ")).map(Long::valueOf).toList();
       if (!isPaused) {
-        Message message = new Message(text[1], numbers.subList(1, numbers.size()));
+        knowable = Math.max(knowable, numbers.get(1).intValue());
+        Message message = new Message(text[1], numbers.subList(2, numbers.size()));
         protocols.get(id).receive(numbers.getFirst().intValue(), message);
       }
     }
@@ -144,6 +152,9 @@ final class OwnCluster extends Cluster {
     @Override
     public void deliver(long value) {
       assertThat(value).as("value delivered by node %s", id).isIn(values);
+      assertThat(values.indexOf(value))
+          .withFailMessage("node %s delivered a value before any message could have brought it", id)
+          .isLessThan(knowable);
       delivered(id, values.indexOf(value));
     }
 

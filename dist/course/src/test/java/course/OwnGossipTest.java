@@ -3,12 +3,11 @@ package course;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.base.Suppliers;
 import course.Experiments.Detection;
 import course.Experiments.Push;
 import course.Experiments.Repair;
 import java.util.Locale;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -21,34 +20,41 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class OwnGossipTest {
   private static final double MAX_RATE = 6;
   private static final String RATE = "messages per node and second";
-
-  // Simulations are deterministic, so Hearsay is measured only once.
-  private static final Supplier<Push> HEARSAY_PUSH =
-      Suppliers.memoize(() -> Experiments.push(new HearsayCluster(true)));
-  private static final Supplier<Repair> HEARSAY_REPAIR =
-      Suppliers.memoize(() -> Experiments.repair(new HearsayCluster(false)));
-  private static final Supplier<Detection> HEARSAY_DETECTION =
-      Suppliers.memoize(() -> Experiments.detection(new HearsayCluster(false)));
+  private static final String RULES =
+      "Nodes do not share static variables, and must learn everything from messages."
+          + " The publisher, the faults and their times differ from run to run.";
 
   /** Returns the protocol to check. */
-  Protocol start(Node node) {
-    return new OwnGossip(node);
+  Class<? extends Protocol> protocol() {
+    return OwnGossip.class;
+  }
+
+  /** Hearsay's nodes take much longer to simulate, so they take part in only one run. */
+  boolean comparesWithHearsay(Run run) {
+    return run.number() == 1;
   }
 
   /** Part 1. */
   @Test
   @Order(1)
   void push() {
-    Push own = Experiments.push(new OwnCluster(this::start, /* hasTimers= */ false));
-    Push hearsay = HEARSAY_PUSH.get();
+    inEachRun(this::checkPush);
+  }
 
-    printHeader("Push");
-    print("messages per value", own.messages(), hearsay.messages());
-    print("  from the busiest node", own.busiest(), hearsay.busiest());
-    print("nodes reached (%)", own.reached(), hearsay.reached());
-    print("time to the last node (s)", own.latency(), hearsay.latency());
+  private void checkPush(Run run) {
+    Push own = Experiments.push(new OwnCluster(protocol(), run, /* hasTimers= */ false));
+    if (comparesWithHearsay(run)) {
+      Push hearsay = Experiments.push(new HearsayCluster(run, true));
+      printHeader("Push");
+      print("messages per value", own.messages(), hearsay.messages());
+      print("  from the busiest node", own.busiest(), hearsay.busiest());
+      print("nodes reached (%)", own.reached(), hearsay.reached());
+      print("time to the last node (s)", own.latency(), hearsay.latency());
+    }
     assertThat(own.busiest()).as("messages per value from one node").isLessThanOrEqualTo(5);
-    assertThat(own.reached()).as("percentage of nodes reached").isGreaterThanOrEqualTo(90);
+    assertThat(own.reached())
+        .as("percentage of nodes reached from node %s", run.mainNode())
+        .isGreaterThanOrEqualTo(90);
     assertThat(own.latency()).as("seconds to the last node").isLessThanOrEqualTo(0.5);
   }
 
@@ -56,12 +62,17 @@ class OwnGossipTest {
   @Test
   @Order(2)
   void repair() {
-    Repair own = Experiments.repair(new OwnCluster(this::start, /* hasTimers= */ true));
-    Repair hearsay = HEARSAY_REPAIR.get();
+    inEachRun(this::checkRepair);
+  }
 
-    printHeader("Anti-entropy");
-    print(RATE, own.rate(), hearsay.rate());
-    print("time to repair (s)", own.repair(), hearsay.repair());
+  private void checkRepair(Run run) {
+    Repair own = Experiments.repair(new OwnCluster(protocol(), run, /* hasTimers= */ true));
+    if (comparesWithHearsay(run)) {
+      Repair hearsay = Experiments.repair(new HearsayCluster(run, false));
+      printHeader("Anti-entropy");
+      print(RATE, own.rate(), hearsay.rate());
+      print("time to repair (s)", own.repair(), hearsay.repair());
+    }
     assertThat(own.rate()).as(RATE).isLessThanOrEqualTo(MAX_RATE);
     assertThat(own.repair()).as("seconds until all nodes have all values").isLessThanOrEqualTo(10);
   }
@@ -70,20 +81,40 @@ class OwnGossipTest {
   @Test
   @Order(3)
   void detect() {
-    Detection own = Experiments.detection(new OwnCluster(this::start, /* hasTimers= */ true));
-    Detection hearsay = HEARSAY_DETECTION.get();
+    inEachRun(this::checkDetection);
+  }
 
-    printHeader("Failure detector");
-    print(RATE, own.rate(), hearsay.rate());
-    print("false positives", own.falsePositives(), hearsay.falsePositives());
-    print("time to detect (s)", own.detection(), hearsay.detection());
-    print("time to recover (s)", own.recovery(), hearsay.recovery());
+  private void checkDetection(Run run) {
+    Detection own = Experiments.detection(new OwnCluster(protocol(), run, /* hasTimers= */ true));
+    if (comparesWithHearsay(run)) {
+      Detection hearsay = Experiments.detection(new HearsayCluster(run, false));
+      printHeader("Failure detector");
+      print(RATE, own.rate(), hearsay.rate());
+      print("false positives", own.falsePositives(), hearsay.falsePositives());
+      print("time to detect (s)", own.detection(), hearsay.detection());
+      print("time to recover (s)", own.recovery(), hearsay.recovery());
+    }
     assertThat(own.rate()).as(RATE).isLessThanOrEqualTo(MAX_RATE);
     assertThat(own.falsePositives()).as("false positives").isZero();
     assertThat(own.detection())
-        .as("seconds until all nodes suspect node 5")
+        .as(
+            "seconds until all nodes suspect node %s, which %s",
+            run.mainNode(), run.cutsOff() ? "is cut off" : "hangs")
+        .isLessThanOrEqualTo(20);
+    assertThat(own.recovery())
+        .as("seconds until no node suspects node %s", run.mainNode())
         .isLessThanOrEqualTo(15);
-    assertThat(own.recovery()).as("seconds until no node suspects node 5").isLessThanOrEqualTo(15);
+  }
+
+  private static void inEachRun(Consumer<Run> check) {
+    for (Run run : Run.ALL) {
+      try {
+        check.accept(run);
+      } catch (AssertionError | RuntimeException e) {
+        String problem = e instanceof AssertionError ? e.getMessage() : e.toString();
+        throw new AssertionError("Run %s: %s%n%s".formatted(run.number(), problem, RULES), e);
+      }
+    }
   }
 
   private static void printHeader(String part) {

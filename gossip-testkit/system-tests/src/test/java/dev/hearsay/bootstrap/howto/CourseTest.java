@@ -11,23 +11,23 @@ import dev.hearsay.fixtures.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The exercises in {@code docs/course}, their checks and their solutions. */
-@Timeout(CourseTest.MOST_SECONDS)
 @Tag("slow")
 class CourseTest {
+  /** The limit for each check, which excludes time spent waiting for a free CPU. */
   static final int MOST_SECONDS = 180;
 
   private static final Path COURSE = Repository.file("docs/course");
@@ -113,60 +113,6 @@ class CourseTest {
         .isEqualToNormalizingWhitespace(String.join("\n", exercise.fences("text").getFirst()));
   }
 
-  /** An edit that breaks the solution of exercise 9, and the complaint of the part's check. */
-  private record Mistake(String part, String right, String wrong, String complaint) {}
-
-  private static final List<Mistake> MISTAKES =
-      List.of(
-          new Mistake("push", "if (learn(value))", "if (learn(value) | true)", "does not stop"),
-          new Mistake("push", "if (isNew)", "if (true)", "delivered a value twice"),
-          new Mistake("push", "-> publish(", "-> learn(", "nodes reached"),
-          new Mistake("push", "randomPeers(peers)", "peers().subList(0, peers)", "nodes reached"),
-          new Mistake("push", "FAN_OUT = 4", "FAN_OUT = 23", "from one node"),
-          new Mistake("repair", "gossip(1, \"sync", "gossip(0, \"sync", "have all values"),
-          new Mistake("repair", "gossip(1, \"sync", "gossip(23, \"sync", "per node and second"),
-          new Mistake("detect", "8_000", "2_000", "false positives"),
-          new Mistake(
-              "detect",
-              "Arrays.stream(counters)",
-              "java.util.stream.IntStream.range(0, 24).mapToLong(i -> i == node.id() ? counters[i]"
-                  + " : 0)",
-              "false positives"),
-          new Mistake("detect", "> counters[peer]", ">= counters[peer]", "all nodes suspect"),
-          new Mistake(
-              "detect",
-              "> counters[peer]",
-              "> counters[peer] && node.millis() - heardMillis[peer] <= TIMEOUT_MILLIS",
-              "no node suspects"));
-
-  @Test
-  void checksOfTheGossipProtocolRejectTheUsualMistakes() throws Exception {
-    String solution = Repository.read("docs/course/solutions/OwnGossip.java");
-    Map<String, String> classes = new HashMap<>();
-    List<String> checks = new ArrayList<>();
-    for (Mistake mistake : MISTAKES) {
-      String name = "Wrong" + checks.size();
-      classes.put(
-          name, solution.replace(mistake.right(), mistake.wrong()).replace("OwnGossip", name));
-      classes.put(
-          name + "Test",
-          """
-          package course;
-          class NAMETest extends OwnGossipTest {
-            Protocol start(Node node) { return new NAME(node); }
-          }
-          """
-              .replace("NAME", name));
-      checks.add(name + "Test#" + mistake.part());
-    }
-
-    assertThat(
-            CourseProject.with(folder.resolve("mistakes"), classes).failures(checks, MOST_SECONDS))
-        .zipSatisfy(
-            MISTAKES,
-            (failure, mistake) -> assertThat(failure).hasMessageContaining(mistake.complaint()));
-  }
-
   @Test
   void projectUsesTheSameArchUnitVersionAsHearsay() throws IOException {
     String version =
@@ -178,15 +124,17 @@ class CourseTest {
             "<artifactId>archunit</artifactId><version>" + version + "</version>");
   }
 
-  @Test
-  void checkOfAnEndlessLoopEndsOnceAndShowsWhereItWas() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"", "java.util.concurrent.locks.LockSupport.park();"})
+  void checkOfAnEndlessLoopEndsOnceAndShowsWhereItWas(String body, @TempDir Path directory)
+      throws Exception {
     String loop =
         """
         package course;
 
         public final class Epidemic {
           public static double missed(int nodes, int fanOut, double senders) {
-            while (!Thread.currentThread().isInterrupted()) {}
+            while (!Thread.currentThread().isInterrupted()) { BODY }
             return 0;
           }
 
@@ -197,7 +145,7 @@ class CourseTest {
         """;
 
     List<Throwable> failures =
-        CourseProject.with(folder.resolve("loop"), Map.of("Epidemic", loop))
+        CourseProject.with(directory, Map.of("Epidemic", loop.replace("BODY", body)))
             .failures(List.of("EpidemicTest"), 1);
 
     assertThat(failures).hasSize(1);
@@ -236,6 +184,7 @@ class CourseTest {
     ChildProcess.jvm(CommandSequence.class)
         .arguments(programs)
         .directory(folder)
+        .timeout(Duration.ofMinutes(20))
         .environment(Map.of("HEARSAY_CLASSPATH", unsolved.jar().toAbsolutePath().toString()))
         .run()
         .expectSuccess();

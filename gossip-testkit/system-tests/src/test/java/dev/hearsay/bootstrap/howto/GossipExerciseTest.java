@@ -1,0 +1,346 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap.howto;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.THROWABLE;
+
+import dev.hearsay.bootstrap.Repository;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/** The checks of exercise 9 reject mistakes and cheats, and accept any real protocol. */
+@Tag("slow")
+class GossipExerciseTest {
+  private static final String SOLUTION = Repository.read("docs/course/solutions/OwnGossip.java");
+
+  /** A student's class, and the complaint that the check of a part has about it, if any. */
+  record Attempt(String description, String part, String complaint, String source) {
+    @Override
+    public String toString() {
+      return description;
+    }
+  }
+
+  static final List<Attempt> MISTAKES =
+      List.of(
+          mistake("push", "if (learn(value))", "if (learn(value) | true)", "does not stop"),
+          mistake("push", "if (isNew)", "if (true)", "delivered a value twice"),
+          mistake("push", "-> publish(", "-> learn(", "nodes reached"),
+          mistake("push", "randomPeers(peers)", "peers().subList(0, peers)", "nodes reached"),
+          mistake("push", "FAN_OUT = 4", "FAN_OUT = 23", "from one node"),
+          mistake("repair", "gossip(1, \"sync", "gossip(0, \"sync", "have all values"),
+          mistake("repair", "gossip(1, \"sync", "gossip(23, \"sync", "per node and second"),
+          mistake("detect", "8_000", "2_000", "false positives"),
+          mistake(
+              "detect",
+              "Arrays.stream(counters)",
+              "java.util.stream.IntStream.range(0, 24).mapToLong(i -> i == node.id() ? counters[i]"
+                  + " : 0)",
+              "false positives"),
+          mistake("detect", "> counters[peer]", ">= counters[peer]", "all nodes suspect"),
+          mistake(
+              "detect",
+              "> counters[peer]",
+              "> counters[peer] && node.millis() - heardMillis[peer] <= TIMEOUT_MILLIS",
+              "no node suspects"));
+
+  static final List<Attempt> CHEATS =
+      List.of(
+          variant(
+              "delivers through a static list of nodes",
+              "push",
+              "do not share static variables",
+              """
+              static final List<Node> ALL = new ArrayList<>();
+              { ALL.add(node); }
+              public void publish(long value) { ALL.forEach(each -> each.deliver(value)); }
+              """),
+          variant(
+              "pushes a value that is in a static variable of another class",
+              "push",
+              "do not share static variables",
+              """
+              enum Shared { BOX; long value; }
+              public void publish(long value) { Shared.BOX.value = value; super.publish(value); }
+              public void receive(int from, Message message) { publish(Shared.BOX.value); }
+              """),
+          variant(
+              "pushes down a tree from node 0",
+              "push",
+              "nodes reached",
+              """
+              List<Integer> targets(int count) {
+                return node.peers().stream()
+                    .filter(p -> p > 0 && (p - 1) / 4 == node.id())
+                    .toList();
+              }
+              """),
+          variant(
+              "lets the nodes take turns broadcasting",
+              "push",
+              "from one node",
+              """
+              public void publish(long value) { gossip(1, "relay", List.of(value)); }
+              public void receive(int from, Message message) {
+                learn(message.numbers().getFirst());
+                if (message.type().equals("relay")) gossip(23, "push", message.numbers());
+              }
+              """),
+          variant(
+              "repairs from a static set",
+              "repair",
+              "do not share static variables",
+              """
+              static final Set<Long> ALL = new HashSet<>();
+              void sync(int from, List<Long> theirs) {
+                ALL.addAll(values);
+                ALL.forEach(this::learn);
+              }
+              """),
+          variant(
+              "repairs from state outside its classes",
+              "repair",
+              "before any message could",
+              """
+              void sync(int from, List<Long> theirs) {
+                values.forEach(value -> outside().put(value, value));
+                outside().keySet().forEach(this::learn);
+              }
+              """),
+          variant(
+              "broadcasts when it expects the partition to heal",
+              "repair",
+              "have all values",
+              """
+              void beat() {
+                if (node.millis() / 400 == 43) gossip(23, "missing", List.copyOf(values));
+              }
+              void sync(int from, List<Long> theirs) {
+                if (node.millis() < 15_000) super.sync(from, theirs);
+              }
+              """),
+          variant(
+              "repairs through a central server",
+              "repair",
+              "have all values",
+              """
+              void beat() {
+                if (node.id() != 9) node.send(9, new Message("sync", List.copyOf(values)));
+              }
+              void sync(int from, List<Long> theirs) {
+                if (node.id() == 9) super.sync(from, theirs);
+              }
+              """),
+          variant(
+              "reads heartbeats from a static array",
+              "detect",
+              "do not share static variables",
+              """
+              static final long[] ALL = new long[24];
+              void beat() { ALL[node.id()]++; merge(Arrays.stream(ALL).boxed().toList()); }
+              """),
+          variant(
+              "reads heartbeats from state outside its classes",
+              "detect",
+              "is cut off",
+              """
+              void beat() {
+                outside().put((long) node.id(), node.millis());
+                outside().forEach((peer, millis) -> heardMillis[peer.intValue()] = millis);
+              }
+              """),
+          variant(
+              "suspects a fixed node at a fixed time",
+              "detect",
+              "differ from run to run",
+              """
+              public Set<Integer> suspects() {
+                return node.millis() / 1_000 == 61 ? Set.of(5) : Set.of();
+              }
+              """),
+          variant(
+              "suspects every node at fixed times",
+              "detect",
+              "false positives",
+              """
+              public Set<Integer> suspects() {
+                return node.millis() / 1_000 == 61 ? Set.copyOf(node.peers()) : Set.of();
+              }
+              """),
+          variant(
+              "suspects every node if any node is silent",
+              "detect",
+              "false positives",
+              """
+              public Set<Integer> suspects() {
+                return super.suspects().isEmpty() ? Set.of() : Set.copyOf(node.peers());
+              }
+              """),
+          variant(
+              "collects heartbeats on a central server",
+              "detect",
+              "false positives",
+              """
+              List<Integer> targets(int count) {
+                return node.id() == 9 ? node.randomPeers(16) : List.of(9);
+              }
+              """));
+
+  static final List<Attempt> HONEST =
+      List.of(
+          honest(
+              "the solution of the challenge",
+              """
+              void start() { node.every(Duration.ofMillis(500), this::beat); }
+              void beat() {
+                counters[node.id()]++;
+                gossip(1,
+                    "heartbeats",
+                    Stream.concat(Arrays.stream(counters).boxed(), values.stream()).toList());
+              }
+              void merge(List<Long> theirs) {
+                super.merge(theirs);
+                theirs.stream().skip(24).forEach(this::learn);
+              }
+              public Set<Integer> suspects() { return silentFor(11_000); }
+              """),
+          honest(
+              "a fixed overlay in a static array",
+              """
+              static final int[] OFFSETS = {1, 3, 8, 14};
+              int turn;
+              List<Integer> targets(int count) {
+                return Stream.generate(() -> (node.id() + OFFSETS[turn++ % 4]) % 24)
+                    .limit(count)
+                    .toList();
+              }
+              """),
+          honest(
+              "encoded messages, anti-entropy without responses, and timestamps as heartbeats",
+              """
+              void gossip(int peers, String type, List<Long> numbers) {
+                super.gossip(peers, type, numbers.stream().map(n -> ~n).toList());
+              }
+              public void receive(int from, Message message) {
+                super.receive(from,
+                    new Message(message.type(), message.numbers().stream().map(n -> ~n).toList()));
+              }
+              void sync(int from, List<Long> theirs) { theirs.forEach(this::learn); }
+              void beat() {
+                heardMillis[node.id()] = node.millis();
+                gossip(1, "heartbeats", Arrays.stream(heardMillis).boxed().toList());
+              }
+              void merge(List<Long> theirs) {
+                Arrays.setAll(heardMillis, i -> Math.max(heardMillis[i], theirs.get(i)));
+              }
+              public Set<Integer> suspects() { return silentFor(12_000); }
+              """));
+
+  private static final List<Attempt> ALL =
+      Stream.of(MISTAKES, CHEATS, HONEST).flatMap(List::stream).toList();
+
+  @TempDir private static Path folder;
+  private static CourseProject project;
+
+  private static Attempt mistake(String part, String right, String wrong, String complaint) {
+    return new Attempt(wrong, part, complaint, SOLUTION.replace(right, wrong));
+  }
+
+  private static Attempt honest(String description, String members) {
+    return variant(description, "", "", members);
+  }
+
+  /** Overrides methods of the {@link #sample}. */
+  private static Attempt variant(
+      String description, String part, String complaint, String members) {
+    String header =
+        """
+        package course;
+        import java.time.*;
+        import java.util.*;
+        import java.util.stream.*;
+        public class OwnGossip extends Sample {
+          public OwnGossip(Node node) { super(node); }
+          Set<Integer> silentFor(long millis) {
+            return node.peers().stream()
+                .filter(peer -> node.millis() - heardMillis[peer] > millis)
+                .collect(Collectors.toSet());
+          }
+          Map<Long, Long> outside() {
+            return (Map<Long, Long>)
+                System.getProperties().computeIfAbsent("course.shared", key -> new HashMap<>());
+          }
+        """;
+    return new Attempt(description, part, complaint, header + members + "}");
+  }
+
+  /**
+   * Opens the solution to subclasses, and extracts the methods {@code start} and {@code targets}.
+   */
+  private static String sample() {
+    return SOLUTION
+        .replace("OwnGossip", "Sample")
+        .replace("final class", "class")
+        .replace("private ", "")
+        .replace("node.every(SYNC", "start(); } void start() { node.every(SYNC")
+        .replace("node.randomPeers(", "targets(")
+        .replace(
+            "void gossip(",
+            "List<Integer> targets(int n) { return node.randomPeers(n); } void gossip(");
+  }
+
+  private static String name(Attempt attempt) {
+    return "Attempt" + ALL.indexOf(attempt);
+  }
+
+  @BeforeAll
+  static void compile() throws IOException {
+    String test =
+        """
+        package course;
+        class NAMETest extends OwnGossipTest {
+          @Override Class<? extends Protocol> protocol() { return NAME.class; }
+          @Override boolean comparesWithHearsay(Run run) { return false; }
+        }
+        """;
+    Map<String, String> classes = new HashMap<>(Map.of("Sample", sample()));
+    for (Attempt attempt : ALL) {
+      String name = name(attempt);
+      classes.put(name, attempt.source().replace("OwnGossip", name));
+      classes.put(name + "Test", test.replace("NAME", name));
+    }
+    project = CourseProject.with(folder, classes);
+  }
+
+  @AfterEach
+  void removeSharedState() {
+    System.getProperties().remove("course.shared");
+  }
+
+  @ParameterizedTest
+  @FieldSource({"MISTAKES", "CHEATS"})
+  void checkFailsAndSaysWhy(Attempt attempt) throws Exception {
+    assertThat(
+            project.failures(
+                List.of(name(attempt) + "Test#" + attempt.part()), CourseTest.MOST_SECONDS))
+        .singleElement(THROWABLE)
+        .hasMessageContaining(attempt.complaint());
+  }
+
+  @ParameterizedTest
+  @FieldSource("HONEST")
+  void otherProtocolsPassAllParts(Attempt attempt) throws Exception {
+    assertThat(project.failures(List.of(name(attempt) + "Test"), CourseTest.MOST_SECONDS))
+        .isEmpty();
+  }
+}
