@@ -1,23 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package course;
 
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.lang.management.ThreadMXBean;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
 /**
- * Stops a check that runs for more than a minute and reports its stack trace. The remaining tests
- * are skipped, because they would probably hang too. On a slow computer, raise the timeout with
- * {@code -Dcheck.seconds=300}.
+ * Stops a check that runs for more than a minute and reports its stack trace. Time spent waiting
+ * for a free CPU does not count, so the result does not depend on the load. The remaining tests are
+ * skipped, because they would probably hang too. On a slow computer, raise the timeout with {@code
+ * -Dcheck.seconds=300}.
  */
 final class EndlessLoops implements InvocationInterceptor {
   private static final int MOST_SECONDS = 60;
+  private static final Duration POLL = Duration.ofMillis(100);
 
   private boolean allEnded = true;
 
@@ -29,12 +34,31 @@ final class EndlessLoops implements InvocationInterceptor {
         context.getConfigurationParameter("check.seconds", Integer::valueOf).orElse(MOST_SECONDS);
     assumeTrue(allEnded, "an earlier test timed out");
 
+    FutureTask<Optional<Throwable>> check = new FutureTask<>(() -> failure(test));
     allEnded = false;
-    Optional<Throwable> failure =
-        assertTimeoutPreemptively(Duration.ofSeconds(seconds), () -> failure(test));
+    await(Thread.ofPlatform().daemon().start(check), Duration.ofSeconds(seconds));
     allEnded = true;
+    Optional<Throwable> failure = check.get();
     if (failure.isPresent()) {
       throw failure.get();
+    }
+  }
+
+  /** Limits the sum of the thread's CPU time and the time for which it is blocked. */
+  private static void await(Thread thread, Duration limit) throws InterruptedException {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    Duration blocked = Duration.ZERO;
+    while (!thread.join(POLL)) {
+      ThreadInfo info = threads.getThreadInfo(thread.threadId());
+      if (info != null && (info.getThreadState() != Thread.State.RUNNABLE || info.isInNative())) {
+        blocked = blocked.plus(POLL);
+      }
+      if (blocked.plusNanos(threads.getThreadCpuTime(thread.threadId())).compareTo(limit) > 0) {
+        AssertionError timeout = new AssertionError("timed out after " + limit.toSeconds() + " s");
+        timeout.setStackTrace(thread.getStackTrace());
+        thread.interrupt();
+        throw timeout;
+      }
     }
   }
 
