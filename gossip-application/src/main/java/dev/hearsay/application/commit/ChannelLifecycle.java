@@ -42,11 +42,20 @@ import org.slf4j.LoggerFactory;
  * that attaches, it starts a {@link Follower} and the state machines that fetch blocks for that
  * follower. They share the follower's scope, so they all stop together.
  *
+ * <p>A channel is always in one of five states. These are the legal transitions:
+ *
  * <pre>
- *   detached ── attach ──→ running ── a full disk ──→ suspended: outside the channel, retrying
- *       ↑                   │   │  ←──── resume ─────┘
- *       └── detach, leave ──┘   └─ a rejected block ──→ stopped: still serves its blocks
+ * Detached  → Running       a node attaches and joins the channel
+ * Running   → Detached      the node detaches, leaves the channel, or stops
+ *           → Suspended     the disk is full, or backfilled configurations must be checked
+ *           → Stopped       a block is rejected, or a failure stops the whole node
+ * Suspended → Running       a retry succeeds
+ *           → Contradicted  the stored blocks do not follow from the join block
+ * Stopped   → Running       another node attaches and joins the channel
  * </pre>
+ *
+ * <p>A full disk suspends the channel only if its ledger is {@linkplain LedgerStore#isOptional
+ * optional}, which is the default for {@code hearsay node}. Otherwise, a full disk stops the node.
  *
  * <p>Thread-safe and never blocks: all changes run on the channel's loop. Backfilling has a second
  * loop, so that old blocks never delay new ones.
@@ -74,6 +83,28 @@ public final class ChannelLifecycle {
       Supplier<OrdererClient> orderers,
       Semaphore backfillTurns) {}
 
+  private sealed interface State {
+    /** Returns the failure that led to this state, if any. */
+    default @Nullable Throwable cause() {
+      return null;
+    }
+  }
+
+  /** The ledger is open, but no node has joined the channel. */
+  private record Detached() implements State {}
+
+  /** A node is fetching and committing blocks. */
+  private record Running() implements State {}
+
+  /** The node has left the channel, and tries to rejoin it every two seconds. */
+  private record Suspended(@Nullable Throwable cause) implements State {}
+
+  /** The node commits no more blocks, but still serves the stored ones. */
+  private record Stopped(Throwable cause) implements State {}
+
+  /** No node can join the channel until an operator replaces the ledger or the join block. */
+  private record Contradicted(Throwable cause) implements State {}
+
   private final JoinBlock start;
   private final Committer committer;
   private final EventLoop loop;
@@ -85,10 +116,13 @@ public final class ChannelLifecycle {
 
   private final CompletableFuture<Throwable> refusal = new CompletableFuture<>();
 
+  private volatile State state = new Detached();
+
+  /** The attached node. A certificate renewal can replace the node in any state. */
   private @Nullable Node node;
-  private boolean isSuspended;
+
+  /** The latest run, which still reports its status after it has ended. */
   private volatile @Nullable Run run;
-  private volatile @Nullable Throwable failure;
 
   /**
    * Creates a detached channel.
@@ -119,7 +153,9 @@ public final class ChannelLifecycle {
   public CompletionStage<Void> attach(Node next) {
     return onLoop(() -> {
       node = next;
-      return isSuspended ? CompletableFuture.completedStage(null) : startRun(next);
+      return state instanceof Suspended || state instanceof Contradicted
+          ? CompletableFuture.completedStage(null)
+          : startRun(next);
     });
   }
 
@@ -181,8 +217,8 @@ public final class ChannelLifecycle {
   }
 
   /** Leaves the channel, and tries to rejoin it until that succeeds. */
-  private void suspend(ChannelGossip gossip) {
-    isSuspended = true;
+  private void suspend(ChannelGossip gossip, @Nullable Throwable cause) {
+    state = new Suspended(cause);
     var ignored = gossip.leave();
     scope.after(RETRY, () -> resume(""));
   }
@@ -212,7 +248,7 @@ public final class ChannelLifecycle {
 
   private void retry(RuntimeException failed, String reported) {
     if (failed instanceof SetupException) {
-      failure = new RefusedBlockException(String.valueOf(failed.getMessage()));
+      state = new Contradicted(new RefusedBlockException(String.valueOf(failed.getMessage())));
       LOG.error("channel '{}' has stopped: {}", start.channel(), failed.getMessage());
       refusal.complete(failed);
       return;
@@ -250,8 +286,7 @@ public final class ChannelLifecycle {
       follower.then(() -> {
         startFetching();
         committer.backfillable().ifPresent(this::startBackfill);
-        isSuspended = false;
-        failure = null;
+        state = new Running();
         joined.complete(null);
       });
     }
@@ -339,8 +374,8 @@ public final class ChannelLifecycle {
           .scope()
           .execute(() -> {
             follower.close();
-            if (!isSuspended) {
-              suspend(gossip);
+            if (!(state instanceof Suspended)) {
+              suspend(gossip, state.cause());
             }
           });
       return false;
@@ -358,20 +393,24 @@ public final class ChannelLifecycle {
       if (!joined.isDone()) {
         joined.completeExceptionally(
             cause.orElseGet(() -> new IllegalStateException("the node has stopped")));
-      } else {
-        cause.ifPresent(this::failed);
+      } else if (cause.isPresent()) {
+        failed(cause.get());
+      } else if (state instanceof Running) {
+        state = new Detached();
       }
     }
 
     private void failed(Throwable reason) {
-      failure = reason;
       if (reason instanceof LedgerWriteException && by.ports().ledgers().isOptional()) {
         LOG.warn(
             "channel '{}' is stalled until its blocks can be stored again: {}",
             start.channel(),
             reason.getMessage());
-        suspend(gossip);
-      } else if (!(reason instanceof RefusedBlockException)) {
+        suspend(gossip, reason);
+        return;
+      }
+      state = new Stopped(reason);
+      if (!(reason instanceof RefusedBlockException)) {
         Follower.log(start.channel(), reason);
         onFatal.accept(reason);
       } else if (!follower.hasRequests()) {
@@ -406,7 +445,7 @@ public final class ChannelLifecycle {
 
   /** Returns the failure that has stopped or suspended the channel, if any. */
   public Optional<Throwable> failure() {
-    return Optional.ofNullable(failure);
+    return Optional.ofNullable(state.cause());
   }
 
   /**
@@ -424,10 +463,11 @@ public final class ChannelLifecycle {
 
   /** Returns what the channel is waiting for and what to do about it, or an empty string. */
   public String waiting() {
-    return Optional.ofNullable(run)
-        .map(current -> current.catchUp)
-        .map(CatchUp::problem)
-        .orElse("");
+    return catchUp().map(CatchUp::problem).orElse("");
+  }
+
+  private Optional<CatchUp> catchUp() {
+    return Optional.ofNullable(run).map(current -> current.catchUp);
   }
 
   /** Returns the most important reason why the channel is not receiving blocks, if there is one. */
@@ -437,9 +477,7 @@ public final class ChannelLifecycle {
     boolean hasPeers = current != null && !current.gossip.peers().isEmpty();
     return Stream.of(
             failure().map(cause -> "the channel has stopped: " + cause).orElse(""),
-            loop.blockedFor().compareTo(MAX_BLOCKED) < 0
-                ? ""
-                : "the block consumer or the ledger has not returned",
+            isBlockedFor(MAX_BLOCKED) ? "the block consumer or the ledger has not returned" : "",
             waiting(),
             isAdmitted() ? "" : "the channel's configuration does not admit this node",
             hasLeft ? "the node has left the channel" : "",
@@ -452,16 +490,12 @@ public final class ChannelLifecycle {
 
   /** Returns whether the configuration accepts this node's organization and certificate. */
   public boolean isAdmitted() {
-    return committer.isMember()
-        && Optional.ofNullable(run)
-            .map(current -> current.catchUp)
-            .map(CatchUp::acceptsCertificate)
-            .orElse(true);
+    return committer.isMember() && catchUp().map(CatchUp::acceptsCertificate).orElse(true);
   }
 
-  /** Returns a stage that completes when the channel's loop has finished its current work. */
-  public CompletionStage<Void> ping() {
-    return CompletableFuture.runAsync(() -> {}, loop::execute);
+  /** Returns whether one action has been holding up the channel's loop for the given time. */
+  public boolean isBlockedFor(Duration time) {
+    return loop.blockedFor().compareTo(time) >= 0;
   }
 
   /**

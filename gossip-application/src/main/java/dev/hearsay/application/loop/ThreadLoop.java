@@ -40,7 +40,8 @@ public final class ThreadLoop implements EventLoop {
   /** The thread that is running an action, if any. */
   private volatile @Nullable Thread owner;
 
-  private volatile long beganNanos;
+  /** When the current action began to run or to wait for a thread, or null if the loop is idle. */
+  private volatile @Nullable Now busySince;
 
   /** Creates an idle loop whose threads have the given name. */
   public ThreadLoop(String name) {
@@ -82,7 +83,8 @@ public final class ThreadLoop implements EventLoop {
 
   @Override
   public Duration blockedFor() {
-    return owner == null ? Duration.ZERO : now().since(beganNanos);
+    Now since = busySince;
+    return since == null ? Duration.ZERO : now().since(since.elapsedNanos());
   }
 
   @Override
@@ -116,6 +118,7 @@ public final class ThreadLoop implements EventLoop {
   }
 
   private void startThread() {
+    busySince = now();
     var ignored = Thread.ofVirtual().name(name).start(() -> runThenHandOver(this::runQueued));
   }
 
@@ -129,7 +132,7 @@ public final class ThreadLoop implements EventLoop {
   }
 
   private void run(Runnable action) {
-    beganNanos = now().elapsedNanos();
+    busySince = now();
     owner = Thread.currentThread();
     action.run();
   }
@@ -140,6 +143,7 @@ public final class ThreadLoop implements EventLoop {
       work.run();
     } finally {
       owner = null;
+      busySince = null;
       if (unfinished.decrementAndGet() > 0) {
         startThread();
       }
