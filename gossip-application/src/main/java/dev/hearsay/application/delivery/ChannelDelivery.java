@@ -131,6 +131,7 @@ public final class ChannelDelivery {
   private final class Attempt implements OrdererListener, DeliveryOwner {
     private final LoopScope loop;
     private final LeaderPublisher publisher;
+    private final Consumer<Duration> forceAfter;
 
     /** The pending events. At most one of them holds a block from the current orderer. */
     private final Queue<Consumer<BlockStream>> events = new ArrayDeque<>();
@@ -138,11 +139,11 @@ public final class ChannelDelivery {
     private @Nullable BlockStream stream;
     private boolean isBusy;
     private boolean hasNewBlock;
-    private boolean isForceDue;
     private long nextForceNanos;
 
     Attempt(LoopScope loop) {
       this.loop = loop;
+      this.forceAfter = loop.singleTimer(this::force);
       this.publisher =
           new LeaderPublisher(ledger, gossip, loop, () -> enqueue(to -> to.stored(loop.now())));
       this.nextForceNanos = loop.now().elapsedNanos();
@@ -220,15 +221,8 @@ public final class ChannelDelivery {
       if (isBusy) {
         events.remove().accept(current);
         loop.execute(this::next);
-        forceSoon();
-      }
-    }
-
-    private void forceSoon() {
-      if (!isForceDue) {
-        isForceDue = true;
-        loop.after(
-            Duration.ofNanos(Math.max(0, nextForceNanos - loop.now().elapsedNanos())), this::force);
+        forceAfter.accept(
+            Duration.ofNanos(Math.max(0, nextForceNanos - loop.now().elapsedNanos())));
       }
     }
 
@@ -236,7 +230,6 @@ public final class ChannelDelivery {
       ledger.force();
       view = Objects.requireNonNull(stream).view();
       log.report(view);
-      isForceDue = false;
       nextForceNanos = loop.now().elapsedNanos() + FORCE_INTERVAL.toNanos();
     }
 

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,6 +72,7 @@ public final class CatchUp implements FetchTarget {
   private final Sources sources;
   private final FetchedBlockVerifier verifier;
   private final BatchFetcher fetcher;
+  private final Consumer<Duration> forceAfter;
 
   /** The last configuration that was checked, and whether it accepts this node's certificate. */
   private @Nullable ChannelConfig checked;
@@ -95,7 +97,6 @@ public final class CatchUp implements FetchTarget {
   private boolean hasLateStart;
 
   private boolean hasFetched;
-  private boolean isForceDue;
   private volatile String problem = "";
 
   /** Creates an instance that does nothing until {@link #start} is called. */
@@ -103,6 +104,7 @@ public final class CatchUp implements FetchTarget {
     this.ledger = ledger;
     this.follower = follower;
     this.ports = ports;
+    this.forceAfter = follower.scope().singleTimer(follower::force);
     this.sources = new Sources(ledger, ports);
     this.verifier = new FetchedBlockVerifier(ports.gossip().channel(), ports.crypto(), follower);
     this.fetcher =
@@ -348,16 +350,8 @@ public final class CatchUp implements FetchTarget {
     }
     hasFetched = true;
     follower.add(new Item(number, block));
-    if (!isForceDue) {
-      isForceDue = true;
-      follower.scope().after(FORCE_DELAY, this::force);
-    }
+    forceAfter.accept(FORCE_DELAY);
     return new Verdict.Stored();
-  }
-
-  private void force() {
-    isForceDue = false;
-    follower.force();
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -109,6 +110,21 @@ public final class LoopScope implements EventLoop {
   /** Returns a scheduler that passes expired timers to a handler in this scope. */
   public <T> Scheduler<T> timers(Consumer<T> handler) {
     return (delay, timer) -> after(delay, () -> handler.accept(timer));
+  }
+
+  /** Returns a timer that runs an action after a given delay, unless the timer is already set. */
+  public Consumer<Duration> singleTimer(Runnable action) {
+    AtomicBoolean isSet = new AtomicBoolean();
+    Runnable expired =
+        () -> {
+          isSet.set(false);
+          action.run();
+        };
+    return delay -> {
+      if (!isSet.getAndSet(true)) {
+        after(delay, expired);
+      }
+    };
   }
 
   /** Runs an action immediately, unless this scope is closed. */
