@@ -21,6 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,7 +55,7 @@ final class Callbacks implements CommitListener, AutoCloseable {
    */
   private final Map<Thread, CompletableFuture<Void>> consuming = new ConcurrentHashMap<>();
 
-  private volatile boolean isStopping;
+  private final AtomicBoolean isClosing = new AtomicBoolean();
 
   Callbacks(
       Map<ChannelId, Consumer<LedgerBlock>> consumers,
@@ -111,7 +112,7 @@ final class Callbacks implements CommitListener, AutoCloseable {
   private void consume(LedgerBlock block, CompletableFuture<Void> result) {
     consuming.put(Thread.currentThread(), result);
     try {
-      if (isStopping) {
+      if (isClosing()) {
         throw new ClosingException();
       }
       Objects.requireNonNull(consumers.get(block.channel())).accept(block);
@@ -134,15 +135,23 @@ final class Callbacks implements CommitListener, AutoCloseable {
     return isConsuming() || listening.contains(Thread.currentThread());
   }
 
-  /** Starts no more block consumers. A block that is not consumed is not stored either. */
-  void stopConsuming() {
-    isStopping = true;
+  /**
+   * Starts no more block consumers. A block that is not consumed is not stored either.
+   *
+   * @return false if an earlier call has begun to close the node
+   */
+  boolean beginClosing() {
+    return !isClosing.getAndSet(true);
+  }
+
+  boolean isClosing() {
+    return isClosing.get();
   }
 
   /** Starts no more callbacks, and waits for the running ones. */
   @Override
   public void close() {
-    stopConsuming();
+    beginClosing();
     listeners.forEach(ListenerQueue::flush);
     listeners.forEach(ListenerQueue::close);
     // Consumers on other threads keep the pool from terminating too.

@@ -32,7 +32,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +61,6 @@ public final class EmbeddedNode implements AutoCloseable {
   /** The thread that is releasing the resources, which may call the application. */
   private volatile @Nullable Thread closer;
 
-  private final AtomicBoolean isClosing = new AtomicBoolean();
   private final CountDownLatch released = new CountDownLatch(1);
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
@@ -204,7 +202,7 @@ public final class EmbeddedNode implements AutoCloseable {
   }
 
   private void requireOpen() {
-    if (isClosing.get()) {
+    if (callbacks.isClosing()) {
       throw new IllegalStateException("the node has stopped");
     }
   }
@@ -218,7 +216,7 @@ public final class EmbeddedNode implements AutoCloseable {
    */
   public Optional<String> waiting(ChannelId channel) {
     Optional<ChannelLifecycle> joined = channels.find(channel);
-    return isClosing.get() || service.hasFailed()
+    return callbacks.isClosing() || service.hasFailed()
         ? Optional.of("the node has stopped")
         : joined.orElseThrow(() -> new UnknownChannelException(channel)).obstacle();
   }
@@ -253,7 +251,7 @@ public final class EmbeddedNode implements AutoCloseable {
     if (callbacks.isCurrentThread() || isLedgerThread()) {
       callbacks.listeners().forEach(ListenerQueue::close);
       closeInBackground();
-    } else if (beginClosing()) {
+    } else if (callbacks.beginClosing()) {
       release();
     } else if (!Thread.currentThread().equals(closer)) {
       // The wait is limited, because the caller may hold a lock that the closing thread needs.
@@ -268,15 +266,9 @@ public final class EmbeddedNode implements AutoCloseable {
   }
 
   private void closeInBackground() {
-    if (beginClosing()) {
+    if (callbacks.beginClosing()) {
       var ignored = CompletableFuture.runAsync(this::release, Thread::startVirtualThread);
     }
-  }
-
-  /** Returns false if an earlier call has begun to close the node. */
-  private boolean beginClosing() {
-    callbacks.stopConsuming();
-    return !isClosing.getAndSet(true);
   }
 
   private void release() {
