@@ -11,10 +11,10 @@ import dev.hearsay.application.node.Reply;
 import dev.hearsay.application.service.BlockDelivery;
 import dev.hearsay.application.service.BlockNews;
 import dev.hearsay.application.service.ChainNews;
+import dev.hearsay.application.service.CommitService;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.service.MessageFilter;
-import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.application.service.Subscription;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -22,7 +22,6 @@ import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.LeadershipMessage;
 import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
@@ -68,7 +67,7 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
   @Override
   public void serve(BlockReader ledger, boolean needsEveryBlock) {
     service.serveBlocks(channel, ledger);
-    service.requireEveryBlock(channel, needsEveryBlock);
+    CommitService.of(service).requireEveryBlock(channel, needsEveryBlock);
   }
 
   @Override
@@ -78,11 +77,8 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
 
   @Override
   public void ledgerGrew(long height, Bytes lastHash, long advertised) {
-    if (service instanceof RunningNode node) {
-      node.ledgerGrew(new Input.Command.UpdateLedgerHeight(channel, height, lastHash, advertised));
-    } else {
-      service.ledgerGrew(height, lastHash, channel);
-    }
+    CommitService.of(service)
+        .ledgerGrew(new Input.Command.UpdateLedgerHeight(channel, height, lastHash, advertised));
   }
 
   @Override
@@ -93,20 +89,17 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
   @Override
   public CompletionStage<Void> publish(
       long number, Bytes block, CompletableFuture<Reply> accepted) {
-    Content content = new Content.DataMessage(new Payload(number, block, List.of()));
-    return service instanceof RunningNode node
-        ? node.gossip(new GossipMessage(0, channel, Tag.CHAN_AND_ORG, content), accepted)
-        : publish(number, block);
+    return CommitService.of(service).gossipBlock(channel, number, block, accepted);
   }
 
   @Override
   public CompletionStage<List<PkiId>> respondingPeers(Duration requestAge) {
-    return service.respondingPeers(requestAge);
+    return CommitService.of(service).respondingPeers(requestAge);
   }
 
   @Override
   public CompletionStage<List<Payload>> fetch(PeerAddress peer, RemoteStateRequest range) {
-    return service.fetchBlocks(channel, peer, range);
+    return CommitService.of(service).fetchBlocks(channel, peer, range);
   }
 
   @Override

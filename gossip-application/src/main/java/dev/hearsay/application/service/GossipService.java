@@ -51,17 +51,6 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
   }
 
   /**
-   * Reports a new ledger height after each block or batch of blocks. This is cheaper than {@link
-   * #updateLedgerHeight(long, Bytes, ChannelId)}. Because the caller does not wait for a result,
-   * the node can handle the report together with its next input, at most 50 ms later.
-   *
-   * @param lastHash the hash of the last block, or empty if unknown
-   */
-  default void ledgerGrew(long height, Bytes lastHash, ChannelId channel) {
-    var ignored = updateLedgerHeight(height, lastHash, channel);
-  }
-
-  /**
    * Limits the total size of the blocks that the node keeps for other peers, across all channels.
    * This limit applies in addition to the per-channel limit in the settings. When the total limit
    * is exceeded, the channel that uses the most memory drops its oldest blocks. The default is one
@@ -135,13 +124,6 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
   }
 
   /**
-   * Sets whether a channel waits for missing blocks indefinitely instead of skipping them. The node
-   * does not need to have joined the channel yet. The default implementation does nothing.
-   */
-  @InternalApi
-  default void requireEveryBlock(ChannelId channel, boolean required) {}
-
-  /**
    * Returns the number of messages that this node has queued for each peer because the peer or the
    * network cannot keep up. Peers with no queued messages are omitted.
    *
@@ -150,26 +132,6 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
    */
   default CompletionStage<Map<PkiId, Integer>> queuedMessages() {
     return CompletableFuture.failedStage(new UnsupportedOperationException("queuedMessages"));
-  }
-
-  /**
-   * Requests a range of blocks from a peer, outside of the channel's own state transfer. The node
-   * does not have to be in the channel, and neither verifies nor delivers the blocks.
-   *
-   * @return a stage with the blocks that the peer returned; it has no timeout, but fails with
-   *     {@link IllegalStateException} if the link to the peer closes or cannot be opened, and with
-   *     {@link UnsupportedOperationException} if this implementation cannot fetch blocks
-   */
-  @InternalApi
-  default CompletionStage<List<Content.Payload>> fetchBlocks(
-      ChannelId channel, PeerAddress peer, Content.RemoteStateRequest range) {
-    return CompletableFuture.failedStage(new UnsupportedOperationException("fetchBlocks"));
-  }
-
-  /** Lists the peers that may be sending a large response to a request of the given age. */
-  @InternalApi
-  default CompletionStage<List<PkiId>> respondingPeers(Duration requestAge) {
-    return CompletableFuture.completedStage(List.of());
   }
 
   /** Connects to a bootstrap or anchor peer, retrying until it responds. */
@@ -209,5 +171,34 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
    */
   default boolean hasFailed() {
     return termination().toCompletableFuture().isCompletedExceptionally();
+  }
+
+  // ---- Kept for compatibility. The commit path calls these only on an application's wrapper.
+
+  /**
+   * Reports a new ledger height without waiting for a result; kept for compatibility. The node can
+   * handle the report together with its next input, at most 50 ms later.
+   *
+   * @param lastHash the hash of the last block, or empty if unknown
+   */
+  default void ledgerGrew(long height, Bytes lastHash, ChannelId channel) {
+    var ignored = updateLedgerHeight(height, lastHash, channel);
+  }
+
+  /** Sets whether a channel never skips blocks; kept for compatibility. Does nothing by default. */
+  @InternalApi
+  default void requireEveryBlock(ChannelId channel, boolean required) {}
+
+  /** Requests unverified blocks from a peer; kept for compatibility. Fails by default. */
+  @InternalApi
+  default CompletionStage<List<Content.Payload>> fetchBlocks(
+      ChannelId channel, PeerAddress peer, Content.RemoteStateRequest range) {
+    return CompletableFuture.failedStage(new UnsupportedOperationException("fetchBlocks"));
+  }
+
+  /** Lists the peers that may be responding; kept for compatibility. Lists none by default. */
+  @InternalApi
+  default CompletionStage<List<PkiId>> respondingPeers(Duration requestAge) {
+    return CompletableFuture.completedStage(List.of());
   }
 }

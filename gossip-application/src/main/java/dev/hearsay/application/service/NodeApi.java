@@ -29,6 +29,7 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.time.Duration;
@@ -43,7 +44,7 @@ import java.util.function.Predicate;
  * Implements the calls of {@link GossipService} for a {@link RunningNode}. A query reads the node's
  * view. Any other call is checked on the caller's thread, and then becomes a command. Thread-safe.
  */
-abstract class NodeApi implements GossipService {
+abstract class NodeApi implements GossipService, CommitService {
 
   /** An upper bound on the size of a StateInfo, excluding its chaincodes. */
   private static final int STATE_INFO_OVERHEAD_BYTES = 1_024;
@@ -238,10 +239,12 @@ abstract class NodeApi implements GossipService {
     return publishing.gossip(message, null);
   }
 
-  /** Gossips a message, and completes {@code accepted} before waiting for the network. */
   @InternalApi
-  public CompletionStage<Void> gossip(GossipMessage message, CompletableFuture<Reply> accepted) {
-    return publishing.gossip(message, accepted);
+  @Override
+  public CompletionStage<Void> gossipBlock(
+      ChannelId channel, long number, Bytes block, CompletableFuture<Reply> accepted) {
+    Content content = new Content.DataMessage(new Content.Payload(number, block, List.of()));
+    return publishing.gossip(new GossipMessage(0, channel, Tag.CHAN_AND_ORG, content), accepted);
   }
 
   @Override

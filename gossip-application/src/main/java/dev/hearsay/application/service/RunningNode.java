@@ -265,8 +265,8 @@ public final class RunningNode extends NodeApi implements GossipService {
     ledgerGrew(new Command.UpdateLedgerHeight(channel, height, lastHash));
   }
 
-  /** Reports a new height, which may differ from the height that the node advertises. */
   @InternalApi
+  @Override
   public void ledgerGrew(Command.UpdateLedgerHeight update) {
     queue.putLazily(new Input.Commanded(0, update));
   }

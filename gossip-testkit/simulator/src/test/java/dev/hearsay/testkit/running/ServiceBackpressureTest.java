@@ -21,6 +21,7 @@ import dev.hearsay.application.service.Subscription;
 import dev.hearsay.application.service.SubscriptionCutOffException;
 import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Rejection;
 import java.time.Duration;
@@ -152,13 +153,14 @@ class ServiceBackpressureTest {
   @Test
   void acceptanceIsReportedOnlyForABlockThatTheNodePublishes() {
     RunningNode alice = nodes.start("alice");
+    Bytes block = ((Content.DataMessage) nodes.block(1).content()).payload().block();
     CompletableFuture<Reply> rejected = new CompletableFuture<>();
     CompletableFuture<Reply> accepted = new CompletableFuture<>();
 
-    assertThatThrownBy(() -> done(alice.gossip(nodes.block(1), rejected)))
+    assertThatThrownBy(() -> done(alice.gossipBlock(CHANNEL, 1, block, rejected)))
         .isInstanceOf(UnknownChannelException.class);
     nodes.joinChannel();
-    done(alice.gossip(nodes.block(1), accepted));
+    done(alice.gossipBlock(CHANNEL, 1, block, accepted));
 
     assertThat(accepted).succeedsWithin(TIMEOUT);
     assertThat(rejected).isNotDone();
