@@ -2,8 +2,7 @@
 
 package dev.hearsay.bootstrap.wiring;
 
-import dev.hearsay.application.node.DrivenNode;
-import dev.hearsay.application.node.GossipNode;
+import dev.hearsay.application.node.BuiltInMaker;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
@@ -70,24 +69,21 @@ public final class AssembledNode {
    * @throws dev.hearsay.domain.port.CommException if the transport cannot start
    */
   public GossipService start() {
-    return start(GossipNode::new);
+    return start(BuiltInMaker.STANDARD);
   }
 
   /** Starts the node like {@link #start()}, using {@code maker} to create it. */
   public GossipService start(NodeMaker maker) {
+    return run(maker);
+  }
+
+  RunningNode run(NodeMaker maker) {
+    NodeMaker nodes = maker instanceof BuiltInMaker own ? own.with(compressor) : maker;
     try {
-      return RunningNode.start(settings, self, ports, runtime, withCompressor(maker), loop);
+      return RunningNode.start(settings, self, ports, runtime, nodes, loop);
     } catch (RuntimeException e) {
       ports.comm().close();
       throw e;
     }
-  }
-
-  private NodeMaker withCompressor(NodeMaker maker) {
-    return (limited, description, adapters, environment, created) -> {
-      DrivenNode node = maker.make(limited, description, adapters, environment, created);
-      node.compressWith(compressor);
-      return node;
-    };
   }
 }

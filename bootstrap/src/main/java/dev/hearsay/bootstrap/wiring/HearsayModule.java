@@ -100,7 +100,7 @@ public final class HearsayModule extends AbstractModule {
       Set<CommitListener> listeners) {
     return new NodeStartup(
         startup,
-        gossip::start,
+        gossip::run,
         commit,
         node -> Assembly.provide(orderers.orElseThrow(HearsayModule::noOrdererClient)),
         (node, closer) -> {

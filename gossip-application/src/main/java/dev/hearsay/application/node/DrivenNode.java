@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
-import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockReader;
-import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.domain.time.Now;
 import java.util.function.Function;
 
@@ -36,13 +34,6 @@ public interface DrivenNode {
    *     must not throw
    */
   default void readBlocksFrom(Function<ChannelId, BlockReader> ledgers) {}
-
-  /**
-   * Replaces the compressor with another one for the same format. Call this before starting the
-   * node.
-   */
-  @InternalApi
-  default void compressWith(Compressor compressor) {}
 
   /** Returns the state of the node as of the last update. Thread-safe. */
   NodeView view();

@@ -39,7 +39,6 @@ public final class GossipNode implements DrivenNode {
   private final NodeComponents components;
   private final CommandHandler commands;
   private Function<ChannelId, BlockReader> ledgers = channel -> number -> Optional.empty();
-  private Compressor compressor;
   private final NodePorts ports;
   private final NodeEnvironment environment;
   private volatile NodeView view;
@@ -86,7 +85,6 @@ public final class GossipNode implements DrivenNode {
       NodeEnvironment environment,
       Compressor compressor,
       Now created) {
-    this.compressor = compressor;
     this.ports = ports;
     this.environment = environment;
     this.now = created;
@@ -97,7 +95,7 @@ public final class GossipNode implements DrivenNode {
             self,
             ports,
             environment,
-            new CurrentCompressor(),
+            compressor,
             this::ledgerOf,
             created,
             () -> now);
@@ -228,24 +226,6 @@ public final class GossipNode implements DrivenNode {
   @Override
   public void readBlocksFrom(Function<ChannelId, BlockReader> source) {
     ledgers = source;
-  }
-
-  @InternalApi
-  @Override
-  public void compressWith(Compressor replacement) {
-    compressor = replacement;
-  }
-
-  private final class CurrentCompressor implements Compressor {
-    @Override
-    public Bytes compress(Bytes data) {
-      return compressor.compress(data);
-    }
-
-    @Override
-    public Optional<Bytes> decompress(Bytes compressed, int length) {
-      return compressor.decompress(compressed, length);
-    }
   }
 
   @Override

@@ -26,7 +26,9 @@ public interface NodeMaker {
    * @param strategies creates the strategy for each node
    */
   static NodeMaker withStrategy(StrategyProvider strategies) {
-    return (settings, self, ports, environment, created) ->
-        new GossipNode(settings, strategies, self, ports, environment, created);
+    return (BuiltInMaker)
+        compressor ->
+            (settings, self, ports, environment, created) ->
+                new GossipNode(settings, strategies, self, ports, environment, compressor, created);
   }
 }

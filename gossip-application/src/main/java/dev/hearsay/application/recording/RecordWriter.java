@@ -34,7 +34,7 @@ final class RecordWriter {
   }
 
   /**
-   * Starts the writer thread.
+   * Creates a writer that writes nothing until {@link #start} is called.
    *
    * @param out the stream, which is flushed whenever the queue is empty and closed at the end
    * @param onFailure called on the writer thread if the stream fails; nothing is written after that
@@ -43,7 +43,11 @@ final class RecordWriter {
     this.out = out;
     this.maxQueuedBytes = maxQueuedBytes;
     this.onFailure = onFailure;
-    this.thread = Thread.ofPlatform().daemon().name("hearsay-recorder").start(this::run);
+    this.thread = Thread.ofPlatform().daemon().name("hearsay-recorder").unstarted(this::run);
+  }
+
+  void start() {
+    thread.start();
   }
 
   /**

@@ -9,7 +9,6 @@ import dev.hearsay.application.recording.Entry.EndReason;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockReader;
-import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.domain.time.Now;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -105,11 +104,6 @@ final class RecordedNode implements DrivenNode {
   @Override
   public void readBlocksFrom(Function<ChannelId, BlockReader> ledgers) {
     node.readBlocksFrom(ledgers);
-  }
-
-  @Override
-  public void compressWith(Compressor compressor) {
-    node.compressWith(compressor);
   }
 
   @Override

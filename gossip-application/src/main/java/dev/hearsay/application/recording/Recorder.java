@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.recording;
 
+import dev.hearsay.application.node.BuiltInMaker;
 import dev.hearsay.application.node.DrivenNode;
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodeEnvironment;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.domain.time.Now;
-import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -21,13 +23,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates a node that records all its inputs from the time the node is created until it stops.
+ * Creates a node that records all its inputs from the time the node is created until it stops. An
+ * attempt to create a second node throws {@link IllegalStateException}.
  *
  * <p>The node never waits for the disk. If the disk fails, or is so slow that the write queue fills
  * up, an error is logged and the node continues without recording. Close the recorder after closing
  * the node.
  */
-public final class Recorder implements NodeMaker, AutoCloseable {
+public final class Recorder implements BuiltInMaker, NodeMaker, AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Recorder.class);
   private static final long MAX_QUEUED_BYTES = 64L << 20;
@@ -45,7 +48,7 @@ public final class Recorder implements NodeMaker, AutoCloseable {
    *     includes the path
    */
   public static Recorder to(Path file) {
-    return new Recorder(file.toString(), RecordingFile.create(file), MAX_QUEUED_BYTES, null);
+    return start(file.toString(), RecordingFile.create(file), MAX_QUEUED_BYTES, null);
   }
 
   /**
@@ -55,7 +58,7 @@ public final class Recorder implements NodeMaker, AutoCloseable {
    * @param strategies creates the strategy
    */
   public static Recorder to(Path file, StrategyProvider strategies) {
-    return new Recorder(file.toString(), RecordingFile.create(file), MAX_QUEUED_BYTES, strategies);
+    return start(file.toString(), RecordingFile.create(file), MAX_QUEUED_BYTES, strategies);
   }
 
   /**
@@ -66,32 +69,42 @@ public final class Recorder implements NodeMaker, AutoCloseable {
    *     input may exceed it
    */
   public static Recorder to(String name, OutputStream out, long maxQueuedBytes) {
-    return new Recorder(name, out, maxQueuedBytes, null);
+    return start(name, out, maxQueuedBytes, null);
   }
 
-  private Recorder(
+  private static Recorder start(
       String name, OutputStream out, long maxQueuedBytes, @Nullable StrategyProvider strategies) {
-    this.name = name;
-    this.strategies = strategies;
-    this.writer = new RecordWriter(out, maxQueuedBytes, this::failed);
+    RecordWriter writer =
+        new RecordWriter(
+            out,
+            maxQueuedBytes,
+            failure ->
+                LOG.error(
+                    "recording {} stopped: the disk failed; the node continues", name, failure));
     var ignored = writer.offer(RecordingFile.header());
+    writer.start();
+    return new Recorder(name, writer, strategies);
   }
 
-  private void failed(IOException failure) {
-    LOG.error("recording {} stopped: the disk failed; the node continues", name, failure);
+  private Recorder(String name, RecordWriter writer, @Nullable StrategyProvider strategies) {
+    this.name = name;
+    this.writer = writer;
+    this.strategies = strategies;
   }
 
-  /**
-   * Creates the node that will be recorded.
-   *
-   * @throws IllegalStateException if this recorder has already created a node
-   */
+  @InternalApi
   @Override
-  public DrivenNode make(
+  public NodeMaker with(Compressor compressor) {
+    return (settings, self, ports, environment, created) ->
+        newNode(settings, self, ports, environment, compressor, created);
+  }
+
+  private DrivenNode newNode(
       NodeSettings settings,
       SelfDescription self,
       NodePorts ports,
       NodeEnvironment environment,
+      Compressor compressor,
       Now created) {
     if (!made.compareAndSet(false, true)) {
       throw new IllegalStateException(name + " is already recording another node");
@@ -105,6 +118,7 @@ public final class Recorder implements NodeMaker, AutoCloseable {
             self,
             observer.ports(ports),
             observer.environment(environment),
+            compressor,
             created);
     OrgId org = node.view().org();
     return new RecordedNode(

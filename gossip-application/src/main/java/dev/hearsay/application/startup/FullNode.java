@@ -43,7 +43,7 @@ public final class FullNode implements ChannelHost, AutoCloseable {
   /** The time for sending a leader's resignation. A stopping node discards unsent messages. */
   private static final Duration RESIGNATION_TIME = Duration.ofMillis(100);
 
-  private final GossipService service;
+  private final RunningNode service;
   private final NodeStartup startup;
   private final ChannelManager channels;
   private final LedgerPublisher publisher;
@@ -61,7 +61,7 @@ public final class FullNode implements ChannelHost, AutoCloseable {
   /** The node as its channels see it. Null until the first channel is joined. */
   private ChannelLifecycle.@Nullable Node node;
 
-  FullNode(GossipService service, NodeStartup startup) {
+  FullNode(RunningNode service, NodeStartup startup) {
     this.service = closer.register(service);
     this.startup = startup;
     this.channels = startup.plan().channels();
@@ -85,7 +85,7 @@ public final class FullNode implements ChannelHost, AutoCloseable {
   /** Stops compressing the blocks that this node sends. Call this before {@link #joinChannels}. */
   @InternalApi
   public void disableCompression() {
-    ((RunningNode) service).disableCompression();
+    service.disableCompression();
   }
 
   /** Completes the startup after {@link NodeStartup#serve} by joining the planned channels. */

@@ -4,9 +4,10 @@ package dev.hearsay.application.startup;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.commit.CommitPorts;
-import dev.hearsay.application.node.GossipNode;
+import dev.hearsay.application.node.BuiltInMaker;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.port.OrdererClient;
@@ -28,7 +29,7 @@ import java.util.function.Function;
  *
  * @param plan the peers to connect to and the channels to join
  * @param gossip starts the gossip node that a {@link NodeMaker} creates, by calling {@link
- *     dev.hearsay.application.service.RunningNode#start}
+ *     RunningNode#start}
  * @param commit the adapters for committing blocks
  * @param orderers creates the orderer client; called only if the node has channels and can become a
  *     leader
@@ -37,7 +38,7 @@ import java.util.function.Function;
  */
 public record NodeStartup(
     @InternalApi StartupPlan plan,
-    @InternalApi Function<NodeMaker, GossipService> gossip,
+    @InternalApi Function<NodeMaker, RunningNode> gossip,
     @InternalApi CommitPorts commit,
     @InternalApi Function<GossipService, OrdererClient> orderers,
     @InternalApi BiFunction<GossipService, Closer, List<CommitListener>> listeners) {
@@ -47,7 +48,7 @@ public record NodeStartup(
    * settings.
    */
   public FullNode start() {
-    return start(GossipNode::new);
+    return start(BuiltInMaker.STANDARD);
   }
 
   /**

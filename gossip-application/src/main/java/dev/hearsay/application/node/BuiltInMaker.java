@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.node;
+
+import dev.hearsay.application.base.Deflate;
+import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.discovery.SelfDescription;
+import dev.hearsay.domain.port.Compressor;
+import dev.hearsay.domain.time.Now;
+
+/**
+ * One of Hearsay's own node factories. Unlike an application's factory, it accepts a compressor.
+ */
+@InternalApi
+@FunctionalInterface
+public interface BuiltInMaker extends NodeMaker {
+
+  /** Creates nodes with the block push strategy from their settings. */
+  BuiltInMaker STANDARD =
+      compressor ->
+          (settings, self, ports, environment, created) ->
+              new GossipNode(
+                  settings,
+                  settings.push().strategyProvider(),
+                  self,
+                  ports,
+                  environment,
+                  compressor,
+                  created);
+
+  /** Returns a factory for nodes that use the given compressor. */
+  NodeMaker with(Compressor compressor);
+
+  @Override
+  default DrivenNode make(
+      NodeSettings settings,
+      SelfDescription self,
+      NodePorts ports,
+      NodeEnvironment environment,
+      Now created) {
+    return with(new Deflate()).make(settings, self, ports, environment, created);
+  }
+}
