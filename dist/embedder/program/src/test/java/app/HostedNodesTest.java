@@ -35,8 +35,8 @@ class HostedNodesTest {
     PrometheusGossipMetrics prometheus = new PrometheusGossipMetrics();
     GossipMetrics own = GossipMetrics.all(List.of(new MicrometerGossipMetrics(meters), prometheus));
     try (TestNetwork network = new TestNetwork(folder);
-        HostedNode first = start(network, 0, events);
-        HostedNode second = start(network, 1, own);
+        HostServer first = start(network, 0, events);
+        HostServer second = start(network, 1, own);
         MetricsEndpoint endpoint =
             MetricsEndpoint.start(prometheus, MetricsEndpointSettings.DEFAULT)) {
       ChannelConfig channel = channel(network);
@@ -76,11 +76,11 @@ class HostedNodesTest {
     }
   }
 
-  private static HostedNode start(TestNetwork network, int peer, GossipMetrics metrics)
+  private static HostServer start(TestNetwork network, int peer, GossipMetrics metrics)
       throws Exception {
     Instant end = Instant.now().plus(Duration.ofDays(1));
     PeerIdentity identity = SharedKeyCrypto.identity(ORG, KEY, "peer" + peer, end);
-    return HostedNode.start(
+    return HostServer.start(
         network.peers.get(peer).tlsFolder(),
         new SharedKeyCrypto(identity, KEY, Set.of()),
         metrics,

@@ -104,6 +104,10 @@ final class GossipProbe implements AutoCloseable {
     this.transport = node.adapters().newTransport();
     this.comm = transport.comm();
     transport.trust().replaceTrusted(node.tlsRoots());
+  }
+
+  /** Starts the transport. Call this before contacting the peer. */
+  void start() {
     comm.start(new Listener());
   }
 

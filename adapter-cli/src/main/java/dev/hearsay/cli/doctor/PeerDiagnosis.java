@@ -68,6 +68,7 @@ final class PeerDiagnosis {
   static Contact of(NodePreview node, InstantSource clock, Endpoint endpoint)
       throws InterruptedException {
     try (GossipProbe probe = new GossipProbe(node, clock, endpoint)) {
+      probe.start();
       return new PeerDiagnosis(node, clock, endpoint, probe).contact(false);
     }
   }

@@ -81,8 +81,11 @@ final class AdapterModules {
   /** The modules that do not depend on a node's keys. */
   private final List<Module> shared;
 
+  /** The metrics plugins, which are opened for the first node because they may start servers. */
+  private final Supplier<List<GossipMetrics>> metrics;
+
   /**
-   * Looks up the adapters and creates the metrics adapters.
+   * Looks up the adapters without opening them.
    *
    * @param listeners the modules whose listeners receive each event before the metrics plugins do
    * @param keepsLedgers whether blocks are stored even if no block log is specified
@@ -106,9 +109,9 @@ final class AdapterModules {
     Chosen<TransientStore> store = findTransientStore(names.transientStore());
     this.strategies = BlockStrategies.find("hearsay.dissemination", names.dissemination());
     this.shared = new ArrayList<>(listeners);
-    shared.add(
-        new ListenerModule(
-            names.metrics().stream().map(name -> openMetrics(name, closer)).toList()));
+    this.metrics =
+        Suppliers.memoize(
+            () -> names.metrics().stream().map(name -> openMetrics(name, closer)).toList());
     LedgerModule ledgers = ledgers(keepsLedgers);
     shared.add(settings.backfills() ? ledgers : ledgers.withoutBackfill());
     // The orderer client uses gRPC regardless of the peer transport.
@@ -128,6 +131,7 @@ final class AdapterModules {
    */
   List<Module> forNode(int port) {
     List<Module> modules = new ArrayList<>(shared);
+    modules.add(new ListenerModule(metrics.get()));
     modules.add(crypto.create());
     modules.add(transport.apply(port));
     return modules;

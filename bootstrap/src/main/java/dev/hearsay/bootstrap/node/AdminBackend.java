@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /** Executes admin API requests. During a replacement, requests wait for the new node. */
 record AdminBackend(
-    CurrentNode current, ProcessChannels channels, PublishedBlocks published, DataOwnership data)
+    NodeHolder current, ProcessChannels channels, PublishedBlocks published, DataOwnership data)
     implements AdminServer.Backend {
 
   @Override

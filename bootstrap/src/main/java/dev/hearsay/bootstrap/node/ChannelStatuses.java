@@ -5,24 +5,56 @@ package dev.hearsay.bootstrap.node;
 import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.Committer;
+import dev.hearsay.application.node.ChannelMessage;
+import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.MessageFilter;
+import dev.hearsay.application.service.Subscription;
 import dev.hearsay.domain.delivery.DeliveryView;
+import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Content.LeadershipMessage;
 import dev.hearsay.http.report.ChannelStatus;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /** Supplies the status of a node's channels. Thread-safe. */
 final class ChannelStatuses implements Supplier<List<ChannelStatus>> {
   private final PkiId self;
   private final ChannelManager channels;
-  private final DeclaredLeaders leaders;
+  private final Duration leaderTimeout;
+  private final Map<ChannelId, Declaration> declarations = new ConcurrentHashMap<>();
 
-  ChannelStatuses(PkiId self, ChannelManager channels, DeclaredLeaders leaders) {
+  /** The latest claim of another peer to be a channel's leader. */
+  private record Declaration(PkiId leader, long nanos) {}
+
+  ChannelStatuses(PkiId self, ChannelManager channels, ElectionSettings election) {
     this.self = self;
     this.channels = channels;
-    this.leaders = leaders;
+    this.leaderTimeout = election.leaderAliveThreshold();
+  }
+
+  /** Tracks the leaders until the result is closed, even if the node takes no part in elections. */
+  AutoCloseable watchLeaders(GossipService service) {
+    Subscription<ChannelMessage> messages =
+        service.accept(MessageFilter.<ChannelMessage>everything().saying(LeadershipMessage.class));
+    messages.consume(message -> {
+      if (message.content() instanceof LeadershipMessage leadership && leadership.declaration()) {
+        declarations.put(message.channel(), new Declaration(leadership.pkiId(), System.nanoTime()));
+      }
+    });
+    return messages;
+  }
+
+  private PkiId declaredLeader(ChannelId channel) {
+    Declaration last = declarations.get(channel);
+    return last == null || System.nanoTime() - last.nanos() > leaderTimeout.toNanos()
+        ? PkiId.NONE
+        : last.leader();
   }
 
   @Override
@@ -35,7 +67,7 @@ final class ChannelStatuses implements Supplier<List<ChannelStatus>> {
     Optional<DeliveryView> delivery = joined.delivery();
     return new ChannelStatus(
         channel,
-        delivery.isPresent() ? self : leaders.of(channel),
+        delivery.isPresent() ? self : declaredLeader(channel),
         delivery.orElse(null),
         joined.committer().firstStored(),
         joined.committer().position().lastConfig(),

@@ -56,7 +56,7 @@ final class NodeMonitor implements AutoCloseable {
   private static final int MAX_EVENTS = 5_000;
 
   private final PeerSettings settings;
-  private final CurrentNode current;
+  private final NodeHolder current;
   private final PrometheusGossipMetrics metrics = new PrometheusGossipMetrics();
   private final EventFeed events = new EventFeed(MAX_EVENTS);
   private final NodeObserver observer = new NodeObserver(events, Clock.systemUTC());
@@ -68,7 +68,7 @@ final class NodeMonitor implements AutoCloseable {
           ProgramVersion.of(NodeProcess.class),
           LogLibrary.isLogback() ? new LogbackLevels() : null);
 
-  NodeMonitor(PeerSettings settings, CurrentNode current) {
+  NodeMonitor(PeerSettings settings, NodeHolder current) {
     this.settings = settings;
     this.current = current;
     this.stallDetector =
@@ -115,7 +115,7 @@ final class NodeMonitor implements AutoCloseable {
         settings.operations(),
         process,
         MetricsEndpoint.handler(metrics),
-        () -> current.find().map(ActiveNode::service),
+        () -> current.find().map(NodeGeneration::service),
         signing::problem,
         stallDetector);
   }
@@ -124,14 +124,13 @@ final class NodeMonitor implements AutoCloseable {
    * Starts the admin API, unless it is off. If no address is configured and the default address is
    * in use, the node runs without an admin API.
    */
-  Optional<AdminServer> serveAdmin(AdminBackend backend, DataOwnership data) {
+  Optional<AdminServer> serveAdmin(AdminBackend backend) {
     return switch (settings.admin().address()) {
       case HttpAddress.Off ignored -> Optional.empty();
-      case HttpAddress.On(var listen, var key) ->
-          Optional.of(adminServer(listen, key, backend, data));
+      case HttpAddress.On(var listen, var key) -> Optional.of(adminServer(listen, key, backend));
       case HttpAddress.Default(var listen, var key) -> {
         try {
-          yield Optional.of(adminServer(listen, key, backend, data));
+          yield Optional.of(adminServer(listen, key, backend));
         } catch (SetupException inUse) {
           LOG.warn(
               "{} is in use, so this node has no admin API: set {} to another address, or to off",
@@ -143,8 +142,7 @@ final class NodeMonitor implements AutoCloseable {
     };
   }
 
-  private AdminServer adminServer(
-      ListenAddress listen, String key, AdminBackend backend, DataOwnership data) {
+  private AdminServer adminServer(ListenAddress listen, String key, AdminBackend backend) {
     Map<String, HttpHandler> state = new HashMap<>(NodeRoutes.of(this::observed, process));
     state.putAll(
         MapRoutes.of(
@@ -155,7 +153,7 @@ final class NodeMonitor implements AutoCloseable {
         listen,
         key,
         settings.admin(),
-        data::directory,
+        backend.data()::directory,
         backend,
         HeapLimits.ofThisProcess().largestBlock(settings.transport().limits().sizes().receive()),
         state);

@@ -44,8 +44,8 @@ import org.slf4j.LoggerFactory;
 public final class NodeProcess implements NodeLauncher.Launched {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
-  private final Closer closer = new Closer();
-  private final CurrentNode current = new CurrentNode();
+  private final Closer closer;
+  private final NodeHolder current = new NodeHolder();
   private final PublishedBlocks published = new PublishedBlocks();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final PeerSettings settings;
@@ -55,7 +55,9 @@ public final class NodeProcess implements NodeLauncher.Launched {
   private final NodeMonitor monitor;
   private final AdapterModules adapters;
   private final CredentialWatcher credentials;
-  private final ProcessChannels channels;
+
+  @SuppressWarnings("NullAway.Init") // Set by serve() while the keys are loading.
+  private ProcessChannels channels;
 
   /**
    * Starts a node. When this method returns, the node is accepting connections, has joined its
@@ -76,47 +78,54 @@ public final class NodeProcess implements NodeLauncher.Launched {
    * bindings.
    */
   static NodeProcess start(PeerSettings settings, NodeOptions options, List<Module> overrides) {
-    return new NodeProcess(settings, options, overrides);
-  }
-
-  private NodeProcess(PeerSettings settings, NodeOptions options, List<Module> overrides) {
-    this.settings = settings;
-    this.overrides = overrides;
-    this.data = new DataOwnership(settings, options);
-    data.claim();
+    Closer closer = new Closer();
     try {
-      this.runtime = closer.register(new NodeRuntime());
-      this.monitor = closer.register(new NodeMonitor(settings, current));
-      Closer adapterResources = closer.register(new Closer());
-      this.adapters =
-          new AdapterModules(
-              settings,
-              options,
-              monitor.listeners(options),
-              settings.keepsLedgers(),
-              adapterResources.register(new GrpcTransports()),
-              adapterResources);
-      this.credentials =
-          new CredentialWatcher(
-              new CredentialFiles(settings),
-              Clock.systemUTC(),
-              this::prepareReplacement,
-              this::fail);
-      // The keys start loading here, in parallel with the next steps.
-      List<Module> modules = adapters.forNode(settings.listen().port());
-      this.channels = closer.register(new ProcessChannels(settings, options, monitor));
-      Injector first = assemble(modules);
-      monitor.serveOperations(credentials).ifPresent(closer::register);
-      current.set(() -> startNode(first, List.of(), /* isFirst= */ true));
-      closer.register(() -> current.get().close());
-      AdminBackend admin = new AdminBackend(current, channels, published, data);
-      monitor.serveAdmin(admin, data).ifPresent(closer::register);
-      closer.register(credentials).start();
-      closer.register(channels.poll(current, this::fail));
+      NodeProcess process = new NodeProcess(settings, options, overrides, closer);
+      process.serve(options);
+      return process;
     } catch (RuntimeException | Error e) {
       closer.close();
       throw e;
     }
+  }
+
+  private NodeProcess(
+      PeerSettings settings, NodeOptions options, List<Module> overrides, Closer closer) {
+    this.closer = closer;
+    this.settings = settings;
+    this.overrides = overrides;
+    this.data = new DataOwnership(settings, options);
+
+    this.runtime = closer.register(new NodeRuntime());
+    this.monitor = closer.register(new NodeMonitor(settings, current));
+    Closer adapterResources = closer.register(new Closer());
+    this.adapters =
+        new AdapterModules(
+            settings,
+            options,
+            monitor.listeners(options),
+            settings.keepsLedgers(),
+            adapterResources.register(new GrpcTransports()),
+            adapterResources);
+    this.credentials =
+        new CredentialWatcher(
+            new CredentialFiles(settings), Clock.systemUTC(), this::prepareReplacement, this::fail);
+  }
+
+  /** Starts the servers, the first node and the background checks. */
+  private void serve(NodeOptions options) {
+    data.claim();
+    // The keys start loading here, in parallel with the next steps.
+    List<Module> modules = adapters.forNode(settings.listen().port());
+    channels = closer.register(new ProcessChannels(settings, options, monitor));
+    Injector first = assemble(modules);
+    monitor.serveOperations(credentials).ifPresent(closer::register);
+    current.set(() -> startNode(first, List.of(), /* isFirst= */ true));
+    closer.register(() -> current.get().close());
+    AdminBackend admin = new AdminBackend(current, channels, published, data);
+    monitor.serveAdmin(admin).ifPresent(closer::register);
+    closer.register(credentials).start();
+    closer.register(channels.poll(current, this::fail));
   }
 
   /** Creates a node's adapters, without affecting the running node. */
@@ -141,7 +150,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
    *
    * @param contacts peers to connect to in addition to the bootstrap peers
    */
-  private ActiveNode startNode(Injector injector, List<Seed> contacts, boolean isFirst) {
+  private NodeGeneration startNode(Injector injector, List<Seed> contacts, boolean isFirst) {
     AssembledNode assembled = injector.getInstance(AssembledNode.class);
     Closer own = new Closer();
     try {
@@ -163,13 +172,12 @@ public final class NodeProcess implements NodeLauncher.Launched {
       contacts.forEach(service::contact);
       published.republish(service);
       int port = injector.getInstance(TransportAdapter.class).port().getAsInt();
-      DeclaredLeaders leaders =
-          own.register(
-              new DeclaredLeaders(service, settings.delivery().election().leaderAliveThreshold()));
       ChannelStatuses statuses =
-          new ChannelStatuses(assembled.self().pkiId(), channels.manager(), leaders);
+          new ChannelStatuses(
+              assembled.self().pkiId(), channels.manager(), settings.delivery().election());
+      own.register(statuses.watchLeaders(service));
       watch(service);
-      return new ActiveNode(node, assembled.self(), port, statuses, own);
+      return new NodeGeneration(node, assembled.self(), port, statuses, own);
     } catch (RuntimeException | Error e) {
       own.close();
       throw e;
@@ -247,7 +255,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
 
   @Override
   public String introduction() {
-    ActiveNode node = current.get();
+    NodeGeneration node = current.get();
     return "serving at %s as %s of %s"
         .formatted(
             new ListenAddress(settings.listen().host(), node.port()),

@@ -90,7 +90,7 @@ final class ProcessChannels implements AutoCloseable {
    * Repeats {@link #check} until the result is closed. File system notifications are not available
    * for network volumes, or for a directory that does not exist yet.
    */
-  AutoCloseable poll(CurrentNode current, Consumer<Throwable> onBug) {
+  AutoCloseable poll(NodeHolder current, Consumer<Throwable> onBug) {
     ScheduledExecutorService thread =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("hearsay-channels").factory());

@@ -8,8 +8,6 @@ import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The blocks that this process published most recently. When the process replaces its node, these
@@ -20,7 +18,6 @@ final class PublishedBlocks {
   private static final int MAX_BLOCKS = 10;
   private static final long MAX_BYTES = 8 << 20;
 
-  private final Lock lock = new ReentrantLock();
   private final LastBlocks<Published> blocks =
       new LastBlocks<>(MAX_BLOCKS, MAX_BYTES, published -> published.block().length());
 
@@ -30,25 +27,15 @@ final class PublishedBlocks {
    * Adds a block, and then evicts the oldest blocks if there are too many. The newest block is
    * always kept.
    */
-  void add(ChannelId channel, Bytes block) {
+  synchronized void add(ChannelId channel, Bytes block) {
     long number = BlockHeadline.of(block, BlockLink.UNKNOWN).orElseThrow().number();
-    lock.lock();
-    try {
-      blocks.add(new Published(channel, number, block));
-    } finally {
-      lock.unlock();
-    }
+    blocks.add(new Published(channel, number, block));
   }
 
   /** Republishes the blocks through a node. A peer that already has a block drops the duplicate. */
-  void republish(GossipService service) {
-    lock.lock();
-    try {
-      for (Published block : blocks.all()) {
-        var ignored = service.gossipBlock(block.channel(), block.number(), block.block());
-      }
-    } finally {
-      lock.unlock();
+  synchronized void republish(GossipService service) {
+    for (Published block : blocks.all()) {
+      var ignored = service.gossipBlock(block.channel(), block.number(), block.block());
     }
   }
 }

@@ -42,7 +42,7 @@ public final class OffloadPool implements AutoCloseable {
           Thread.ofPlatform().daemon().name("hearsay-read-", 0).factory(),
           new ThreadPoolExecutor.DiscardPolicy());
 
-  /** Starts {@code threadCount} threads. */
+  /** Creates a pool that starts {@code threadCount} threads on demand. */
   public OffloadPool(int threadCount) {
     threads =
         Executors.newFixedThreadPool(

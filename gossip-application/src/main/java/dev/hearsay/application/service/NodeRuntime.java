@@ -22,12 +22,12 @@ public final class NodeRuntime implements AutoCloseable {
   @SuppressWarnings("UnusedVariable") // It exists only to occupy memory.
   private volatile byte @Nullable [] reserve = new byte[RESERVE_BYTES];
 
-  /** Starts one thread per CPU for slow work, with a minimum of two. */
+  /** Creates a runtime that starts one thread per CPU on demand, with a minimum of two. */
   public NodeRuntime() {
     this(OffloadPool.defaultThreads());
   }
 
-  /** Starts {@code offloadThreads} threads for slow work. */
+  /** Creates a runtime that starts {@code offloadThreads} threads on demand. */
   public NodeRuntime(int offloadThreads) {
     this.offload = new OffloadPool(offloadThreads);
   }

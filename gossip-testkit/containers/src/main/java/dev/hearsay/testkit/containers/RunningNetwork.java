@@ -42,8 +42,12 @@ final class RunningNetwork implements AutoCloseable {
   private final ChannelOrderer channel;
   private final Publisher publisher;
   private final RelayContainer relay;
-  private final RelayControl control;
-  private final RelayedConnections connections;
+
+  @SuppressWarnings("NullAway.Init") // Set by startRelay().
+  private RelayControl control;
+
+  @SuppressWarnings("NullAway.Init") // Set by startRelay().
+  private RelayedConnections connections;
 
   /** The containers of peers and applications, including stopped ones. */
   private final Map<RelayedNode, GenericContainer<?>> containers = new LinkedHashMap<>();
@@ -54,7 +58,6 @@ final class RunningNetwork implements AutoCloseable {
   /** The names of the Fabric peers, keyed by the address at which clients reach each peer. */
   private final Map<String, String> clientAddresses = new HashMap<>();
 
-  /** Starts the relay. It must start first, because nodes connect as soon as they start. */
   private RunningNetwork(
       NetworkSettings settings, DockerImageName image, NetworkResources resources, Closer closer) {
     this.settings = settings;
@@ -69,6 +72,10 @@ final class RunningNetwork implements AutoCloseable {
             settings.channel, resources.folder(), keys.all(), names.planned(), settings.algorithm);
     publisher = new Publisher(channel, settings.orderer, this::nodes);
     relay = closer.register(new RelayContainer(image, names.all()).withNetwork(network()));
+  }
+
+  /** Starts the relay. It must start first, because nodes connect as soon as they start. */
+  private void startRelay() {
     resources.keep(relay);
     showLog("relay", relay);
     relay.start();
@@ -117,6 +124,7 @@ final class RunningNetwork implements AutoCloseable {
     Closer closer = new Closer();
     try {
       RunningNetwork network = new RunningNetwork(settings, image, resources, closer);
+      network.startRelay();
       network.startContainers();
       return network;
     } catch (RuntimeException e) {

@@ -425,7 +425,7 @@ abstract class ByteStreamContract extends CommContract {
   // ---- calls with a deadline
 
   private <T> Call<T> call(String what, Callable<T> task) {
-    return new Call<>(what, Thread.ofPlatform().daemon(), task);
+    return startCall(what, Thread.ofPlatform().daemon(), task);
   }
 
   /** Repeats a step on another thread, and returns when it blocks or has run {@code times}. */
@@ -433,7 +433,7 @@ abstract class ByteStreamContract extends CommContract {
       String what, Thread.Builder thread, int times, Callable<?> step) {
     AtomicInteger steps = new AtomicInteger();
     Call<?> call =
-        new Call<>(
+        startCall(
             what,
             thread,
             () -> {
@@ -458,8 +458,7 @@ abstract class ByteStreamContract extends CommContract {
     Call(String what, Thread.Builder builder, Callable<T> callable) {
       this.what = what;
       this.task = new FutureTask<>(callable);
-      this.thread = builder.name("contract: " + what).start(task);
-      threads.add(thread);
+      this.thread = builder.name("contract: " + what).unstarted(task);
     }
 
     boolean endsWithin(Duration time) {
@@ -503,5 +502,12 @@ abstract class ByteStreamContract extends CommContract {
     private boolean hasThrown() {
       return task.state() == Future.State.FAILED;
     }
+  }
+
+  private <T> Call<T> startCall(String what, Thread.Builder builder, Callable<T> callable) {
+    Call<T> call = new Call<>(what, builder, callable);
+    threads.add(call.thread);
+    call.thread.start();
+    return call;
   }
 }

@@ -28,7 +28,7 @@ import java.util.Map;
  * @param statuses supplies the status of the node's channels
  * @param closer closes the node and the resources that only it uses
  */
-record ActiveNode(
+record NodeGeneration(
     FullNode full, SelfDescription self, int port, ChannelStatuses statuses, Closer closer)
     implements AutoCloseable {
   /** The number of members per organization that a replacement node contacts. */

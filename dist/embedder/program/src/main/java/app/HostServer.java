@@ -3,27 +3,56 @@ package app;
 
 import com.google.inject.AbstractModule;
 import dev.hearsay.application.node.*;
+import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.*;
+import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.bootstrap.wiring.*;
+import dev.hearsay.bootstrap.wiring.AssembledNode;
+import dev.hearsay.bootstrap.wiring.Assembly;
+import dev.hearsay.bootstrap.wiring.CodecModule;
+import dev.hearsay.bootstrap.wiring.ListenerModule;
+import dev.hearsay.bootstrap.wiring.NodeModule;
+import dev.hearsay.bootstrap.wiring.NodePlan;
 import dev.hearsay.domain.id.*;
+import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.*;
+import dev.hearsay.domain.port.ChannelConfigurations;
+import dev.hearsay.domain.port.Comm;
+import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.SecurityAdvisor;
+import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.grpc.*;
+import dev.hearsay.grpc.GossipGrpcService;
+import dev.hearsay.grpc.GrpcComm;
+import dev.hearsay.grpc.GrpcSettings;
+import dev.hearsay.grpc.GrpcTransports;
+import dev.hearsay.grpc.Listen;
 import dev.hearsay.grpc.TransportSecurity.*;
+import dev.hearsay.grpc.TransportSecurity.KeyFiles;
+import dev.hearsay.grpc.TransportSecurity.MutualTls;
 import io.grpc.*;
+import io.grpc.Server;
+import io.grpc.TlsServerCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
 import java.net.*;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.*;
+import java.nio.file.Path;
 import java.util.*;
+import java.util.List;
 
 /**
  * A node in a program that has a gRPC server of its own, with its own crypto and its own metrics.
  */
-public final class HostedNode implements AutoCloseable {
+public final class HostServer implements AutoCloseable {
   private final Server server;
   private final GossipService gossip;
 
-  private HostedNode(Server server, GossipService gossip) {
+  private HostServer(Server server, GossipService gossip) {
     this.server = server;
     this.gossip = gossip;
   }
@@ -33,7 +62,7 @@ public final class HostedNode implements AutoCloseable {
    *
    * @param tls a folder with {@code server.crt}, {@code server.key} and {@code ca.crt}
    */
-  public static HostedNode start(
+  public static HostServer start(
       Path tls,
       SharedKeyCrypto crypto,
       GossipMetrics metrics,
@@ -69,7 +98,7 @@ public final class HostedNode implements AutoCloseable {
                 new CodecModule(),
                 new Adapters(comm, crypto),
                 new ListenerModule(List.of(metrics))));
-    return new HostedNode(server, node.start());
+    return new HostServer(server, node.start());
   }
 
   /** The adapters that Hearsay has no module for. */
