@@ -31,8 +31,7 @@ public interface HistoricalVerifier {
   /**
    * Returns a verifier for the blocks that were created under a configuration, without affecting
    * any other verification. A node uses it to check the signatures of backfilled blocks. The
-   * default implementation returns empty, in which case only the content of those blocks is
-   * checked.
+   * default implementation returns empty, which disables {@link SecurityCheck#BACKFILL_SIGNATURES}.
    *
    * @throws IllegalArgumentException if the configuration cannot be used
    */

@@ -43,7 +43,13 @@ public enum SecurityCheck {
    * blocks.
    */
   BLOCK_WITHHOLDING(
-      "block withholding", "verifyHeader", "a BFT orderer that withholds blocks is not detected");
+      "block withholding", "verifyHeader", "a BFT orderer that withholds blocks is not detected"),
+
+  /** The check of the orderers' signatures on backfilled blocks. */
+  BACKFILL_SIGNATURES(
+      "backfill signatures",
+      "verifierOf",
+      "backfilled blocks are served to peers even if their signatures are invalid");
 
   private final String title;
   private final String method;
@@ -73,6 +79,7 @@ public enum SecurityCheck {
 
   private void probe(MessageCryptoService crypto) {
     ChannelId channel = DefaultMethodProbe.CHANNEL;
+    ChannelConfig config = new ChannelConfig(channel, 0, List.of(), List.of());
     switch (this) {
       case ADMIN_SIGNATURES -> {
         // An override that returns empty has the same effect as the default.
@@ -83,10 +90,15 @@ public enum SecurityCheck {
       case MEMBER_ROLES -> crypto.signer(channel, crypto.self());
       case HASH_CHAIN -> crypto.linkOf(DefaultMethodProbe.BLOCK);
       case HISTORICAL_CONFIGURATION -> {
-        crypto.verifyPast(new ChannelConfig(channel, 0, List.of(), List.of()), 0);
+        crypto.verifyPast(config, 0);
         crypto.verifyPresent(channel);
       }
       case BLOCK_WITHHOLDING -> crypto.verifyHeader(channel, 0, DefaultMethodProbe.BLOCK);
+      case BACKFILL_SIGNATURES -> {
+        if (crypto.verifierOf(config).isEmpty()) {
+          DefaultMethodProbe.signalIfProbe(channel);
+        }
+      }
     }
   }
 

@@ -69,6 +69,13 @@ final class SecurityCheckTest {
   }
 
   @Test
+  void anAdapterWithoutVerifierOfIsReported() {
+    assertThat(SecurityCheck.missingFrom(new Minimal()))
+        .extracting(SecurityCheck::method)
+        .contains("verifierOf");
+  }
+
+  @Test
   void probingLeavesNoEarlierConfigurationBehind() {
     List<ChannelId> behind = new ArrayList<>();
     MessageCryptoService crypto =

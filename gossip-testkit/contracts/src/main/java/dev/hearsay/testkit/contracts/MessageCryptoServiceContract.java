@@ -435,6 +435,20 @@ public abstract class MessageCryptoServiceContract {
     assertThat(own.verifyBlock(CHANNEL, BLOCK_NUMBER, world.block())).isEqualTo(valid);
   }
 
+  @Test
+  public void verifierOfUsesOnlyTheGivenConfiguration() {
+    World world = world();
+    MessageCryptoService own = world.own();
+    assumeImplemented(SecurityCheck.BACKFILL_SIGNATURES, own);
+    ChannelConfig other =
+        provided(configurationWithOtherMembers(), "configurationWithOtherMembers");
+
+    assertRefused(
+        own.verifierOf(other).orElseThrow().verifyBlock(CHANNEL, BLOCK_NUMBER, world.block()));
+    assertThat(own.verifyBlock(CHANNEL, BLOCK_NUMBER, world.block()))
+        .isEqualTo(new BlockVerdict.Valid());
+  }
+
   private static void assumeImplemented(SecurityCheck check, MessageCryptoService service) {
     assumeFalse(check.isMissingFrom(service), check::warning);
   }

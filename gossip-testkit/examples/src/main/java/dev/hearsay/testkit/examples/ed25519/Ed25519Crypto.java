@@ -13,6 +13,7 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.policy.Principal;
 import dev.hearsay.domain.policy.Signers;
+import dev.hearsay.domain.port.BlockVerifier;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SecurityAdvisor;
@@ -269,6 +270,13 @@ public final class Ed25519Crypto
   @Override
   public void verifyPresent(ChannelId channel) {
     past.remove(channel);
+  }
+
+  @Override
+  public Optional<BlockVerifier> verifierOf(ChannelConfig config) {
+    Ed25519Crypto verifier = new Ed25519Crypto(signer, self, localMsps);
+    verifier.accept(config);
+    return Optional.of(verifier);
   }
 
   private Optional<Channel> current(ChannelId channel) {

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import dev.hearsay.domain.port.SecurityCheck;
 import dev.hearsay.testkit.contracts.MessageCryptoServiceContract;
@@ -73,6 +74,28 @@ final class Ed25519MessageCryptoServiceTest extends MessageCryptoServiceContract
   protected Optional<ChannelConfig> configurationWithOtherMembers() {
     List<ChannelConfig.Organization> org1 = List.of(network.organization(ORG1));
     return Optional.of(new ChannelConfig(CHANNEL, 0, org1, org1));
+  }
+
+  @Test
+  void verifierOfAcceptsOnlyTheOrderersOfItsConfiguration() {
+    ChannelConfig signing =
+        new ChannelConfig(
+            CHANNEL,
+            0,
+            List.of(network.organization(ORG1)),
+            List.of(network.organization(Ed25519TestNetwork.ORDERER_ORG)));
+
+    assertThat(verdictUnder(signing)).isInstanceOf(BlockVerdict.Valid.class);
+    assertThat(verdictUnder(configurationWithOtherMembers().orElseThrow()))
+        .isInstanceOf(BlockVerdict.Refused.class);
+  }
+
+  private BlockVerdict verdictUnder(ChannelConfig config) {
+    return world
+        .own()
+        .verifierOf(config)
+        .orElseThrow()
+        .verifyBlock(CHANNEL, BLOCK_NUMBER, world.block());
   }
 
   @Test
