@@ -13,11 +13,14 @@ import dev.hearsay.crypto.msp.MspFolder;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.time.Now;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What programs of users were compiled against is still there. */
@@ -65,6 +68,36 @@ class PublicTypesTest {
     assertThat(handwritten.stream().filter(type -> promised.contains(type) == isInternal(type)))
         .as("types that need exactly one of a line in signatures.txt and @InternalApi")
         .isEmpty();
+  }
+
+  @Test
+  void promisedInterfacesGainNoDefaultMethods() throws IOException {
+    List<String> methods =
+        topLevelTypes(Promises.in("signatures.txt")).stream()
+            .flatMap(type -> Stream.of(type.getNestMembers()))
+            .filter(type ->
+                type.isInterface() && Modifier.isPublic(type.getModifiers()) && !type.isSealed())
+            .flatMap(type -> Stream.of(type.getMethods()))
+            .filter(method ->
+                method.isDefault()
+                    && method.getDeclaringClass().getName().startsWith("dev.hearsay."))
+            .map(PublicTypesTest::describe)
+            .distinct()
+            .toList();
+
+    assertThat(methods)
+        .as("existing wrappers do not forward a new default method; add a small interface instead")
+        .containsExactlyInAnyOrderElementsOf(
+            Promises.in("default-methods.txt").recorded().keySet());
+  }
+
+  private static String describe(Method method) {
+    return method.getDeclaringClass().getSimpleName()
+        + "."
+        + method.getName()
+        + Stream.of(method.getParameterTypes())
+            .map(Class::getSimpleName)
+            .collect(Collectors.joining(", ", "(", ")"));
   }
 
   private static boolean isInternal(Class<?> type) {
