@@ -33,21 +33,10 @@ public final class Ed25519CryptoModule extends AbstractModule {
     return Ed25519Crypto.open(settings, clock.instant());
   }
 
-  @Provides
-  @Singleton
-  MessageCryptoService service(Ed25519Crypto crypto) {
-    return crypto;
-  }
-
-  @Provides
-  @Singleton
-  SecurityAdvisor advisor(Ed25519Crypto crypto) {
-    return crypto;
-  }
-
-  @Provides
-  @Singleton
-  ChannelConfigurations channels(Ed25519Crypto crypto) {
-    return crypto;
+  @Override
+  protected void configure() {
+    bind(MessageCryptoService.class).to(Ed25519Crypto.class);
+    bind(SecurityAdvisor.class).to(Ed25519Crypto.class);
+    bind(ChannelConfigurations.class).to(Ed25519Crypto.class);
   }
 }

@@ -33,16 +33,10 @@ public final class GrpcTransportModule extends AbstractModule {
     return new GrpcComm(settings, transports);
   }
 
-  @Provides
-  @Singleton
-  Comm comm(GrpcComm grpc) {
-    return grpc;
-  }
-
-  @Provides
-  @Singleton
-  TlsTrust tls(GrpcComm grpc) {
-    return grpc;
+  @Override
+  protected void configure() {
+    bind(Comm.class).to(GrpcComm.class);
+    bind(TlsTrust.class).to(GrpcComm.class);
   }
 
   @Provides

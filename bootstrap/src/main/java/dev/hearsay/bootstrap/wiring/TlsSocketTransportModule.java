@@ -26,15 +26,9 @@ public final class TlsSocketTransportModule extends AbstractModule {
     return new TlsComm(settings, codec);
   }
 
-  @Provides
-  @Singleton
-  Comm comm(TlsComm sockets) {
-    return sockets;
-  }
-
-  @Provides
-  @Singleton
-  TlsTrust tls(TlsComm sockets) {
-    return sockets;
+  @Override
+  protected void configure() {
+    bind(Comm.class).to(TlsComm.class);
+    bind(TlsTrust.class).to(TlsComm.class);
   }
 }

@@ -9,13 +9,10 @@ import dev.hearsay.domain.privatedata.TransientData;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
 
 /** A transient store that keeps private data in memory. The data is lost when the process exits. */
 public final class InMemoryTransientStore implements TransientStore {
 
-  private final ReentrantLock lock = new ReentrantLock();
   private final TransientData data;
   private boolean closed;
 
@@ -52,14 +49,14 @@ public final class InMemoryTransientStore implements TransientStore {
   }
 
   @Override
-  public Outcome put(ChannelId channel, PrivatePayload payload, Lifetime lifetime) {
-    return locked(() -> data.put(channel, compact(payload), lifetime));
+  public synchronized Outcome put(ChannelId channel, PrivatePayload payload, Lifetime lifetime) {
+    return openData().put(channel, compact(payload), lifetime);
   }
 
   @Override
-  public Outcome put(
+  public synchronized Outcome put(
       ChannelId channel, PrivatePayload payload, Lifetime lifetime, WriteSets writeSets) {
-    return locked(() -> data.put(channel, compact(payload), lifetime, writeSets));
+    return openData().put(channel, compact(payload), lifetime, writeSets);
   }
 
   /** Copies the payload so that it does not keep the rest of the received message in memory. */
@@ -74,51 +71,36 @@ public final class InMemoryTransientStore implements TransientStore {
   }
 
   @Override
-  public List<PrivatePayload> find(
+  public synchronized List<PrivatePayload> find(
       ChannelId channel, String txId, String namespace, String collection) {
-    return locked(() -> data.find(channel, txId, namespace, collection));
+    return openData().find(channel, txId, namespace, collection);
   }
 
   @Override
-  public Optional<String> txIdAt(ChannelId channel, long block, long position) {
-    return locked(() -> data.txIdAt(channel, block, position));
+  public synchronized Optional<String> txIdAt(ChannelId channel, long block, long position) {
+    return openData().txIdAt(channel, block, position);
   }
 
   @Override
-  public void committed(ChannelId channel, long block, List<String> txIds) {
-    locked(() -> {
-      data.committed(channel, block, txIds);
-      return true;
-    });
+  public synchronized void committed(ChannelId channel, long block, List<String> txIds) {
+    openData().committed(channel, block, txIds);
   }
 
   @Override
-  public void purge(ChannelId channel, long block, List<Purge> purges, WriteSets writeSets) {
-    locked(() -> {
-      data.purge(channel, block, purges, writeSets);
-      return true;
-    });
+  public synchronized void purge(
+      ChannelId channel, long block, List<Purge> purges, WriteSets writeSets) {
+    openData().purge(channel, block, purges, writeSets);
   }
 
-  private <T> T locked(Supplier<T> action) {
-    lock.lock();
-    try {
-      if (closed) {
-        throw new IllegalStateException("the transient store is closed");
-      }
-      return action.get();
-    } finally {
-      lock.unlock();
+  private TransientData openData() {
+    if (closed) {
+      throw new IllegalStateException("the transient store is closed");
     }
+    return data;
   }
 
   @Override
-  public void close() {
-    lock.lock();
-    try {
-      closed = true;
-    } finally {
-      lock.unlock();
-    }
+  public synchronized void close() {
+    closed = true;
   }
 }

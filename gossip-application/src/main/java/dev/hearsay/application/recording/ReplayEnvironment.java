@@ -4,20 +4,16 @@ package dev.hearsay.application.recording;
 import dev.hearsay.application.node.NodeEnvironment;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.domain.config.ChannelConfig;
-import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.id.OrgId;
-import dev.hearsay.domain.id.PeerIdentity;
-import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.MessageCodec;
-import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.Randomness;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +59,12 @@ final class ReplayEnvironment {
     return new NodePorts(
         new RecordedComm(),
         codec,
-        new IdentityOnly(self),
+        new NoCrypto() {
+          @Override
+          public ValidatedIdentity self() {
+            return self;
+          }
+        },
         identity -> Optional.of(org),
         new IgnoredConfigurations(),
         certificates -> {},
@@ -127,46 +128,6 @@ final class ReplayEnvironment {
 
     @Override
     public void close() {}
-  }
-
-  /** A crypto service that returns the node's own identity and supports nothing else. */
-  private record IdentityOnly(ValidatedIdentity self) implements MessageCryptoService {
-
-    @Override
-    public Optional<PkiId> pkiIdOf(PeerIdentity identity) {
-      throw noCrypto();
-    }
-
-    @Override
-    public IdentityVerdict validate(PeerIdentity identity) {
-      throw noCrypto();
-    }
-
-    @Override
-    public Bytes sign(Bytes message) {
-      throw noCrypto();
-    }
-
-    @Override
-    public boolean verify(ValidatedIdentity author, Bytes signature, Bytes message) {
-      throw noCrypto();
-    }
-
-    @Override
-    public boolean verifyByChannel(
-        ChannelId channel, PeerIdentity author, Bytes signature, Bytes message) {
-      throw noCrypto();
-    }
-
-    @Override
-    public BlockVerdict verifyBlock(ChannelId channel, long claimedNumber, Bytes block) {
-      throw noCrypto();
-    }
-
-    private static IllegalStateException noCrypto() {
-      return new IllegalStateException(
-          "crypto is unavailable during replay, because jobs do not run");
-    }
   }
 
   private static final class IgnoredConfigurations implements ChannelConfigurations {

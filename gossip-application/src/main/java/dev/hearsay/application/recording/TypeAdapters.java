@@ -19,7 +19,6 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SecretEnvelope;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.MessageCodec;
-import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.trust.BlockCheck;
 import dev.hearsay.domain.trust.MessageCheck;
@@ -31,7 +30,6 @@ import dev.hearsay.domain.trust.VerifiedMessage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Defines how a recording stores the domain classes that are not records.
@@ -168,7 +166,7 @@ final class TypeAdapters {
   }
 
   /** A crypto service that has no key and accepts every signature. Used only for recordings. */
-  static final class AcceptAllCrypto implements MessageCryptoService {
+  static final class AcceptAllCrypto extends NoCrypto {
 
     private final BlockLink link;
 
@@ -179,26 +177,6 @@ final class TypeAdapters {
     /** Creates a service that returns the given hashes for every block. */
     AcceptAllCrypto(BlockLink link) {
       this.link = link;
-    }
-
-    @Override
-    public ValidatedIdentity self() {
-      throw noKey();
-    }
-
-    @Override
-    public Optional<PkiId> pkiIdOf(PeerIdentity identity) {
-      throw noKey();
-    }
-
-    @Override
-    public IdentityVerdict validate(PeerIdentity identity) {
-      throw noKey();
-    }
-
-    @Override
-    public Bytes sign(Bytes message) {
-      throw noKey();
     }
 
     @Override
@@ -220,10 +198,6 @@ final class TypeAdapters {
     @Override
     public BlockLink linkOf(Bytes block) {
       return link;
-    }
-
-    private static IllegalStateException noKey() {
-      return new IllegalStateException("a recording has no key");
     }
   }
 }

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * Sends the application's messages to selected peers. Selection and encoding run on the caller's
  * thread.
  */
-final class DirectMessages implements IncomingMessage.Answers {
+final class DirectMessages {
 
   private final MessageCodec codec;
   private final CommandSender commands;
@@ -101,13 +101,11 @@ final class DirectMessages implements IncomingMessage.Answers {
     return report;
   }
 
-  @Override
-  public CompletionStage<Void> respond(ReceivedMessage to, GossipMessage message) {
+  CompletionStage<Void> respond(ReceivedMessage to, GossipMessage message) {
     return commands.execute(new Command.Respond(to.from(), unsigned(message), laneOf(message)));
   }
 
-  @Override
-  public CompletionStage<Void> acknowledge(ReceivedMessage message, String error) {
+  CompletionStage<Void> acknowledge(ReceivedMessage message, String error) {
     return commands.execute(new Command.Acknowledge(message, error));
   }
 

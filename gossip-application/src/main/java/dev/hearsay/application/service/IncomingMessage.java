@@ -14,18 +14,11 @@ import java.util.concurrent.CompletionStage;
 public final class IncomingMessage {
 
   private final ReceivedMessage received;
-  private final Answers answers;
+  private final DirectMessages answers;
 
-  IncomingMessage(ReceivedMessage received, Answers answers) {
+  IncomingMessage(ReceivedMessage received, DirectMessages answers) {
     this.received = received;
     this.answers = answers;
-  }
-
-  /** Sends responses to the peer that sent a message. */
-  interface Answers {
-    CompletionStage<Void> respond(ReceivedMessage to, GossipMessage message);
-
-    CompletionStage<Void> acknowledge(ReceivedMessage message, String error);
   }
 
   /** Returns the message, its bytes, and the connection on which it arrived. */

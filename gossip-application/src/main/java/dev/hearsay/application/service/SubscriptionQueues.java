@@ -30,7 +30,7 @@ final class SubscriptionQueues {
   private final ServiceSettings settings;
   private final GossipMetrics metrics;
   private final CommandSender commands;
-  private final IncomingMessage.Answers answers;
+  private final DirectMessages answers;
   private final Map<Long, Route<ChannelMessage>> channelRoutes = new ConcurrentHashMap<>();
   private final Map<Long, Route<ReceivedMessage>> passThroughRoutes = new ConcurrentHashMap<>();
 
@@ -45,7 +45,7 @@ final class SubscriptionQueues {
       ServiceSettings settings,
       GossipMetrics metrics,
       CommandSender commands,
-      IncomingMessage.Answers answers) {
+      DirectMessages answers) {
     this.settings = settings;
     this.metrics = metrics;
     this.commands = commands;
