@@ -11,7 +11,6 @@ import dev.hearsay.domain.time.Now;
  * One of Hearsay's own node factories. Unlike an application's factory, it accepts a compressor.
  */
 @InternalApi
-@FunctionalInterface
 public interface BuiltInMaker extends NodeMaker {
 
   /** Creates nodes with the block push strategy from their settings. */
