@@ -96,7 +96,9 @@ public final class AdminServer implements AutoCloseable {
   private final Backend backend;
   private final int maxBlockBytes;
   private final Duration arrival;
-  private final OperationsServer server;
+
+  @SuppressWarnings("NullAway.Init") // Set by listen().
+  private OperationsServer server;
 
   /** The backend that executes requests. Thread-safe. */
   public interface Backend {
@@ -130,26 +132,30 @@ public final class AdminServer implements AutoCloseable {
   }
 
   /**
-   * Starts a server.
+   * Creates a server that does not listen yet.
    *
-   * @param isPublic whether the restricted routes are served to all clients
    * @param arrival the base timeout for receiving a block; extra time is added in proportion to the
    *     block's size
+   */
+  AdminServer(Backend backend, int maxBlockBytes, Duration arrival) {
+    this.backend = backend;
+    this.maxBlockBytes = maxBlockBytes;
+    this.arrival = arrival;
+  }
+
+  /**
+   * Starts listening.
+   *
+   * @param isPublic whether the restricted routes are served to all clients
    * @param state the restricted handlers that expose the node's state, by path
    */
-  AdminServer(
+  void listen(
       InetSocketAddress address,
       HttpSecurity security,
       boolean isPublic,
       Supplier<Path> dataDirectory,
-      Backend backend,
-      int maxBlockBytes,
-      Duration arrival,
       Map<String, HttpHandler> state)
       throws IOException {
-    this.backend = backend;
-    this.maxBlockBytes = maxBlockBytes;
-    this.arrival = arrival;
     HttpsConfigurator tls = OperationsTls.configurator(security);
     boolean isLocal = !address.isUnresolved() && address.getAddress().isLoopbackAddress();
     boolean needsToken = tls == null && !isLocal && !isPublic;
@@ -166,7 +172,7 @@ public final class AdminServer implements AutoCloseable {
     HttpHandler change = restrict.apply(LocalRequests.withoutOrigin(this::joinOrLeave));
     handlers.put(
         CHANNELS, LocalRequests.withoutForeignOrigin(exchange -> handle(exchange, change)));
-    this.server = OperationsServer.start(address, tls, TIME_LIMIT, handlers, LOG::warn);
+    server = OperationsServer.start(address, tls, TIME_LIMIT, handlers, LOG::warn);
     if (needsToken) {
       token.writeTo(dataDirectory.get());
     }
@@ -193,15 +199,14 @@ public final class AdminServer implements AutoCloseable {
       int maxBlockBytes,
       Map<String, HttpHandler> state) {
     try {
-      return new AdminServer(
+      AdminServer admin = new AdminServer(backend, maxBlockBytes, RECEIVE_TIMEOUT);
+      admin.listen(
           new InetSocketAddress(listen.host(), listen.port()),
           access.security(),
           access.isPublic(),
           dataDirectory,
-          backend,
-          maxBlockBytes,
-          RECEIVE_TIMEOUT,
           state);
+      return admin;
     } catch (IOException e) {
       throw new SetupException(
           "%s: cannot listen on %s (%s); choose another address, or port 0 for any free port"

@@ -45,16 +45,13 @@ class AdminServerTest {
 
   @BeforeEach
   void start() throws IOException {
-    server =
-        new AdminServer(
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            new HttpSecurity.Plaintext(),
-            false,
-            () -> Path.of("unused"),
-            new Accepting(),
-            MAX_BLOCK_BYTES,
-            Duration.ofMillis(50),
-            Map.of());
+    server = new AdminServer(new Accepting(), MAX_BLOCK_BYTES, Duration.ofMillis(50));
+    server.listen(
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+        new HttpSecurity.Plaintext(),
+        false,
+        () -> Path.of("unused"),
+        Map.of());
   }
 
   @AfterEach
