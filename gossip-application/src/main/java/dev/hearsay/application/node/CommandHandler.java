@@ -40,20 +40,8 @@ final class CommandHandler {
 
   void handle(long ticket, Command command, Now now) {
     switch (command) {
-      case Command.Connect(var seed) -> {
-        components.discovery.connect(seed, now);
-        done(ticket);
-      }
-      case Command.Contact(var peer) -> {
-        components.discovery.contact(peer, now);
-        done(ticket);
-      }
-      case Command.UpdateMetadata(var metadata) -> {
-        components.discovery.updateMetadata(metadata, now);
-        done(ticket);
-      }
-      case Command.Suspect(var cleared) -> {
-        revalidateIdentitiesExcept(new HashSet<>(cleared), now);
+      case Command.Immediate immediate -> {
+        execute(immediate, now);
         done(ticket);
       }
       case Command.JoinChannel(var config) -> join(ticket, config);
@@ -65,10 +53,28 @@ final class CommandHandler {
               channel);
       case Command.UpdateChaincodes(var channel, var chaincodes) ->
           doneIf(components.channels.updateChaincodes(channel, chaincodes, now), ticket, channel);
-      case Command.LimitStoredBlocks(long maxBytes) -> {
-        components.channels.limitStoredBlocks(maxBytes, now);
-        done(ticket);
-      }
+      case Command.Gossip gossip -> gossip(ticket, gossip, now);
+      case Command.SendByCriteria criteria ->
+          components.acknowledgedSends.begin(ticket, criteria, now);
+      case Command.SubscriberRead read -> components.subscribers.read(read, now);
+      case Command.CountQueued ignored ->
+          components.outputs.reply(
+              ticket, new Reply.Queued(components.connections.queuedMessages()));
+      case Command.FetchBlocks fetch -> components.blockFetches.send(ticket, fetch, now);
+      case Command.ListResponding(var age) ->
+          components.blockFetches.listResponding(ticket, age, now);
+    }
+  }
+
+  private void execute(Command.Immediate command, Now now) {
+    switch (command) {
+      case Command.Connect(var seed) -> components.discovery.connect(seed, now);
+      case Command.Contact(var peer) -> components.discovery.contact(peer, now);
+      case Command.UpdateMetadata(var metadata) ->
+          components.discovery.updateMetadata(metadata, now);
+      case Command.Suspect(var cleared) -> revalidateIdentitiesExcept(new HashSet<>(cleared), now);
+      case Command.LimitStoredBlocks(long maxBytes) ->
+          components.channels.limitStoredBlocks(maxBytes, now);
       case Command.LimitMemory(
               long stateInfoBytes,
               long unreadBytes,
@@ -78,59 +84,26 @@ final class CommandHandler {
         components.connections.limitQueuedBlocks(unsentBytes);
         components.channels.limitStateInfos(stateInfoBytes, now);
         components.subscribers.limit(unreadBytes, now);
-        done(ticket);
       }
-      case Command.RequireEveryBlock(ChannelId channel, boolean required) -> {
-        components.channels.requireEveryBlock(channel, required);
-        done(ticket);
-      }
-      case Command.ListInServiceDiscovery(boolean listed) -> {
-        components.channels.listInServiceDiscovery(listed, now);
-        done(ticket);
-      }
-      case Command.DisableCompression ignored -> {
-        components.compression.disable();
-        done(ticket);
-      }
-      case Command.Gossip gossip -> gossip(ticket, gossip, now);
-      case Command.SendByCriteria criteria ->
-          components.acknowledgedSends.begin(ticket, criteria, now);
-      case Command.Send(var envelope, var lane, var targets) -> {
-        targets.forEach(target -> components.connections.send(target, envelope, lane, now));
-        done(ticket);
-      }
-      case Command.Respond(var to, var envelope, var lane) -> {
-        components.connections.respond(to, envelope, lane, now);
-        done(ticket);
-      }
-      case Command.Acknowledge(var message, String error) -> {
-        components.connections.acknowledge(message, error, now);
-        done(ticket);
-      }
-      case Command.Subscribe(long subscription, var interest) -> {
-        components.subscribers.add(
-            subscription, interest, components.channels.pastBlocks(interest.channel()));
-        done(ticket);
-      }
-      case Command.SubscribePassThrough(long subscription, var interest) -> {
-        components.subscribers.addPassThrough(subscription, interest);
-        done(ticket);
-      }
-      case Command.SubscriberRead read -> components.subscribers.read(read, now);
-      case Command.Unsubscribe(long subscription) -> {
-        components.subscribers.remove(subscription, now);
-        done(ticket);
-      }
-      case Command.CountQueued ignored ->
-          components.outputs.reply(
-              ticket, new Reply.Queued(components.connections.queuedMessages()));
-      case Command.FetchBlocks fetch -> components.blockFetches.send(ticket, fetch, now);
-      case Command.ListResponding(var age) ->
-          components.blockFetches.listResponding(ticket, age, now);
-      case Command.Stop end -> {
-        stop.run();
-        done(ticket);
-      }
+      case Command.RequireEveryBlock(ChannelId channel, boolean required) ->
+          components.channels.requireEveryBlock(channel, required);
+      case Command.ListInServiceDiscovery(boolean listed) ->
+          components.channels.listInServiceDiscovery(listed, now);
+      case Command.DisableCompression ignored -> components.compression.disable();
+      case Command.Send(var envelope, var lane, var targets) ->
+          targets.forEach(target -> components.connections.send(target, envelope, lane, now));
+      case Command.Respond(var to, var envelope, var lane) ->
+          components.connections.respond(to, envelope, lane, now);
+      case Command.Acknowledge(var message, String error) ->
+          components.connections.acknowledge(message, error, now);
+      case Command.Subscribe(long subscription, var interest) ->
+          components.subscribers.add(
+              subscription, interest, components.channels.pastBlocks(interest.channel()));
+      case Command.SubscribePassThrough(long subscription, var interest) ->
+          components.subscribers.addPassThrough(subscription, interest);
+      case Command.Unsubscribe(long subscription) ->
+          components.subscribers.remove(subscription, now);
+      case Command.Stop end -> stop.run();
     }
   }
 

@@ -98,9 +98,9 @@ public final class GossipNode implements DrivenNode {
             compressor,
             this::ledgerOf,
             created,
-            () -> now);
-    this.commands = new CommandHandler(components, ports, environment, this::stop);
-    components.connectListeners(commands);
+            () -> now,
+            this::stop);
+    this.commands = components.commands;
     this.view = snapshot();
   }
 

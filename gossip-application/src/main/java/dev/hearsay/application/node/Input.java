@@ -180,21 +180,25 @@ public sealed interface Input {
 
   /** A command from the application. */
   sealed interface Command {
+
+    /** A command that always succeeds, within the step that receives it. */
+    sealed interface Immediate extends Command {}
+
     /** Connects to a bootstrap or anchor peer, retrying until it responds. */
-    record Connect(Seed seed) implements Command {}
+    record Connect(Seed seed) implements Immediate {}
 
     /** Introduces the node to a peer without making that peer a seed. */
-    record Contact(Seed peer) implements Command {}
+    record Contact(Seed peer) implements Immediate {}
 
     /** Changes the metadata in future heartbeats. */
-    record UpdateMetadata(Bytes metadata) implements Command {}
+    record UpdateMetadata(Bytes metadata) implements Immediate {}
 
     /**
      * Revalidates identities and repeats all pending verifications.
      *
      * @param cleared the identities to skip, in ascending order
      */
-    record Suspect(List<PkiId> cleared) implements Command {}
+    record Suspect(List<PkiId> cleared) implements Immediate {}
 
     /** Joins a channel, or updates its configuration if the given one is newer. */
     record JoinChannel(ChannelConfig config) implements Command {}
@@ -234,7 +238,7 @@ public sealed interface Input {
     /**
      * Limits the total size of the blocks that the node keeps for other peers, across all channels.
      */
-    record LimitStoredBlocks(long maxBytes) implements Command {}
+    record LimitStoredBlocks(long maxBytes) implements Immediate {}
 
     /**
      * Limits the total size of the StateInfos in all channels, of the unread blocks in all
@@ -245,16 +249,16 @@ public sealed interface Input {
      *     decompression
      */
     record LimitMemory(long stateInfoBytes, long unreadBytes, long unsentBytes, int responseBytes)
-        implements Command {}
+        implements Immediate {}
 
     /** Stops compressing the blocks that this node sends. */
-    record DisableCompression() implements Command {}
+    record DisableCompression() implements Immediate {}
 
     /** Sets whether Fabric's service discovery lists this node. */
-    record ListInServiceDiscovery(boolean listed) implements Command {}
+    record ListInServiceDiscovery(boolean listed) implements Immediate {}
 
     /** Sets whether a channel waits for missing blocks indefinitely instead of skipping them. */
-    record RequireEveryBlock(ChannelId channel, boolean required) implements Command {}
+    record RequireEveryBlock(ChannelId channel, boolean required) implements Immediate {}
 
     /**
      * Gossips a message from this node. The message is already encoded, and signed if its content
@@ -280,7 +284,7 @@ public sealed interface Input {
     }
 
     /** Sends an envelope to each target. */
-    record Send(Envelope envelope, Lane lane, List<PeerAddress> targets) implements Command {
+    record Send(Envelope envelope, Lane lane, List<PeerAddress> targets) implements Immediate {
       /** Makes an unmodifiable copy of the targets. */
       public Send {
         targets = List.copyOf(targets);
@@ -311,28 +315,28 @@ public sealed interface Input {
     }
 
     /** Sends a response over the connection on which the original message arrived. */
-    record Respond(ConnectionInfo to, Envelope envelope, Lane lane) implements Command {}
+    record Respond(ConnectionInfo to, Envelope envelope, Lane lane) implements Immediate {}
 
     /**
      * Acknowledges a message.
      *
      * @param error the reason why processing failed, or empty on success
      */
-    record Acknowledge(ReceivedMessage message, String error) implements Command {}
+    record Acknowledge(ReceivedMessage message, String error) implements Immediate {}
 
     /**
      * Subscribes to verified channel messages.
      *
      * @param subscription a unique number chosen by the application
      */
-    record Subscribe(long subscription, Interest interest) implements Command {}
+    record Subscribe(long subscription, Interest interest) implements Immediate {}
 
     /**
      * Subscribes to messages as they arrive, before they are checked.
      *
      * @param subscription a unique number chosen by the application
      */
-    record SubscribePassThrough(long subscription, Interest interest) implements Command {}
+    record SubscribePassThrough(long subscription, Interest interest) implements Immediate {}
 
     /**
      * Reports that a subscriber has read messages, which frees space in its queue.
@@ -347,7 +351,7 @@ public sealed interface Input {
     }
 
     /** Cancels a subscription. */
-    record Unsubscribe(long subscription) implements Command {}
+    record Unsubscribe(long subscription) implements Immediate {}
 
     /** Counts the messages that are queued for each peer. */
     record CountQueued() implements Command {}
@@ -363,6 +367,6 @@ public sealed interface Input {
     record ListResponding(Duration requestAge) implements Command {}
 
     /** Stops the node and closes its links. */
-    record Stop() implements Command {}
+    record Stop() implements Immediate {}
   }
 }

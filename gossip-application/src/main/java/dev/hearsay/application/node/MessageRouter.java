@@ -25,17 +25,12 @@ import java.util.List;
  */
 final class MessageRouter implements ConnectionListener {
 
+  private final NodeComponents components;
   private final Rejections rejections;
 
-  @SuppressWarnings("NullAway.Init") // Set by connect() before the first event.
-  private NodeComponents components;
-
-  MessageRouter(Rejections rejections) {
-    this.rejections = rejections;
-  }
-
-  void connect(NodeComponents components) {
+  MessageRouter(NodeComponents components, Rejections rejections) {
     this.components = components;
+    this.rejections = rejections;
   }
 
   @Override

@@ -5,7 +5,7 @@ import dev.hearsay.domain.block.BlockMemory;
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.block.serve.StateTransferResponder;
 import dev.hearsay.domain.block.state.LookAhead;
-import dev.hearsay.domain.channel.ChannelNode;
+import dev.hearsay.domain.channel.ChannelContext;
 import dev.hearsay.domain.channel.ChannelState;
 import dev.hearsay.domain.compression.BlockCompression;
 import dev.hearsay.domain.compression.CompressionQueue;
@@ -15,7 +15,7 @@ import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.discovery.Discovery;
-import dev.hearsay.domain.discovery.DiscoveryNode;
+import dev.hearsay.domain.discovery.DiscoveryContext;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
@@ -42,8 +42,8 @@ import java.util.function.Supplier;
  * Creates the components of a node in dependency order, and connects them.
  *
  * <p>If a component needs to call another component that is created after it, the call goes through
- * {@link NodeEvents} or {@link MessageRouter}. These two listeners work only after {@link
- * #connectListeners} has been called.
+ * {@link NodeEvents} or {@link MessageRouter}. These two listeners work only after the constructor
+ * has returned.
  */
 final class NodeComponents {
 
@@ -65,8 +65,7 @@ final class NodeComponents {
   final BlockFetches blockFetches;
   final PublishBackpressure backpressure;
 
-  private final NodeEvents events = new NodeEvents();
-  private final MessageRouter router;
+  final CommandHandler commands;
 
   NodeComponents(
       NodeSettings settings,
@@ -77,13 +76,14 @@ final class NodeComponents {
       Compressor compressor,
       Function<ChannelId, BlockReader> ledgers,
       Now created,
-      Supplier<Now> now) {
+      Supplier<Now> now,
+      Runnable stop) {
     this.ownOrg = ownOrg(ports);
     Randomness randomness = environment.randomness();
     MessageSigner signer = new MessageSigner(ports.crypto(), ports.codec());
     MessageVerifier verifier = new MessageVerifier(ports.crypto(), ports.codec());
     Rejections rejections = new Rejections(ports.metrics());
-    router = new MessageRouter(rejections);
+    NodeEvents events = new NodeEvents(this);
     outputs = new OutputBuffer(environment.replies()::accept);
     subscribers =
         new Subscribers(
@@ -127,7 +127,7 @@ final class NodeComponents {
                 randomness.fork("connections"),
                 ports.metrics(),
                 identities::peek),
-            router);
+            new MessageRouter(this, rejections));
     acknowledgedSends =
         new AcknowledgedSends(
             connections::sendAcked, randomness.fork("acknowledged-sends"), outputs);
@@ -151,7 +151,7 @@ final class NodeComponents {
             messenger, ports.codec(), environment.timers(), randomness, ports.metrics());
     discovery =
         new Discovery(
-            new DiscoveryNode(
+            new DiscoveryContext(
                 self,
                 settings.discovery(),
                 services.fork("discovery").withTimers(Input.DiscoveryDue::new),
@@ -187,7 +187,7 @@ final class NodeComponents {
             ports.comm().maxMessageBytes());
     channels =
         new ChannelState(
-            new ChannelNode(
+            new ChannelContext(
                 self,
                 settings.channels(),
                 services.fork("channels").withTimers(Input.ChannelDue::new),
@@ -202,13 +202,8 @@ final class NodeComponents {
     backpressure =
         new PublishBackpressure(
             settings.service(), unpushed(push, connections), unsplit(channels), now, outputs);
+    commands = new CommandHandler(this, ports, environment, stop);
     push.start(discovery, channels);
-  }
-
-  /** Completes the wiring. Must be called before any component is started. */
-  void connectListeners(CommandHandler commands) {
-    events.connect(this, commands);
-    router.connect(this);
   }
 
   /**

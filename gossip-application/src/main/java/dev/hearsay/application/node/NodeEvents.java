@@ -19,15 +19,10 @@ import java.util.List;
 /** Dispatches discovery, identity, channel and subscriber events to the affected components. */
 final class NodeEvents implements DiscoveryListener, IdentityListener, ChannelListener {
 
-  @SuppressWarnings("NullAway.Init") // Set by connect() before the first event.
-  private NodeComponents components;
+  private final NodeComponents components;
 
-  @SuppressWarnings("NullAway.Init") // Set by connect() before the first event.
-  private CommandHandler commands;
-
-  void connect(NodeComponents components, CommandHandler commands) {
+  NodeEvents(NodeComponents components) {
     this.components = components;
-    this.commands = commands;
   }
 
   // ---- Discovery
@@ -85,7 +80,7 @@ final class NodeEvents implements DiscoveryListener, IdentityListener, ChannelLi
 
   @Override
   public void released(ChannelId channel, Now now) {
-    commands.channelReleased(channel);
+    components.commands.channelReleased(channel);
   }
 
   @Override
@@ -96,6 +91,6 @@ final class NodeEvents implements DiscoveryListener, IdentityListener, ChannelLi
   // ---- Subscribers
 
   void admissionChanged(Now now) {
-    commands.admissionChanged(now);
+    components.commands.admissionChanged(now);
   }
 }
