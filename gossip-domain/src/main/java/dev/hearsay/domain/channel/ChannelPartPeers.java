@@ -23,7 +23,7 @@ import java.util.function.BiConsumer;
 final class ChannelPartPeers implements PartPeers {
 
   private final ChannelSession session;
-  private final ChannelNode node;
+  private final ChannelContext node;
   private final ChannelPeers peers;
 
   ChannelPartPeers(ChannelSession session, ChannelPeers peers) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChannelPeers implements BlockPeers {
 
-  private final ChannelNode node;
+  private final ChannelContext node;
   private final StateInfoStore store;
   private @Nullable Lists lists;
   private @Nullable Participants participants;
@@ -52,7 +52,7 @@ final class ChannelPeers implements BlockPeers {
   private record Participants(
       List<Reachable> ofOwnOrg, List<Reachable> inTree, long roster, long participation) {}
 
-  ChannelPeers(ChannelNode node, StateInfoStore store) {
+  ChannelPeers(ChannelContext node, StateInfoStore store) {
     this.node = node;
     this.store = store;
   }

@@ -33,7 +33,7 @@ final class ChannelSession {
     REPLACED
   }
 
-  private final ChannelNode node;
+  private final ChannelContext node;
   private final ChannelId channel;
   private final long number;
   private final NodeServices<ChannelTimer> services;
@@ -45,7 +45,7 @@ final class ChannelSession {
    *
    * @param number the session number, which is used to recognize timers from earlier sessions
    */
-  ChannelSession(ChannelNode node, ChannelId channel, long number) {
+  ChannelSession(ChannelContext node, ChannelId channel, long number) {
     this.node = node;
     this.channel = channel;
     this.number = number;
@@ -53,7 +53,7 @@ final class ChannelSession {
     this.rejections = services.rejections().about(channel + ": ");
   }
 
-  ChannelNode node() {
+  ChannelContext node() {
     return node;
   }
 

@@ -46,7 +46,7 @@ import java.util.Set;
 @InternalApi
 public final class ChannelState implements ChannelAudience.Lookup {
 
-  private final ChannelNode node;
+  private final ChannelContext node;
   private final Scheduler<ChannelTimer> timers;
   private final GossipMetrics metrics;
   private final Rejections rejections;
@@ -65,7 +65,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
   private long viewsOf;
 
   /** Creates an instance with no channels. */
-  public ChannelState(ChannelNode node) {
+  public ChannelState(ChannelContext node) {
     this.node = node;
     this.timers = node.services().timers();
     this.metrics = node.services().metrics();

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 final class GossipChannel implements ChannelAudience {
 
   private final ChannelSession session;
-  private final ChannelNode node;
+  private final ChannelContext node;
   private final Scheduler<ChannelTimer.Kind> timers;
   private final GossipMetrics metrics;
   private final Rejections rejections;

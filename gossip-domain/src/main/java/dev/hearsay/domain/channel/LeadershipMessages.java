@@ -30,7 +30,7 @@ import java.util.Optional;
 final class LeadershipMessages {
 
   private final ChannelSession session;
-  private final ChannelNode node;
+  private final ChannelContext node;
   private final Rejections rejections;
   private final MessageStore<PkiId, SignedMessage> newest;
 

@@ -35,7 +35,7 @@ import java.util.Optional;
 final class StateInfoAdmission {
 
   private final ChannelSession session;
-  private final ChannelNode node;
+  private final ChannelContext node;
   private final Messenger messenger;
   private final MessageCodec codec;
   private final Rejections rejections;

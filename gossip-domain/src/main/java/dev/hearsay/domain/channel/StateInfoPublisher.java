@@ -31,7 +31,7 @@ import java.util.Set;
  */
 final class StateInfoPublisher {
 
-  private final ChannelNode node;
+  private final ChannelContext node;
   private final AnnouncementSettings settings;
   private final Messenger messenger;
   private final Scheduler<ChannelTimer.Kind> timers;

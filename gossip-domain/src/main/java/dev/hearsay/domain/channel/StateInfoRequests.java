@@ -25,7 +25,7 @@ import java.time.Duration;
  */
 final class StateInfoRequests {
 
-  private final ChannelNode node;
+  private final ChannelContext node;
   private final ChannelOrgs orgs;
   private final StateInfoResponder responder;
   private final Messenger messenger;

@@ -41,7 +41,7 @@ final class StateInfoResponder {
   private static final int ANSWERS_PER_INTERVAL = 4;
   private static final int BURST = 4;
 
-  private final ChannelNode node;
+  private final ChannelContext node;
   private final Rejections rejections;
   private final ChannelId channel;
   private final StateInfoStore store;
@@ -53,7 +53,7 @@ final class StateInfoResponder {
   private long storeVersion;
   private long membersVersion;
 
-  StateInfoResponder(ChannelNode node, ChannelId channel, StateInfoStore store) {
+  StateInfoResponder(ChannelContext node, ChannelId channel, StateInfoStore store) {
     this.node = node;
     this.rejections = node.services().rejections().about(channel + ": ");
     this.channel = channel;

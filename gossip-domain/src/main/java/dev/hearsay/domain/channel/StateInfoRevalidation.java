@@ -26,7 +26,7 @@ import java.util.SequencedSet;
 final class StateInfoRevalidation {
 
   private final ChannelSession session;
-  private final ChannelNode node;
+  private final ChannelContext node;
   private final Rejections rejections;
   private final StateInfoStore store;
   private final SequencedSet<PkiId> pending = new LinkedHashSet<>();

@@ -38,14 +38,14 @@ final class UnjoinedChannels {
 
   private record Key(PkiId author, Bytes mac) {}
 
-  private final ChannelNode node;
+  private final ChannelContext node;
   private final Messenger messenger;
   private final Rejections rejections;
   private final MessageStoreSettings bounds;
   private final FairShares<PkiId> shares;
   private final MessageStore<Key, SignedMessage> newest;
 
-  UnjoinedChannels(ChannelNode node) {
+  UnjoinedChannels(ChannelContext node) {
     this.node = node;
     this.messenger = node.services().messenger();
     this.rejections = node.services().rejections().about("state info of an unknown channel, ");

@@ -21,9 +21,9 @@
  * </ul>
  *
  * <p>Each of these classes is constructed with either the {@link
- * dev.hearsay.domain.channel.ChannelNode}, which bundles the parts of the node that channels use,
- * or the channel's {@code ChannelSession}. The constructor copies the dependencies that it needs
- * into fields.
+ * dev.hearsay.domain.channel.ChannelContext}, which bundles the parts of the node that channels
+ * use, or the channel's {@code ChannelSession}. The constructor copies the dependencies that it
+ * needs into fields.
  *
  * <p>Other packages read a channel's state through a {@link
  * dev.hearsay.domain.channel.ChannelView}. {@link dev.hearsay.domain.routing.ChannelAudience}

@@ -76,7 +76,7 @@ final class AliveHandler {
     record ListedDead(PkiId from) implements Origin {}
   }
 
-  private final DiscoveryNode node;
+  private final DiscoveryContext node;
   private final Rejections rejections;
   private final MemberLifecycle lifecycle;
   private final MembershipTable table;
@@ -86,7 +86,7 @@ final class AliveHandler {
   private final MembershipResponder responder;
 
   AliveHandler(
-      DiscoveryNode node,
+      DiscoveryContext node,
       MemberLifecycle lifecycle,
       HeartbeatPublisher heartbeats,
       OtherIncarnation other,

@@ -37,7 +37,7 @@ public final class Discovery implements MembershipView {
     STOPPED
   }
 
-  private final DiscoveryNode node;
+  private final DiscoveryContext node;
   private final MemberLifecycle lifecycle;
   private final MembershipTable table;
   private final HeartbeatPublisher heartbeats;
@@ -58,7 +58,7 @@ public final class Discovery implements MembershipView {
    *     run
    * @throws IllegalArgumentException if the metadata exceeds the size limit
    */
-  public Discovery(DiscoveryNode node, Now created) {
+  public Discovery(DiscoveryContext node, Now created) {
     requireMetadataWithinLimit(node.self().metadata(), node.limits());
     this.node = node;
     lifecycle = new MemberLifecycle(node);

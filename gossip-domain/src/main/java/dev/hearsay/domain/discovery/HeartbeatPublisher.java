@@ -50,7 +50,7 @@ final class HeartbeatPublisher {
    */
   private static final Duration SIGNING_DEADLINE = Duration.ofSeconds(15);
 
-  private final DiscoveryNode node;
+  private final DiscoveryContext node;
   private final SelfDescription self;
   private final DiscoverySettings settings;
   private final MembershipTable table;
@@ -74,7 +74,7 @@ final class HeartbeatPublisher {
   private boolean earlyHeartbeatRepeated;
   private boolean hasLivePeers;
 
-  HeartbeatPublisher(DiscoveryNode node, MembershipTable table, Now start) {
+  HeartbeatPublisher(DiscoveryContext node, MembershipTable table, Now start) {
     this.node = node;
     this.self = node.self();
     this.settings = node.settings();

@@ -58,13 +58,13 @@ final class MemberLifecycle {
     FULL
   }
 
-  private final DiscoveryNode node;
+  private final DiscoveryContext node;
   private final DiscoverySettings settings;
   private final MembershipTable table;
   private final PauseDetector checkPauses;
   private final PauseDetector sweepPauses;
 
-  MemberLifecycle(DiscoveryNode node) {
+  MemberLifecycle(DiscoveryContext node) {
     this.node = node;
     this.settings = node.settings();
     this.table = new MembershipTable(node.limits().maxTombstones());

@@ -21,12 +21,12 @@ import java.util.Map;
  */
 final class MembershipFingerprints {
 
-  private final DiscoveryNode node;
+  private final DiscoveryContext node;
   private final MembershipTable table;
   private final Map<OrgId, Bytes> fingerprints = new HashMap<>();
   private long version;
 
-  MembershipFingerprints(DiscoveryNode node, MembershipTable table) {
+  MembershipFingerprints(DiscoveryContext node, MembershipTable table) {
     this.node = node;
     this.table = table;
   }

@@ -42,7 +42,7 @@ final class MembershipResponder {
 
   private record Lists(List<Envelope> alive, List<Envelope> dead) {}
 
-  private final DiscoveryNode node;
+  private final DiscoveryContext node;
   private final MembershipTable table;
   private final HeartbeatPublisher heartbeats;
   private final MembershipFingerprints fingerprints;
@@ -51,7 +51,7 @@ final class MembershipResponder {
   private long listsVersion;
 
   MembershipResponder(
-      DiscoveryNode node,
+      DiscoveryContext node,
       MembershipTable table,
       HeartbeatPublisher heartbeats,
       MembershipFingerprints fingerprints) {

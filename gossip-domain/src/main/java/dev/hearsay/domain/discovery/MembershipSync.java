@@ -41,7 +41,7 @@ final class MembershipSync {
 
   private record Request(PkiId peer, long nonce) {}
 
-  private final DiscoveryNode node;
+  private final DiscoveryContext node;
   private final DiscoverySettings settings;
   private final MembershipTable table;
   private final HeartbeatPublisher heartbeats;
@@ -51,7 +51,7 @@ final class MembershipSync {
   private boolean earlyRoundScheduled;
 
   MembershipSync(
-      DiscoveryNode node,
+      DiscoveryContext node,
       MembershipTable table,
       HeartbeatPublisher heartbeats,
       MembershipFingerprints fingerprints) {

@@ -32,7 +32,7 @@ final class OtherIncarnation {
    */
   private static final int MAX_TRUSTED = 8;
 
-  private final DiscoveryNode node;
+  private final DiscoveryContext node;
   private final HeartbeatPublisher heartbeats;
   private @Nullable PeerTime newest;
   private int raises;
@@ -42,7 +42,7 @@ final class OtherIncarnation {
 
   private boolean heard;
 
-  OtherIncarnation(DiscoveryNode node, HeartbeatPublisher heartbeats) {
+  OtherIncarnation(DiscoveryContext node, HeartbeatPublisher heartbeats) {
     this.node = node;
     this.heartbeats = heartbeats;
   }

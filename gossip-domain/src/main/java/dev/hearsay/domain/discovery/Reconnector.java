@@ -34,7 +34,7 @@ final class Reconnector {
    */
   private static final int SEED_PROBERS = 16;
 
-  private final DiscoveryNode node;
+  private final DiscoveryContext node;
   private final MembershipTable table;
   private final HeartbeatPublisher heartbeats;
   private final MembershipSync sync;
@@ -50,7 +50,7 @@ final class Reconnector {
   private PkiId lastProbed = PkiId.NONE;
 
   Reconnector(
-      DiscoveryNode node,
+      DiscoveryContext node,
       MembershipTable table,
       HeartbeatPublisher heartbeats,
       MembershipSync sync,

@@ -31,7 +31,7 @@ final class SeedBackOff {
   private final Duration shortest;
   private final Randomness randomness;
 
-  SeedBackOff(DiscoveryNode node) {
+  SeedBackOff(DiscoveryContext node) {
     this.shortest = node.settings().reconnectInterval().dividedBy(QUICK_ATTEMPTS);
     this.randomness = node.services().randomness();
   }

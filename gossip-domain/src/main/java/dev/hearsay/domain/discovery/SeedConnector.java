@@ -58,7 +58,7 @@ final class SeedConnector {
     record Done(Seed seed, int attempt, PkiId peer) implements State {}
   }
 
-  private final DiscoveryNode node;
+  private final DiscoveryContext node;
   private final MembershipTable table;
   private final HeartbeatPublisher heartbeats;
   private final MembershipSync sync;
@@ -68,7 +68,7 @@ final class SeedConnector {
   private final Map<Endpoint, State> states = new LinkedHashMap<>();
 
   SeedConnector(
-      DiscoveryNode node,
+      DiscoveryContext node,
       MembershipTable table,
       HeartbeatPublisher heartbeats,
       MembershipSync sync) {

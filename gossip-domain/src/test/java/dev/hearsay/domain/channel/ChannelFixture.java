@@ -95,7 +95,7 @@ final class ChannelFixture extends PartialMessenger
   int signatures;
 
   private final StateTransferResponder responder;
-  final ChannelNode node;
+  final ChannelContext node;
   private final Map<PkiId, ValidatedIdentity> identities = new LinkedHashMap<>();
   private final Map<PkiId, NetworkMember> known = new LinkedHashMap<>();
   private final Set<PkiId> dead = new LinkedHashSet<>();
@@ -125,7 +125,7 @@ final class ChannelFixture extends PartialMessenger
             (lane, job) -> time.after(CRYPTO, now -> responder().complete(job.get(), now)),
             1 << 20);
     node =
-        new ChannelNode(
+        new ChannelContext(
             new SelfDescription(
                 new Endpoint("self.example:7051"),
                 new Endpoint("self.internal:7051"),

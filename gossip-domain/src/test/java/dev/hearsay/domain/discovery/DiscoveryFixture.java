@@ -89,8 +89,8 @@ final class DiscoveryFixture extends PartialMessenger implements IdentityStore, 
     return new SelfDescription(external, self.internal(), Bytes.EMPTY, self.identity());
   }
 
-  private DiscoveryNode node(DiscoverySettings settings, Endpoint external) {
-    return new DiscoveryNode(
+  private DiscoveryContext node(DiscoverySettings settings, Endpoint external) {
+    return new DiscoveryContext(
         description(external),
         settings,
         new NodeServices<>(
@@ -124,7 +124,7 @@ final class DiscoveryFixture extends PartialMessenger implements IdentityStore, 
   }
 
   /** The node for tests of a single class. */
-  DiscoveryNode node(DiscoverySettings settings) {
+  DiscoveryContext node(DiscoverySettings settings) {
     return node(settings, self.external());
   }
 

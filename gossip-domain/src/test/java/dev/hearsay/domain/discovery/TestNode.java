@@ -57,8 +57,8 @@ final class TestNode extends PartialMessenger implements IdentityStore, Discover
     this.discovery = new Discovery(node(self), network.time.now());
   }
 
-  private DiscoveryNode node(SelfDescription self) {
-    return new DiscoveryNode(
+  private DiscoveryContext node(SelfDescription self) {
+    return new DiscoveryContext(
         self,
         network.settings,
         new NodeServices<>(

@@ -2,9 +2,9 @@
 package dev.hearsay.testkit.benchmarks;
 
 import dev.hearsay.domain.block.BlockEvent;
+import dev.hearsay.domain.channel.ChannelContext;
 import dev.hearsay.domain.channel.ChannelListener;
 import dev.hearsay.domain.channel.ChannelMac;
-import dev.hearsay.domain.channel.ChannelNode;
 import dev.hearsay.domain.channel.ChannelSettings;
 import dev.hearsay.domain.channel.ChannelState;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -153,7 +153,7 @@ public class DuplicateStateInfoBenchmark extends Microbenchmark {
     SelfDescription self =
         new SelfDescription(Endpoint.NONE, Endpoint.of("self", 7051), Bytes.EMPTY, SELF);
     return new ChannelState(
-        new ChannelNode(
+        new ChannelContext(
             self,
             ChannelSettings.defaults(),
             BenchmarkData.services(events),

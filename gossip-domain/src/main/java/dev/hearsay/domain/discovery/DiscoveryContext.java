@@ -25,7 +25,7 @@ import dev.hearsay.domain.trust.SigningQueue;
  *     uses this field to advertise the features that it supports
  */
 @InternalApi
-public record DiscoveryNode(
+public record DiscoveryContext(
     SelfDescription self,
     DiscoverySettings settings,
     NodeServices<DiscoveryTimer> services,
@@ -40,7 +40,7 @@ public record DiscoveryNode(
    * Creates an instance that discloses members according to the {@link DisclosurePolicy} for the
    * local organization.
    */
-  public DiscoveryNode(
+  public DiscoveryContext(
       SelfDescription self,
       DiscoverySettings settings,
       NodeServices<DiscoveryTimer> services,

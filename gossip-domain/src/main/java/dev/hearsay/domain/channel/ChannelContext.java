@@ -29,7 +29,7 @@ import dev.hearsay.domain.trust.SigningQueue;
  * @param inTree whether this node participates in the {@link dev.hearsay.domain.routing.PrefixTree}
  */
 @InternalApi
-public record ChannelNode(
+public record ChannelContext(
     SelfDescription self,
     ChannelSettings settings,
     NodeServices<ChannelTimer> services,
