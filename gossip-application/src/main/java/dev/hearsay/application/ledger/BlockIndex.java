@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -48,8 +49,26 @@ final class BlockIndex implements AutoCloseable {
   /** The value of the configuration field that identifies the marker entry. */
   private static final long FORCED = -1;
 
-  /** The number of entries and the last entry. */
-  private record End(long size, @Nullable Entry last) {}
+  /**
+   * The number of entries and the last entry.
+   *
+   * @param firstOfRun the cached result of {@link BlockIndex#firstOfLastRun}, so that status
+   *     requests do not wait for the disk
+   */
+  private record End(long size, @Nullable Entry last, AtomicReference<@Nullable Entry> firstOfRun) {
+    End(long size, @Nullable Entry last) {
+      this(size, last, new AtomicReference<>());
+    }
+
+    End followedBy(Entry next) {
+      if (last != null && last.number() + 1 == next.number()) {
+        return new End(size + 1, next, firstOfRun);
+      }
+      End afterGap = new End(size + 1, next);
+      afterGap.firstOfRun.set(next);
+      return afterGap;
+    }
+  }
 
   private final SharedFile file;
   private volatile End end = new End(0, null);
@@ -168,7 +187,7 @@ final class BlockIndex implements AutoCloseable {
     long place = end.size() + 1;
     writeForced(place + 1);
     write(place, entry);
-    end = new End(place, entry);
+    end = end.followedBy(entry);
   }
 
   private void write(long place, Entry entry) throws IOException {
@@ -261,8 +280,9 @@ final class BlockIndex implements AutoCloseable {
    */
   Optional<Entry> firstOfLastRun() throws IOException {
     End now = end;
-    if (now.last() == null) {
-      return Optional.empty();
+    Entry known = now.firstOfRun().get();
+    if (known != null || now.last() == null) {
+      return Optional.ofNullable(known);
     }
     long low = 1;
     long high = now.size();
@@ -274,7 +294,9 @@ final class BlockIndex implements AutoCloseable {
         low = place + 1;
       }
     }
-    return Optional.of(require(low));
+    Entry first = require(low);
+    now.firstOfRun().set(first);
+    return Optional.of(first);
   }
 
   @Override

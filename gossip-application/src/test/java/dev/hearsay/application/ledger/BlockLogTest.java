@@ -378,4 +378,20 @@ class BlockLogTest {
     }
     return found;
   }
+
+  @Test
+  void firstBlockIsKnownWithoutReadingTheDiskAgain(@TempDir Path directory) throws IOException {
+    Path path = directory.resolve("first.log");
+    try (BlockLog log = BlockLog.openLedger(path, 1, (_, _) -> false)) {
+      List.of(1L, 5L, 6L).forEach(number -> log.append(number, Bytes.utf8("block")));
+    }
+    try (BlockLog log = BlockLog.openLedger(path, 1, (_, _) -> false)) {
+      assertThat(log.first()).isEqualTo(5);
+      log.append(7, Bytes.utf8("block"));
+
+      Files.write(BlockIndex.fileOf(path), new byte[0]);
+
+      assertThat(log.first()).isEqualTo(5);
+    }
+  }
 }
