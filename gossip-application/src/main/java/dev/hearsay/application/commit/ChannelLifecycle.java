@@ -477,7 +477,9 @@ public final class ChannelLifecycle {
     boolean hasPeers = current != null && !current.gossip.peers().isEmpty();
     return Stream.of(
             failure().map(cause -> "the channel has stopped: " + cause).orElse(""),
-            isBlockedFor(MAX_BLOCKED) ? "the block consumer or the ledger has not returned" : "",
+            loop.blockedFor().compareTo(MAX_BLOCKED) < 0
+                ? ""
+                : "the block consumer or the ledger has not returned",
             waiting(),
             isAdmitted() ? "" : "the channel's configuration does not admit this node",
             hasLeft ? "the node has left the channel" : "",
@@ -493,9 +495,12 @@ public final class ChannelLifecycle {
     return committer.isMember() && catchUp().map(CatchUp::acceptsCertificate).orElse(true);
   }
 
-  /** Returns whether one action has been holding up the channel's loop for the given time. */
-  public boolean isBlockedFor(Duration time) {
-    return loop.blockedFor().compareTo(time) >= 0;
+  /**
+   * Returns a stage that completes when the channel's loop has finished its current work. Unlike
+   * {@link EventLoop#blockedFor}, this also reveals that an idle loop cannot get a thread.
+   */
+  public CompletionStage<Void> ping() {
+    return CompletableFuture.runAsync(() -> {}, loop::execute);
   }
 
   /**

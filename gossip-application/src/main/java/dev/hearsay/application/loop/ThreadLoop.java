@@ -40,8 +40,7 @@ public final class ThreadLoop implements EventLoop {
   /** The thread that is running an action, if any. */
   private volatile @Nullable Thread owner;
 
-  /** When the current action began to run or to wait for a thread, or null if the loop is idle. */
-  private volatile @Nullable Now busySince;
+  private volatile long beganNanos;
 
   /** Creates an idle loop whose threads have the given name. */
   public ThreadLoop(String name) {
@@ -83,8 +82,7 @@ public final class ThreadLoop implements EventLoop {
 
   @Override
   public Duration blockedFor() {
-    Now since = busySince;
-    return since == null ? Duration.ZERO : now().since(since.elapsedNanos());
+    return owner == null ? Duration.ZERO : now().since(beganNanos);
   }
 
   @Override
@@ -118,7 +116,6 @@ public final class ThreadLoop implements EventLoop {
   }
 
   private void startThread() {
-    busySince = now();
     var ignored = Thread.ofVirtual().name(name).start(() -> runThenHandOver(this::runQueued));
   }
 
@@ -132,7 +129,7 @@ public final class ThreadLoop implements EventLoop {
   }
 
   private void run(Runnable action) {
-    busySince = now();
+    beganNanos = now().elapsedNanos();
     owner = Thread.currentThread();
     action.run();
   }
@@ -143,7 +140,6 @@ public final class ThreadLoop implements EventLoop {
       work.run();
     } finally {
       owner = null;
-      busySince = null;
       if (unfinished.decrementAndGet() > 0) {
         startThread();
       }

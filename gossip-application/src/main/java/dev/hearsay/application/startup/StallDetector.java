@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,9 +55,6 @@ public final class StallDetector implements GossipMetrics {
 
   /** How much later than the previous observation a connection attempt may have begun. */
   private static final Duration OBSERVATION_LAG = Duration.ofSeconds(1);
-
-  /** How long one action may hold up a channel's loop before the grace period begins. */
-  private static final Duration MAX_ACTION_TIME = Duration.ofSeconds(1);
 
   private static final String SIZE_ADVICE =
       "; increase the heap or peer.maxRecvMsgSize, as 'hearsay doctor' recommends";
@@ -146,6 +144,7 @@ public final class StallDetector implements GossipMetrics {
   /** The observations of one channel. */
   private final class Watch {
     private final ChannelLifecycle channel;
+    private CompletableFuture<Void> ping = CompletableFuture.completedFuture(null);
     private final long firstHeight;
     private long height;
 
@@ -178,6 +177,9 @@ public final class StallDetector implements GossipMetrics {
       }
       if (channel.delivery().filter(DeliveryView::isConnected).isEmpty()) {
         disconnectedNanos = now.elapsedNanos();
+      }
+      if (ping.isDone()) {
+        ping = channel.ping().toCompletableFuture();
       }
       return failure()
           .or(() -> missingBlock(heights))
@@ -261,7 +263,7 @@ public final class StallDetector implements GossipMetrics {
      * ready.
      */
     private Optional<Stall> obstacle(Heights heights, NodeView node) {
-      if (channel.isBlockedFor(MAX_ACTION_TIME)) {
+      if (!ping.isDone()) {
         return stall(Cause.CANNOT_STORE, "the ledger is not responding; check the disk");
       }
       if (channel.committer().orderers().orderers().isEmpty()) {

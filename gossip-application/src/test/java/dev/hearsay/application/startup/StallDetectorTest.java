@@ -17,7 +17,9 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.DeliveryEnd;
+import dev.hearsay.domain.time.Now;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -133,9 +135,11 @@ class StallDetectorTest extends ChannelFixture {
     ChannelLifecycle channel = join(CHAIN, 0);
     observe(channel);
 
-    loop.block(StallDetector.GRACE_PERIOD);
+    Duration later = StallDetector.GRACE_PERIOD;
+    Now now = new Now(later.toNanos(), Instant.EPOCH.plus(later));
+    detector.observe(List.of(), List.of(channel), gossip.view(), now);
 
-    assertThat(observe(channel)).containsExactly(Cause.CANNOT_STORE);
+    assertThat(detector.stalls()).extracting(Stall::cause).containsExactly(Cause.CANNOT_STORE);
   }
 
   @Test

@@ -32,7 +32,6 @@ public final class ManualLoop implements EventLoop {
       action.run();
     }
     nanos = Math.max(nanos, until);
-    beganNanos = nanos;
   }
 
   /** Lets time pass within the running action, as a blocking call does. */
