@@ -88,7 +88,7 @@ public final class Discovery implements MembershipView {
     }
     phase = Phase.RUNNING;
     if (node.self().externalEndpoint().isNone()) {
-      node.services().metrics().on(new GossipEvent.InvisibleAbroad());
+      node.emit(new GossipEvent.InvisibleAbroad());
     }
     heartbeats.start();
     sync.roundDue(now);
@@ -220,16 +220,12 @@ public final class Discovery implements MembershipView {
   }
 
   private void scheduleExpirationCheck() {
-    node.services()
-        .timers()
-        .schedule(
-            node.settings().expirationCheckInterval(), new DiscoveryTimer.ExpirationCheckDue());
+    node.schedule(
+        node.settings().expirationCheckInterval(), new DiscoveryTimer.ExpirationCheckDue());
   }
 
   private void scheduleSweep() {
-    node.services()
-        .timers()
-        .schedule(node.settings().sweepInterval(), new DiscoveryTimer.SweepDue());
+    node.schedule(node.settings().sweepInterval(), new DiscoveryTimer.SweepDue());
   }
 
   // ---- Connections ----

@@ -4,11 +4,13 @@ package dev.hearsay.domain.discovery;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.Rejections;
+import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.trust.IdentityStore;
 import dev.hearsay.domain.trust.MessageVerificationQueue;
 import dev.hearsay.domain.trust.SigningQueue;
+import java.time.Duration;
 
 /**
  * Everything that {@link Discovery} needs from the local node: its description, settings and
@@ -20,7 +22,6 @@ import dev.hearsay.domain.trust.SigningQueue;
  * @param verifications the queue that verifies incoming heartbeats
  * @param signatures the queue that signs this node's heartbeats
  * @param listener the listener for changes that other components need to know about immediately
- * @param policy the rules for which peers may learn about which members
  * @param heartbeatNonce the value for the nonce field of this node's heartbeat messages. The node
  *     uses this field to advertise the features that it supports
  */
@@ -33,32 +34,11 @@ public record DiscoveryContext(
     MessageVerificationQueue verifications,
     SigningQueue signatures,
     DiscoveryListener listener,
-    DisclosurePolicy policy,
     long heartbeatNonce) {
 
-  /**
-   * Creates an instance that discloses members according to the {@link DisclosurePolicy} for the
-   * local organization.
-   */
-  public DiscoveryContext(
-      SelfDescription self,
-      DiscoverySettings settings,
-      NodeServices<DiscoveryTimer> services,
-      IdentityStore identities,
-      MessageVerificationQueue verifications,
-      SigningQueue signatures,
-      DiscoveryListener listener,
-      long heartbeatNonce) {
-    this(
-        self,
-        settings,
-        services,
-        identities,
-        verifications,
-        signatures,
-        listener,
-        new DisclosurePolicy(self.org()),
-        heartbeatNonce);
+  /** Returns the rules for which peers may learn about which members. */
+  DisclosurePolicy policy() {
+    return new DisclosurePolicy(self.org());
   }
 
   DiscoveryLimits limits() {
@@ -71,10 +51,18 @@ public record DiscoveryContext(
 
   /** Returns whether this node and a peer may exchange membership requests. */
   boolean mayConnect(OrgId remote, boolean hasExternalEndpoint) {
-    return policy.mayConnect(remote, hasExternalEndpoint && !self.externalEndpoint().isNone());
+    return policy().mayConnect(remote, hasExternalEndpoint && !self.externalEndpoint().isNone());
   }
 
   Rejections rejections() {
     return services.rejections();
+  }
+
+  void schedule(Duration delay, DiscoveryTimer timer) {
+    services.timers().schedule(delay, timer);
+  }
+
+  void emit(GossipEvent event) {
+    services.metrics().on(event);
   }
 }

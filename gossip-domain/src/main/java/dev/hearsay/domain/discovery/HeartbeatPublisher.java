@@ -125,9 +125,7 @@ final class HeartbeatPublisher {
   }
 
   private void scheduleHeartbeat() {
-    node.services()
-        .timers()
-        .schedule(settings.aliveTimeInterval(), new DiscoveryTimer.HeartbeatDue());
+    node.schedule(settings.aliveTimeInterval(), new DiscoveryTimer.HeartbeatDue());
   }
 
   /**
@@ -153,11 +151,9 @@ final class HeartbeatPublisher {
 
   private void scheduleEarlyHeartbeat() {
     earlyHeartbeatScheduled = true;
-    node.services()
-        .timers()
-        .schedule(
-            settings.aliveTimeInterval().dividedBy(EARLY_HEARTBEAT_FRACTION),
-            new DiscoveryTimer.EarlyHeartbeatDue());
+    node.schedule(
+        settings.aliveTimeInterval().dividedBy(EARLY_HEARTBEAT_FRACTION),
+        new DiscoveryTimer.EarlyHeartbeatDue());
   }
 
   /** Pushes a new heartbeat to random peers, unless there are no live members. */
@@ -246,7 +242,7 @@ final class HeartbeatPublisher {
   }
 
   private void reportFailure(String detail) {
-    node.services().metrics().on(new GossipEvent.SigningFailed(detail));
+    node.emit(new GossipEvent.SigningFailed(detail));
   }
 
   private List<BiConsumer<SignedMessage, Now>> takeWaiting() {

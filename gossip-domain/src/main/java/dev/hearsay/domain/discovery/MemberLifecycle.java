@@ -273,7 +273,7 @@ final class MemberLifecycle {
 
   private void forget(MemberEntry entry, ForgetCause cause, Now now) {
     table.forget(entry);
-    node.services().metrics().on(new GossipEvent.MemberForgotten(entry.pkiId(), cause));
+    node.emit(new GossipEvent.MemberForgotten(entry.pkiId(), cause));
     node.listener().forgotten(entry.pkiId(), now);
     node.listener().membersChanged(now);
   }
@@ -281,9 +281,8 @@ final class MemberLifecycle {
   // ---- Events ----
 
   private void announceAlive(MemberEntry entry, AliveCause cause, Now now) {
-    node.services()
-        .metrics()
-        .on(new GossipEvent.MemberAlive(entry.pkiId(), entry.member().preferredEndpoint(), cause));
+    node.emit(
+        new GossipEvent.MemberAlive(entry.pkiId(), entry.member().preferredEndpoint(), cause));
     report(entry.member());
     node.listener().membersChanged(now);
   }
@@ -311,9 +310,7 @@ final class MemberLifecycle {
   }
 
   private void announceDead(MemberEntry entry, DeathCause cause, Now now) {
-    node.services()
-        .metrics()
-        .on(new GossipEvent.MemberDead(entry.pkiId(), entry.member().preferredEndpoint(), cause));
+    node.emit(new GossipEvent.MemberDead(entry.pkiId(), entry.member().preferredEndpoint(), cause));
     node.listener().membersChanged(now);
   }
 

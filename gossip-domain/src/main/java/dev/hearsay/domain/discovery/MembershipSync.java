@@ -68,7 +68,7 @@ final class MembershipSync {
 
   /** Starts a regular round and schedules the next one. */
   void roundDue(Now now) {
-    node.services().timers().schedule(settings.pullInterval(), new DiscoveryTimer.SyncDue());
+    node.schedule(settings.pullInterval(), new DiscoveryTimer.SyncDue());
     beginRound(now);
   }
 
@@ -79,11 +79,9 @@ final class MembershipSync {
   void onMemberAlive() {
     if (!earlyRoundScheduled) {
       earlyRoundScheduled = true;
-      node.services()
-          .timers()
-          .schedule(
-              settings.pullInterval().dividedBy(EARLY_ROUND_FRACTION),
-              new DiscoveryTimer.EarlySyncDue());
+      node.schedule(
+          settings.pullInterval().dividedBy(EARLY_ROUND_FRACTION),
+          new DiscoveryTimer.EarlySyncDue());
     }
   }
 

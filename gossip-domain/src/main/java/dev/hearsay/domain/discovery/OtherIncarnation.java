@@ -73,7 +73,7 @@ final class OtherIncarnation {
       heard = true;
       heardNanos = now.elapsedNanos();
       Endpoint endpoint = elsewhere.orElse(node.self().internalEndpoint());
-      node.services().metrics().on(new GossipEvent.DuplicateIdentity(endpoint));
+      node.emit(new GossipEvent.DuplicateIdentity(endpoint));
     }
     String description = describe(alive.time(), elsewhere);
     supersedeUnlessAlive(alive.time(), now);

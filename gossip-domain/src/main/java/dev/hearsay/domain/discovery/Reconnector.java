@@ -65,9 +65,7 @@ final class Reconnector {
 
   /** Starts a round and schedules the next one. */
   void roundDue(Now now) {
-    node.services()
-        .timers()
-        .schedule(node.settings().reconnectInterval(), new DiscoveryTimer.ReconnectDue());
+    node.schedule(node.settings().reconnectInterval(), new DiscoveryTimer.ReconnectDue());
     probing.values().removeIf(begun -> now.hasPassed(node.settings().reconnectInterval(), begun));
     queue.clear();
     enqueue(table::isAtSeedEndpoint);
@@ -117,7 +115,7 @@ final class Reconnector {
 
   private void scheduleSeedProbe(MemberEntry seed, int attempt) {
     DiscoveryTimer due = new DiscoveryTimer.SeedProbeDue(seed.pkiId(), seed.heardNanos(), attempt);
-    node.services().timers().schedule(backOff.after(attempt), due);
+    node.schedule(backOff.after(attempt), due);
   }
 
   /** Probes a dead seed, unless it has been heard from or is no longer a seed. */

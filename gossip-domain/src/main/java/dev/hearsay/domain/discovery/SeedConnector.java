@@ -12,7 +12,6 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.time.Now;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -231,7 +230,7 @@ final class SeedConnector {
   private void prepareRequest(Seed seed, int attempt, ValidatedIdentity identity, Now now) {
     State preparing = new State.Preparing(seed, attempt);
     enter(preparing);
-    schedule(
+    node.schedule(
         node.settings().responseTimeout(),
         new DiscoveryTimer.SeedAnswerDue(seed.endpoint(), attempt));
     heartbeats.requestNew(
@@ -336,13 +335,14 @@ final class SeedConnector {
     if (isConfigured(seed)) {
       boolean many = attempt >= node.settings().maxConnectionAttempts();
       String outcome = many ? cause + "; %s attempts failed".formatted(attempt) : cause;
-      node.services().metrics().on(new SeedUnavailable(seed.endpoint(), kind(seed), outcome));
+      node.emit(new SeedUnavailable(seed.endpoint(), kind(seed), outcome));
     } else if (attempt >= SeedBackOff.LAST_EARLY_ATTEMPT && !table.isAlone()) {
       states.remove(seed.endpoint());
       return;
     }
     enter(new State.Pausing(seed, attempt));
-    schedule(backOff.after(attempt), new DiscoveryTimer.SeedRetryDue(seed.endpoint(), attempt));
+    node.schedule(
+        backOff.after(attempt), new DiscoveryTimer.SeedRetryDue(seed.endpoint(), attempt));
   }
 
   private static SeedKind kind(Seed seed) {
@@ -358,10 +358,6 @@ final class SeedConnector {
         && attempt == due.attempt()) {
       identify(seed, attempt + 1, now);
     }
-  }
-
-  private void schedule(Duration delay, DiscoveryTimer timer) {
-    node.services().timers().schedule(delay, timer);
   }
 
   private void enter(State state) {
