@@ -54,7 +54,8 @@ public final class MessageVerifier {
     return switch (request.signer()) {
       case MessageCheck.Signer.Known known ->
           verifyBy(known.identity(), request, wall, secretVerified);
-      case MessageCheck.Signer.Reader reader -> verifyReader(reader, request, wall);
+      case MessageCheck.Signer.Reader reader ->
+          verifyBy(reader.identity(), request, wall, secretVerified);
       case MessageCheck.Signer.Carried carried ->
           switch (crypto.validate(carried.identity())) {
             case IdentityVerdict.Valid valid ->
@@ -91,14 +92,9 @@ public final class MessageVerifier {
    * identity and the signature.
    */
   private VerificationResult<VerifiedMessage> verifyReader(
-      MessageCheck.Signer.Reader reader, MessageCheck request, Instant wall) {
+      MessageCheck.Signer.Reader reader, MessageCheck request) {
     ValidatedIdentity author = reader.identity();
     Envelope envelope = request.message().envelope();
-    Optional<Failed<VerifiedMessage>> rejection =
-        rejectionOf(author, request, wall).or(() -> rejectionOf(envelope));
-    if (rejection.isPresent()) {
-      return rejection.get();
-    }
     return crypto.verifyByChannel(
             reader.channel(), author.identity(), envelope.signature(), envelope.payload())
         ? new Passed<>(new VerifiedMessage(request.message(), author, null))
@@ -108,10 +104,23 @@ public final class MessageVerifier {
   private VerificationResult<VerifiedMessage> verifyBy(
       ValidatedIdentity author, MessageCheck request, Instant wall, boolean secretVerified) {
     Envelope envelope = request.message().envelope();
-    Optional<Failed<VerifiedMessage>> rejection =
-        rejectionOf(author, request, wall).or(() -> rejectionOf(envelope));
-    if (rejection.isPresent()) {
-      return rejection.get();
+    if (!author.pkiId().equals(request.claimed())) {
+      return new Failed<>(
+          Rejection.PKI_ID_MISMATCH,
+          "claims " + request.claimed() + ", but its identity is " + author.pkiId());
+    }
+    if (author.isExpiredAt(wall)) {
+      return new Failed<>(
+          Rejection.EXPIRED_IDENTITY, "the certificate expired at " + author.expiresAt());
+    }
+    if (envelope.payload().isEmpty()) {
+      return new Failed<>(Rejection.EMPTY_PAYLOAD, "");
+    }
+    if (envelope.signature().isEmpty()) {
+      return new Failed<>(Rejection.MISSING_SIGNATURE, "");
+    }
+    if (request.signer() instanceof MessageCheck.Signer.Reader reader) {
+      return verifyReader(reader, request);
     }
     if (!crypto.verify(author, envelope.signature(), envelope.payload())) {
       return new Failed<>(Rejection.BAD_SIGNATURE, "");
@@ -120,35 +129,6 @@ public final class MessageVerifier {
     return secret.isPresent()
         ? withSecret(author, request, secret.get(), secretVerified)
         : new Passed<>(new VerifiedMessage(request.message(), author, null));
-  }
-
-  /**
-   * Returns the reason, if any, to reject a message because of its author, regardless of the
-   * signature.
-   */
-  private static Optional<Failed<VerifiedMessage>> rejectionOf(
-      ValidatedIdentity author, MessageCheck request, Instant wall) {
-    if (!author.pkiId().equals(request.claimed())) {
-      return Optional.of(
-          new Failed<>(
-              Rejection.PKI_ID_MISMATCH,
-              "claims " + request.claimed() + ", but its identity is " + author.pkiId()));
-    }
-    return author.isExpiredAt(wall)
-        ? Optional.of(
-            new Failed<>(
-                Rejection.EXPIRED_IDENTITY, "the certificate expired at " + author.expiresAt()))
-        : Optional.empty();
-  }
-
-  /** Returns the reason, if any, to reject an envelope without checking its signature. */
-  private static Optional<Failed<VerifiedMessage>> rejectionOf(Envelope envelope) {
-    if (envelope.payload().isEmpty()) {
-      return Optional.of(new Failed<>(Rejection.EMPTY_PAYLOAD, ""));
-    }
-    return envelope.signature().isEmpty()
-        ? Optional.of(new Failed<>(Rejection.MISSING_SIGNATURE, ""))
-        : Optional.empty();
   }
 
   private VerificationResult<VerifiedMessage> withSecret(
