@@ -14,18 +14,18 @@ public sealed interface BlockEvent {
    *
    * @param isInOrder whether no earlier block is missing, so that a ledger can append this block
    */
-  public record Delivered(VerifiedBlock block, boolean isInOrder) implements BlockEvent {}
+  record Delivered(VerifiedBlock block, boolean isInOrder) implements BlockEvent {}
 
   /** An event that refers to a range of block numbers. It is passed to subscribers unchanged. */
   sealed interface OfRange extends BlockEvent {}
 
   /** The missing blocks in a range were skipped and will never be delivered. */
-  public record Skipped(BlockRange range) implements OfRange {}
+  record Skipped(BlockRange range) implements OfRange {}
 
   /**
    * Previously delivered blocks turned out to belong to a fork, and other blocks with the same
    * numbers will be delivered. The withdrawn blocks cannot have been appended to the ledger,
    * because the block that precedes them was missing until now.
    */
-  public record Withdrawn(BlockRange range) implements OfRange {}
+  record Withdrawn(BlockRange range) implements OfRange {}
 }

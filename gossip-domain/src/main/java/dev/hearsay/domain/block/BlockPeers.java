@@ -17,29 +17,29 @@ import java.util.List;
 public interface BlockPeers {
 
   /** Returns the peers in the local organization. */
-  public List<Reachable> ofOwnOrg();
+  List<Reachable> ofOwnOrg();
 
   /**
    * Returns the peers in the local organization that claim a ledger height above {@code height}.
    * Heights are unsigned.
    */
-  public List<Reachable> ofOwnOrgAbove(long height);
+  List<Reachable> ofOwnOrgAbove(long height);
 
   /**
    * Returns the peers in other organizations that have a known endpoint and claim a ledger height
    * above {@code height}. Heights are unsigned.
    */
-  public List<Reachable> ofOtherOrgsAbove(long height);
+  List<Reachable> ofOtherOrgsAbove(long height);
 
   /**
    * Returns the peers in the local organization that participate in the {@link
    * dev.hearsay.domain.routing.PrefixTree}, ordered by PKI-ID and starting with the peer that
    * follows this node. The list is empty if this node does not participate.
    */
-  public default List<Reachable> inTree() {
+  default List<Reachable> inTree() {
     return List.of();
   }
 
   /** Returns the unsigned ledger height that a peer claims, or 0 if its StateInfo is unknown. */
-  public long heightClaimedBy(PkiId peer);
+  long heightClaimedBy(PkiId peer);
 }

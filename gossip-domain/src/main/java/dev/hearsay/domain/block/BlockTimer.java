@@ -10,31 +10,31 @@ import dev.hearsay.domain.pull.PullTimer;
 public sealed interface BlockTimer {
 
   /** A pull timer. */
-  public record Pull(PullTimer timer) implements BlockTimer {}
+  record Pull(PullTimer timer) implements BlockTimer {}
 
   /** The timer for blocks that are sent in parts. */
-  public record Parts(BlockParts.Tick tick) implements BlockTimer {}
+  record Parts(BlockParts.Tick tick) implements BlockTimer {}
 
   /**
    * Triggers the removal of expired blocks from the store, as well as a check for a persistent gap.
    */
-  public record Sweep() implements BlockTimer {}
+  record Sweep() implements BlockTimer {}
 
   /** Fires when the response to a range request is overdue. */
-  public record StateResponseOverdue(long nonce) implements BlockTimer {}
+  record StateResponseOverdue(long nonce) implements BlockTimer {}
 
   /** Fires when an unresponsive peer can be asked for a range of blocks again. */
-  public record TransferPauseOver() implements BlockTimer {}
+  record TransferPauseOver() implements BlockTimer {}
 
   /** Fires when a gap is old enough for its blocks to be pulled. */
-  public record GapDue() implements BlockTimer {}
+  record GapDue() implements BlockTimer {}
 
   /**
    * Fires when no new block has arrived for a while, so that the newest blocks can be advertised to
    * peers.
    */
-  public record DigestDue() implements BlockTimer {}
+  record DigestDue() implements BlockTimer {}
 
   /** Fires when the push of an expected block, or a lazy push response, may be overdue. */
-  public record RequestDue() implements BlockTimer {}
+  record RequestDue() implements BlockTimer {}
 }

@@ -67,10 +67,6 @@ final class HelloTable {
     return Cover.COVERED;
   }
 
-  int size() {
-    return byAge.size();
-  }
-
   private void forgetOld(Now now) {
     Map.Entry<Key, Hello> oldest = byAge.firstEntry();
     while (oldest != null && now.hasPassed(memory, oldest.getValue().atNanos())) {
