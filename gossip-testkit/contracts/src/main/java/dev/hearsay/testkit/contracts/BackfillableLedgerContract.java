@@ -14,7 +14,9 @@ public abstract class BackfillableLedgerContract extends LedgerContract {
 
   private static void prepend(BackfillableLedger ledger, long... numbers) {
     for (long number : numbers) {
-      assertThat(ledger.prepend(number, block(number))).isTrue();
+      assertThat(ledger.prepend(number, block(number)))
+          .as("the result of prepend(%s)", number)
+          .isTrue();
     }
   }
 
@@ -36,10 +38,10 @@ public abstract class BackfillableLedgerContract extends LedgerContract {
   void onlyTheBlockDirectlyBelowTheFirstIsPrepended() {
     try (BackfillableLedger ledger = open()) {
       append(ledger, 2);
-      assertThat(ledger.prepend(0, block(0))).isFalse();
-      assertThat(ledger.prepend(2, block(0))).isFalse();
+      assertThat(ledger.prepend(0, block(0))).as("the result of prepend(0)").isFalse();
+      assertThat(ledger.prepend(2, block(0))).as("the result of prepend(2)").isFalse();
       prepend(ledger, 1, 0);
-      assertThat(ledger.prepend(-1, block(0))).isFalse();
+      assertThat(ledger.prepend(-1, block(0))).as("the result of prepend(-1)").isFalse();
       assertHas(ledger, 0, 3);
     }
   }
@@ -59,7 +61,7 @@ public abstract class BackfillableLedgerContract extends LedgerContract {
       append(ledger, 3, 4);
       prepend(ledger, 2);
       append(ledger, 7);
-      assertThat(ledger.prepend(1, block(1))).isFalse();
+      assertThat(ledger.prepend(1, block(1))).as("the result of prepend(1)").isFalse();
       assertThat(ledger.first()).isEqualTo(7);
       while (ledger.first() != 0) {
         prepend(ledger, ledger.first() - 1);

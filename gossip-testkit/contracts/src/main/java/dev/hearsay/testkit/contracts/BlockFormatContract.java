@@ -23,11 +23,13 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Contract tests for {@link BlockFormat}. To test an adapter, extend this class and provide three
  * blocks in the adapter's format. The blocks' signatures need not be valid.
  */
+@ExtendWith(DisplayNameInFailure.class)
 public abstract class BlockFormatContract {
 
   /** The block number of {@link Chain#update}. */

@@ -17,13 +17,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.assertj.core.api.AbstractBooleanAssert;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Contract tests for {@link ChannelConfigurations}: a node's crypto service validates identities
  * and signatures against the latest configuration of each channel.
  */
+@ExtendWith(DisplayNameInFailure.class)
 public abstract class ChannelConfigurationsContract {
 
   private static final ChannelId CHANNEL = ChannelId.of("contract");
@@ -97,13 +100,13 @@ public abstract class ChannelConfigurationsContract {
   @DisplayName("members can read only their organization's channels")
   public void membersReadTheChannelsOfTheirOrganizationOnly() {
     World world = world();
-    assertThat(world.reads(CHANNEL)).isFalse();
+    assertThatMemberReads(world, CHANNEL).isFalse();
 
     world.accept(CHANNEL, 1, world.own(), world.foreign());
     world.accept(OTHER, 1, world.own());
 
-    assertThat(world.reads(CHANNEL)).isTrue();
-    assertThat(world.reads(OTHER)).isFalse();
+    assertThatMemberReads(world, CHANNEL).isTrue();
+    assertThatMemberReads(world, OTHER).isFalse();
   }
 
   @Test
@@ -114,7 +117,7 @@ public abstract class ChannelConfigurationsContract {
 
     world.accept(CHANNEL, 2, world.own());
 
-    assertThat(world.reads(CHANNEL)).isFalse();
+    assertThatMemberReads(world, CHANNEL).isFalse();
     assertForeign(world);
   }
 
@@ -125,7 +128,7 @@ public abstract class ChannelConfigurationsContract {
 
     world.accept(OTHER, 7, world.own());
 
-    assertThat(world.reads(CHANNEL)).isTrue();
+    assertThatMemberReads(world, CHANNEL).isTrue();
   }
 
   @Test
@@ -135,10 +138,10 @@ public abstract class ChannelConfigurationsContract {
     world.accept(CHANNEL, 1, world.own(), world.foreign());
 
     world.channels().forget(CHANNEL);
-    assertThat(world.reads(CHANNEL)).isFalse();
+    assertThatMemberReads(world, CHANNEL).isFalse();
 
     world.accept(CHANNEL, 1, world.own(), world.foreign());
-    assertThat(world.reads(CHANNEL)).isTrue();
+    assertThatMemberReads(world, CHANNEL).isTrue();
   }
 
   @Test
@@ -148,7 +151,7 @@ public abstract class ChannelConfigurationsContract {
 
     world.channels().forget(ChannelId.of("unknown"));
 
-    assertThat(world.reads(CHANNEL)).isTrue();
+    assertThatMemberReads(world, CHANNEL).isTrue();
   }
 
   @Test
@@ -160,7 +163,7 @@ public abstract class ChannelConfigurationsContract {
         .accept(new ChannelConfig(CHANNEL, 1, List.of(world.own()), List.of(world.foreign())));
 
     assertTrusted(world);
-    assertThat(world.reads(CHANNEL)).isFalse();
+    assertThatMemberReads(world, CHANNEL).isFalse();
   }
 
   @Test
@@ -180,7 +183,7 @@ public abstract class ChannelConfigurationsContract {
                 ChannelRules.ofMembers(List.of(world.own()), List.of())));
 
     assertTrusted(world);
-    assertThat(world.reads(CHANNEL)).isFalse();
+    assertThatMemberReads(world, CHANNEL).isFalse();
   }
 
   @Test
@@ -195,7 +198,7 @@ public abstract class ChannelConfigurationsContract {
           .isInstanceOf(IllegalArgumentException.class);
     }
 
-    assertThat(world.reads(CHANNEL)).isTrue();
+    assertThatMemberReads(world, CHANNEL).isTrue();
   }
 
   @Test
@@ -212,6 +215,10 @@ public abstract class ChannelConfigurationsContract {
     accepted.forEach(CompletableFuture::join);
 
     assertThat(channels).allMatch(world::reads);
+  }
+
+  private static AbstractBooleanAssert<?> assertThatMemberReads(World world, ChannelId channel) {
+    return assertThat(world.reads(channel)).as("whether the member can read channel %s", channel);
   }
 
   private static void assertTrusted(World world) {

@@ -74,7 +74,9 @@ public abstract class CommContract extends CommFlowContract {
 
     CommReport.Down down = bob().recorder().awaitDown(in);
     assertThat(down.cause()).isEqualTo(LinkEnd.FAILED);
-    assertThat(down.detail().contains("not needed")).isEqualTo(tellsTheDialledSideWhy());
+    assertThat(down.detail().contains("not needed"))
+        .as("whether the acceptor receives the abort reason")
+        .isEqualTo(tellsTheDialledSideWhy());
     assertThat(alice().recorder().awaitDown(out).cause()).isEqualTo(LinkEnd.CLOSED_HERE);
   }
 
@@ -138,7 +140,7 @@ public abstract class CommContract extends CommFlowContract {
     alice().comm().ping(7, bob().endpoint());
 
     CommReport.Pinged result = awaitPinged(alice(), 7);
-    assertThat(result.answered()).isTrue();
+    assertThat(result.answered()).as("whether the ping was answered").isTrue();
     assertThat(result.detail()).isEmpty();
     assertThat(bob().recorder().reports()).isEmpty();
   }
@@ -148,7 +150,7 @@ public abstract class CommContract extends CommFlowContract {
     alice().comm().ping(8, nobody());
 
     CommReport.Pinged result = awaitPinged(alice(), 8);
-    assertThat(result.answered()).isFalse();
+    assertThat(result.answered()).as("whether the ping was answered").isFalse();
     assertThat(result.detail()).isNotEmpty().doesNotContain("\n");
   }
 
@@ -176,7 +178,9 @@ public abstract class CommContract extends CommFlowContract {
     alice().comm().abort(out, "done");
     alice().recorder().awaitDown(out);
 
-    assertThat(alice().comm().write(out, envelopes("late", 1).getFirst())).isFalse();
+    assertThat(alice().comm().write(out, envelopes("late", 1).getFirst()))
+        .as("the result of write")
+        .isFalse();
     alice().comm().request(out, 1);
     alice().comm().finish(out);
     alice().comm().abort(out, "again");

@@ -39,8 +39,8 @@ public abstract class LedgerContract {
   }
 
   static void assertHas(Ledger ledger, long first, long height) {
-    assertThat(ledger.first()).isEqualTo(first);
-    assertThat(ledger.height()).isEqualTo(height);
+    assertThat(ledger.first()).as("first()").isEqualTo(first);
+    assertThat(ledger.height()).as("height()").isEqualTo(height);
     assertThat(LongStream.range(first, height))
         .allSatisfy(number -> assertThat(ledger.read(number)).contains(block(number)));
     assertThat(ledger.read(height)).isEmpty();
@@ -167,7 +167,7 @@ public abstract class LedgerContract {
       Thread.currentThread().interrupt();
       append(ledger, 1);
       assertThat(ledger.read(1)).isPresent();
-      assertThat(Thread.interrupted()).isTrue();
+      assertThat(Thread.interrupted()).as("the thread's interrupt status").isTrue();
 
       append(ledger, 2);
       assertHas(ledger, 1, 3);

@@ -21,11 +21,13 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Contract tests for {@link MessageCodec}: decoding returns what was encoded, the received bytes
  * are preserved, and the codec does not throw on any input.
  */
+@ExtendWith(DisplayNameInFailure.class)
 public abstract class MessageCodecContract {
 
   private static final int SEEDS = 40;

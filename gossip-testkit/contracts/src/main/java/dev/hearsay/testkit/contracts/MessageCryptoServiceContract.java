@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Contract tests for {@link MessageCryptoService}: which identities, signatures and blocks are
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
  * skipped with an explanation. Some tests also need input from an optional method of this class.
  * Until you override that method, those tests are skipped with a message that names it.
  */
+@ExtendWith(DisplayNameInFailure.class)
 public abstract class MessageCryptoServiceContract {
 
   /** The channel that the services in a {@link World} are configured with. */
@@ -170,6 +172,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
+  @DisplayName("an identity from an untrusted organization is rejected as FOREIGN_IDENTITY")
   public void anIdentityOfAnOrganizationThatIsNotTrustedIsForeign() {
     World world = world();
     assertThat(rejection(world.own(), world.strange())).isEqualTo(Rejection.FOREIGN_IDENTITY);
@@ -225,6 +228,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
+  @DisplayName("a signature is valid only for its own message and signer")
   public void aSignatureIsForItsMessageAndItsAuthorOnly() {
     World world = world();
     Bytes signature = world.colleague().sign(MESSAGE);
@@ -240,11 +244,14 @@ public abstract class MessageCryptoServiceContract {
   public void aDamagedSignatureIsRefusedWhateverTheDamage() {
     MessageCryptoService own = world().own();
     for (Bytes damaged : damaged(own.sign(MESSAGE))) {
-      assertThat(own.verify(own.self(), damaged, MESSAGE)).as(damaged.toHex()).isFalse();
+      assertThat(own.verify(own.self(), damaged, MESSAGE))
+          .as("whether signature %s is valid", damaged.toHex())
+          .isFalse();
     }
   }
 
   @Test
+  @DisplayName("verifyByChannel() accepts only valid signatures from the channel's members")
   public void applicationOrganizationsReadTheirChannel() {
     World world = world();
     MessageCryptoService other = world.other();
@@ -466,13 +473,15 @@ public abstract class MessageCryptoServiceContract {
   private static ValidatedIdentity valid(MessageCryptoService service, PeerIdentity identity) {
     return switch (service.validate(identity)) {
       case IdentityVerdict.Valid valid -> valid.identity();
-      case IdentityVerdict.Refused refused -> throw new AssertionError(refused.toString());
+      case IdentityVerdict.Refused refused ->
+          throw new AssertionError("expected a valid identity, but got " + refused);
     };
   }
 
   private static Rejection rejection(MessageCryptoService service, PeerIdentity identity) {
     return switch (service.validate(identity)) {
-      case IdentityVerdict.Valid valid -> throw new AssertionError(valid.toString());
+      case IdentityVerdict.Valid valid ->
+          throw new AssertionError("expected a rejection, but got " + valid);
       case IdentityVerdict.Refused refused -> refused.reason();
     };
   }

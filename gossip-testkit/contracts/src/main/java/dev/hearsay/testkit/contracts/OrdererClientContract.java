@@ -96,7 +96,7 @@ public abstract class OrdererClientContract {
 
     assertThat(recorder.awaitBlocks(1, 3)).isEqualTo(blocks.subList(0, 3));
     awaitAnotherDelivery();
-    assertThat(recorder.hasNoMore(1)).isTrue();
+    assertNoMoreReports(1);
     client.request(1, 2);
     assertThat(recorder.awaitBlocks(1, 2)).isEqualTo(blocks.subList(3, 5));
   }
@@ -188,7 +188,7 @@ public abstract class OrdererClientContract {
     client.request(1, 1);
     awaitAnotherDelivery();
 
-    assertThat(recorder.hasNoMore(1)).isTrue();
+    assertNoMoreReports(1);
   }
 
   @Test
@@ -201,7 +201,7 @@ public abstract class OrdererClientContract {
 
     awaitAnotherDelivery();
 
-    assertThat(LongStream.rangeClosed(1, 10).allMatch(recorder::hasNoMore)).isTrue();
+    LongStream.rangeClosed(1, 10).forEach(this::assertNoMoreReports);
   }
 
   @Test
@@ -220,7 +220,7 @@ public abstract class OrdererClientContract {
 
     assertThat(recorder.awaitBlocks(2, 3)).isEqualTo(blocks);
     assertThat(recorder.awaitBlocks(3, 1)).containsExactly(others);
-    assertThat(recorder.hasNoMore(1)).isTrue();
+    assertNoMoreReports(1);
   }
 
   @Test
@@ -232,7 +232,7 @@ public abstract class OrdererClientContract {
     station.order(SMALL);
     station.stop();
 
-    assertThat(recorder.hasNoMore(1)).isTrue();
+    assertNoMoreReports(1);
   }
 
   private List<Bytes> order(int blocks) {
@@ -263,5 +263,11 @@ public abstract class OrdererClientContract {
     OrdererRecorder.Ended ended = recorder.awaitEnd(delivery);
     assertThat(ended.cause()).isEqualTo(cause);
     assertThat(ended.detail()).isNotBlank().doesNotContain("\n");
+  }
+
+  private void assertNoMoreReports(long delivery) {
+    assertThat(recorder.hasNoMore(delivery))
+        .withFailMessage("delivery %s reported an unexpected block or end", delivery)
+        .isTrue();
   }
 }

@@ -9,11 +9,13 @@ import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Contract tests for {@link SecurityAdvisor}: it returns the organization of every trusted
  * identity.
  */
+@ExtendWith(DisplayNameInFailure.class)
 public abstract class SecurityAdvisorContract {
 
   /**

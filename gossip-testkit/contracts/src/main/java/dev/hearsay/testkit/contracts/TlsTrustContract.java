@@ -9,6 +9,7 @@ import dev.hearsay.domain.port.TlsTrust;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -57,8 +58,7 @@ public abstract class TlsTrustContract {
   void onlyTheInitialCaIsTrustedAtStartup() {
     Site site = site();
 
-    assertThat(site.links(Authority.FIRST)).isTrue();
-    assertThat(site.links(Authority.SECOND)).isFalse();
+    assertTrustsOnly(site, Authority.FIRST);
   }
 
   @Test
@@ -66,12 +66,10 @@ public abstract class TlsTrustContract {
     Site site = site();
 
     site.trust().replaceTrusted(List.of(site.pem(Authority.SECOND)));
-    assertThat(site.links(Authority.FIRST)).isFalse();
-    assertThat(site.links(Authority.SECOND)).isTrue();
+    assertTrustsOnly(site, Authority.SECOND);
 
     site.trust().replaceTrusted(List.of(site.pem(Authority.FIRST)));
-    assertThat(site.links(Authority.FIRST)).isTrue();
-    assertThat(site.links(Authority.SECOND)).isFalse();
+    assertTrustsOnly(site, Authority.FIRST);
   }
 
   @Test
@@ -80,8 +78,7 @@ public abstract class TlsTrustContract {
 
     site.trust().replaceTrusted(List.of(site.pem(Authority.FIRST), site.der(Authority.SECOND)));
 
-    assertThat(site.links(Authority.FIRST)).isTrue();
-    assertThat(site.links(Authority.SECOND)).isTrue();
+    assertTrustsOnly(site, Authority.FIRST, Authority.SECOND);
   }
 
   @Test
@@ -90,8 +87,7 @@ public abstract class TlsTrustContract {
 
     site.trust().replaceTrusted(List.of());
 
-    assertThat(site.links(Authority.FIRST)).isFalse();
-    assertThat(site.links(Authority.SECOND)).isFalse();
+    assertTrustsOnly(site);
   }
 
   @Test
@@ -103,8 +99,7 @@ public abstract class TlsTrustContract {
               () -> site.trust().replaceTrusted(List.of(site.pem(Authority.SECOND), unreadable)))
           .isInstanceOf(IllegalArgumentException.class);
 
-      assertThat(site.links(Authority.FIRST)).isTrue();
-      assertThat(site.links(Authority.SECOND)).isFalse();
+      assertTrustsOnly(site, Authority.FIRST);
     }
   }
 
@@ -118,6 +113,12 @@ public abstract class TlsTrustContract {
         .orTimeout(20, TimeUnit.SECONDS)
         .join();
 
-    assertThat(site.links(Authority.SECOND)).isTrue();
+    assertThat(site.links(Authority.SECOND)).as("whether the new CA is trusted").isTrue();
+  }
+
+  private static void assertTrustsOnly(Site site, Authority... expected) {
+    assertThat(Stream.of(Authority.values()).filter(site::links))
+        .as("the CAs whose servers the transport connects to")
+        .containsExactly(expected);
   }
 }

@@ -26,11 +26,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Contract tests for {@link TransientStore}: what is stored, for how long, and what is evicted
  * first. To test an implementation, extend this class and implement the method that opens a store.
  */
+@ExtendWith(DisplayNameInFailure.class)
 public abstract class TransientStoreContract {
 
   /** A channel with private data. */

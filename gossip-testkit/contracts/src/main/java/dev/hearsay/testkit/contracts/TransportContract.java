@@ -172,7 +172,7 @@ public abstract class TransportContract extends ByteStreamContract {
       station = start(create(port, files, MAX_MESSAGE_BYTES));
     }
 
-    assertThat(dials(alice(), station)).isTrue();
+    assertThat(dials(alice(), station)).as("whether the restarted transport is reachable").isTrue();
   }
 
   // ---- TLS
