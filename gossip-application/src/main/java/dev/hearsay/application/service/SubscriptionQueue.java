@@ -24,17 +24,9 @@ final class SubscriptionQueue<T> implements Subscription<T> {
   /** A message and the action to run when it is taken. */
   private record Entry<T>(T message, Runnable taken) {}
 
-  /** A listener for reader events, called on the reader's thread. */
-  interface Listener {
-    /** Reports an exception that was thrown by the consumer or that ended reading. */
-    void failed(Throwable thrown);
-
-    /** Reports that the reader closed the subscription. */
-    void closed();
-  }
-
   private final Predicate<? super T> predicate;
-  private final Listener listener;
+  private final Consumer<Throwable> onFailure;
+  private final Runnable onClose;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final Queue<Entry<T>> entries = new ArrayDeque<>();
@@ -45,9 +37,17 @@ final class SubscriptionQueue<T> implements Subscription<T> {
   /** Whether the queue has been read since the last call to {@link #cutOffIfUnread}. */
   private boolean read;
 
-  SubscriptionQueue(Predicate<? super T> predicate, Listener listener) {
+  /**
+   * Creates an empty queue. Both callbacks run on the reader's thread.
+   *
+   * @param onFailure receives an exception that was thrown by the consumer or that ended reading
+   * @param onClose called when the reader closes the subscription
+   */
+  SubscriptionQueue(
+      Predicate<? super T> predicate, Consumer<Throwable> onFailure, Runnable onClose) {
     this.predicate = predicate;
-    this.listener = listener;
+    this.onFailure = onFailure;
+    this.onClose = onClose;
   }
 
   /**
@@ -204,10 +204,10 @@ final class SubscriptionQueue<T> implements Subscription<T> {
       try {
         next().ifPresent(consumer);
       } catch (SubscriptionCutOffException cutOff) {
-        listener.failed(cutOff);
+        onFailure.accept(cutOff);
         return;
       } catch (Throwable thrown) {
-        listener.failed(thrown);
+        onFailure.accept(thrown);
       }
     }
   }
@@ -223,6 +223,6 @@ final class SubscriptionQueue<T> implements Subscription<T> {
     } finally {
       lock.unlock();
     }
-    listener.closed();
+    onClose.run();
   }
 }

@@ -17,8 +17,7 @@ import dev.hearsay.domain.port.GossipMetrics;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.BiFunction;
 
 /** The queues from which the application reads its subscriptions. Thread-safe. */
 final class SubscriptionQueues {
@@ -31,13 +30,18 @@ final class SubscriptionQueues {
   private final GossipMetrics metrics;
   private final CommandSender commands;
   private final DirectMessages answers;
-  private final Map<Long, Route<ChannelMessage>> channelRoutes = new ConcurrentHashMap<>();
-  private final Map<Long, Route<ReceivedMessage>> passThroughRoutes = new ConcurrentHashMap<>();
+  private final Map<Long, Route<?>> routes = new ConcurrentHashMap<>();
 
-  /** Routes one subscription's messages and other block events to its queue. */
-  private record Route<M>(SubscriptionQueue<?> queue, Consumer<M> put, Consumer<ChainNews> news) {
-    Route(SubscriptionQueue<?> queue, Consumer<M> put) {
-      this(queue, put, news -> {});
+  /** Converts an output of the node into a subscription's message type, and queues it. */
+  @FunctionalInterface
+  private interface Feed<T> {
+    void put(Output output, SubscriptionQueue<T> queue, ReadReceipts receipts);
+  }
+
+  /** An open subscription. */
+  private record Route<T>(Feed<T> feed, SubscriptionQueue<T> queue, ReadReceipts receipts) {
+    void put(Output output) {
+      feed.put(output, queue, receipts);
     }
   }
 
@@ -54,13 +58,14 @@ final class SubscriptionQueues {
 
   Subscription<ChannelMessage> accept(MessageFilter<ChannelMessage> filter) {
     requireDelivered(filter.interest());
-    long id = commands.nextId();
-    ReadReceipts receipts = receiptsOf(id);
-    SubscriptionQueue<ChannelMessage> queue =
-        new SubscriptionQueue<>(filter.predicate(), listener(id, channelRoutes));
-    channelRoutes.put(
-        id, new Route<>(queue, message -> queue.put(message, receipt(receipts, message))));
-    return opened(queue, new Command.Subscribe(id, filter.interest()));
+    return subscribe(
+        filter,
+        Command.Subscribe::new,
+        (output, queue, receipts) -> {
+          if (output instanceof Output.Delivered(long ignored, ChannelMessage message)) {
+            queue.put(message, receipt(receipts, message));
+          }
+        });
   }
 
   /**
@@ -70,27 +75,32 @@ final class SubscriptionQueues {
    *     dropped
    */
   <N extends ChainNews> Subscription<N> acceptBlocks(ChannelId channel, Class<N> kind) {
-    long id = commands.nextId();
-    ReadReceipts receipts = receiptsOf(id);
-    SubscriptionQueue<N> queue = new SubscriptionQueue<>(news -> true, listener(id, channelRoutes));
-    Consumer<ChainNews> put =
-        news -> {
+    return subscribe(
+        new MessageFilter<N>(MessageFilter.blocksOf(channel).interest(), news -> true),
+        Command.Subscribe::new,
+        (output, queue, receipts) -> {
+          ChainNews news = news(output, receipts);
           if (kind.isInstance(news)) {
             queue.put(kind.cast(news), () -> {});
           }
-        };
-    channelRoutes.put(
-        id,
-        new Route<>(
-            queue, message -> put.accept(delivery(message, receipt(receipts, message))), put));
-    return opened(queue, new Command.Subscribe(id, MessageFilter.blocksOf(channel).interest()));
+        });
   }
 
-  private static BlockDelivery delivery(ChannelMessage message, Runnable receipt) {
-    if (message.content() instanceof Content.DataMessage(Content.Payload payload)) {
-      return new BlockDelivery(message.channel(), payload.number(), payload.block(), receipt);
+  private static ChainNews news(Output output, ReadReceipts receipts) {
+    if (output instanceof Output.OfBlocks(long ignored, ChannelId channel, var event)) {
+      return switch (event) {
+        case BlockEvent.Skipped(BlockRange(long from, long to)) ->
+            new BlockNews.GivenUp(channel, from, to);
+        case BlockEvent.Withdrawn(BlockRange(long from, long to)) ->
+            new ChainNews.Withdrawn(channel, from, to);
+      };
     }
-    throw new IllegalArgumentException("not a block: " + message);
+    if (output instanceof Output.Delivered(long ignored, ChannelMessage message)
+        && message.content() instanceof Content.DataMessage(Content.Payload payload)) {
+      return new BlockDelivery(
+          message.channel(), payload.number(), payload.block(), receipt(receipts, message));
+    }
+    throw new IllegalArgumentException("not a block: " + output);
   }
 
   private static void requireDelivered(Interest interest) {
@@ -105,23 +115,27 @@ final class SubscriptionQueues {
   }
 
   Subscription<IncomingMessage> acceptPassThrough(MessageFilter<IncomingMessage> filter) {
-    long id = commands.nextId();
-    ReadReceipts receipts = receiptsOf(id);
-    SubscriptionQueue<IncomingMessage> queue =
-        new SubscriptionQueue<>(filter.predicate(), listener(id, passThroughRoutes));
-    passThroughRoutes.put(
-        id,
-        new Route<>(
-            queue,
-            message ->
-                queue.put(
-                    new IncomingMessage(message, answers),
-                    receipts.receipt(false, message.signed().weight()))));
-    return opened(queue, new Command.SubscribePassThrough(id, filter.interest()));
+    return subscribe(
+        filter,
+        Command.SubscribePassThrough::new,
+        (output, queue, receipts) -> {
+          if (output instanceof Output.PassedThrough(long ignored, ReceivedMessage message)) {
+            Runnable receipt = receipts.receipt(false, message.signed().weight());
+            queue.put(new IncomingMessage(message, answers), receipt);
+          }
+        });
   }
 
-  private <T> Subscription<T> opened(SubscriptionQueue<T> queue, Command subscribe) {
-    commands.send(subscribe);
+  private <T> Subscription<T> subscribe(
+      MessageFilter<T> filter, BiFunction<Long, Interest, Command> command, Feed<T> feed) {
+    long id = commands.nextId();
+    SubscriptionQueue<T> queue =
+        new SubscriptionQueue<>(
+            filter.predicate(),
+            thrown -> metrics.on(new GossipEvent.SubscriberFailed(thrown.toString())),
+            () -> unsubscribe(id));
+    routes.put(id, new Route<>(feed, queue, receiptsOf(id)));
+    commands.send(command.apply(id, filter.interest()));
     if (commands.hasEnded()) {
       queue.end();
     }
@@ -139,73 +153,42 @@ final class SubscriptionQueues {
         (blocks, others) -> commands.send(new Command.SubscriberRead(id, blocks, others)));
   }
 
-  private SubscriptionQueue.Listener listener(long id, Map<Long, ?> routes) {
-    return new SubscriptionQueue.Listener() {
-      @Override
-      public void failed(Throwable thrown) {
-        metrics.on(new GossipEvent.SubscriberFailed(thrown.toString()));
-      }
-
-      @Override
-      public void closed() {
-        if (routes.remove(id) != null) {
-          commands.send(new Command.Unsubscribe(id));
-        }
-      }
-    };
+  private void unsubscribe(long id) {
+    if (routes.remove(id) != null) {
+      commands.send(new Command.Unsubscribe(id));
+    }
   }
 
   /** Routes an output to its subscription or command. Called on the node's thread. */
   void route(Output output) {
     switch (output) {
-      case Output.Delivered(long id, ChannelMessage message) -> put(channelRoutes.get(id), message);
-      case Output.OfBlocks(long id, ChannelId channel, BlockEvent.OfRange event) ->
-          put(id, news(channel, event));
+      case Output.Delivered delivered -> put(delivered.subscription(), output);
+      case Output.OfBlocks blocks -> put(blocks.subscription(), output);
+      case Output.PassedThrough passed -> put(passed.subscription(), output);
       case Output.Lagging(long id) -> cutOffIfUnread(id);
-      case Output.PassedThrough(long id, ReceivedMessage message) ->
-          put(passThroughRoutes.get(id), message);
       case Output.Replied(long ticket, Reply reply) -> commands.replied(ticket, reply);
     }
   }
 
-  private static ChainNews news(ChannelId channel, BlockEvent.OfRange event) {
-    return switch (event) {
-      case BlockEvent.Skipped(BlockRange(long from, long to)) ->
-          new BlockNews.GivenUp(channel, from, to);
-      case BlockEvent.Withdrawn(BlockRange(long from, long to)) ->
-          new ChainNews.Withdrawn(channel, from, to);
-    };
-  }
-
-  private void put(long subscription, ChainNews news) {
-    Route<?> route = channelRoutes.get(subscription);
+  /** Queues an output, or drops it if the subscription has been closed. */
+  private void put(long subscription, Output output) {
+    Route<?> route = routes.get(subscription);
     if (route != null) {
-      route.news().accept(news);
+      route.put(output);
     }
   }
 
   /** Ends a subscription if nothing has been read from it since the last call. */
   private void cutOffIfUnread(long subscription) {
-    Route<?> route = channelRoutes.get(subscription);
+    Route<?> route = routes.get(subscription);
     if (route != null && route.queue().cutOffIfUnread()) {
-      channelRoutes.remove(subscription);
-      commands.send(new Command.Unsubscribe(subscription));
+      unsubscribe(subscription);
       metrics.on(new GossipEvent.SubscriberCutOff(settings.readerPatience()));
-    }
-  }
-
-  /**
-   * Routes a message, or drops it if the subscription has been closed and no longer has a route.
-   */
-  private static <M> void put(@Nullable Route<M> route, M message) {
-    if (route != null) {
-      route.put().accept(message);
     }
   }
 
   /** Ends all subscriptions because the node has stopped. */
   void endAll() {
-    channelRoutes.values().forEach(route -> route.queue().end());
-    passThroughRoutes.values().forEach(route -> route.queue().end());
+    routes.values().forEach(route -> route.queue().end());
   }
 }

@@ -29,18 +29,11 @@ class SubscriptionQueueTest {
   private final SubscriptionQueue<String> queue =
       new SubscriptionQueue<>(
           text -> !text.startsWith("dull"),
-          new SubscriptionQueue.Listener() {
-            @Override
-            public void failed(Throwable thrown) {
-              failures.add(thrown);
-              failed.complete(thrown);
-            }
-
-            @Override
-            public void closed() {
-              closings.incrementAndGet();
-            }
-          });
+          thrown -> {
+            failures.add(thrown);
+            failed.complete(thrown);
+          },
+          closings::incrementAndGet);
 
   @Test
   void messagesAreReadInOrder() throws InterruptedException {
