@@ -5,7 +5,9 @@ import dev.hearsay.application.base.Deflate;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.port.Compressor;
+import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.domain.time.Now;
+import java.util.function.Function;
 
 /**
  * One of Hearsay's own node factories. Unlike an application's factory, it accepts a compressor.
@@ -14,17 +16,21 @@ import dev.hearsay.domain.time.Now;
 public interface BuiltInMaker extends NodeMaker {
 
   /** Creates nodes with the block push strategy from their settings. */
-  BuiltInMaker STANDARD =
-      compressor ->
-          (settings, self, ports, environment, created) ->
-              new GossipNode(
-                  settings,
-                  settings.push().strategyProvider(),
-                  self,
-                  ports,
-                  environment,
-                  compressor,
-                  created);
+  BuiltInMaker STANDARD = of(settings -> settings.push().strategyProvider());
+
+  /** Returns a factory that chooses each node's block push strategy with the given function. */
+  static BuiltInMaker of(Function<NodeSettings, StrategyProvider> strategies) {
+    return compressor ->
+        (settings, self, ports, environment, created) ->
+            new GossipNode(
+                settings,
+                strategies.apply(settings),
+                self,
+                ports,
+                environment,
+                compressor,
+                created);
+  }
 
   /** Returns a factory for nodes that use the given compressor. */
   NodeMaker with(Compressor compressor);

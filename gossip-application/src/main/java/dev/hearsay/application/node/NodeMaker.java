@@ -26,9 +26,6 @@ public interface NodeMaker {
    * @param strategies creates the strategy for each node
    */
   static NodeMaker withStrategy(StrategyProvider strategies) {
-    return (BuiltInMaker)
-        compressor ->
-            (settings, self, ports, environment, created) ->
-                new GossipNode(settings, strategies, self, ports, environment, compressor, created);
+    return BuiltInMaker.of(settings -> strategies);
   }
 }
