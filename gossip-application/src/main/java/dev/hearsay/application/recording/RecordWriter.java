@@ -7,7 +7,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the frames of a recording on its own thread. The queue is bounded in bytes, and frames
@@ -15,23 +14,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordWriter {
 
+  /** An empty frame ends the recording. */
+  private static final byte[] END = {};
+
   private final OutputStream out;
   private final long maxQueuedBytes;
   private final Consumer<IOException> onFailure;
-  private final BlockingQueue<Frame> frames = new LinkedBlockingQueue<>();
+  private final BlockingQueue<byte[]> frames = new LinkedBlockingQueue<>();
   private final AtomicLong queuedBytes = new AtomicLong();
   private final Thread thread;
   private volatile boolean over;
-
-  private static final class Frame {
-    private final byte[] bytes;
-    private final boolean last;
-
-    Frame(byte[] bytes, boolean last) {
-      this.bytes = bytes;
-      this.last = last;
-    }
-  }
 
   /**
    * Creates a writer that writes nothing until {@link #start} is called.
@@ -60,19 +52,16 @@ final class RecordWriter {
     if (queued > 0 && queued + frame.length > maxQueuedBytes) {
       return false;
     }
-    add(new Frame(frame, false));
+    queuedBytes.addAndGet(frame.length);
+    frames.add(frame);
     return true;
   }
 
   /** Queues the last frame, even if the queue is full. */
   void end(byte[] last) {
     over = true;
-    add(new Frame(last, true));
-  }
-
-  private void add(Frame frame) {
-    queuedBytes.addAndGet(frame.bytes.length);
-    frames.add(frame);
+    frames.add(last);
+    frames.add(END);
   }
 
   /**
@@ -99,9 +88,9 @@ final class RecordWriter {
 
   private void run() {
     try (out) {
-      boolean more = true;
-      while (more) {
-        more = write(next());
+      for (byte[] frame = next(); frame.length > 0; frame = next()) {
+        out.write(frame);
+        queuedBytes.addAndGet(-frame.length);
       }
     } catch (IOException failure) {
       over = true;
@@ -112,18 +101,12 @@ final class RecordWriter {
     }
   }
 
-  private Frame next() throws IOException, InterruptedException {
-    @Nullable Frame ready = frames.poll();
+  private byte[] next() throws IOException, InterruptedException {
+    byte[] ready = frames.poll();
     if (ready != null) {
       return ready;
     }
     out.flush();
     return frames.take();
-  }
-
-  private boolean write(Frame frame) throws IOException {
-    out.write(frame.bytes);
-    queuedBytes.addAndGet(-frame.bytes.length);
-    return !frame.last;
   }
 }
