@@ -120,24 +120,14 @@ final class BlockIndex implements AutoCloseable {
     if (complete == 0) {
       return 0;
     }
-    ByteBuffer header = read(0, HEADER_BYTES);
+    ByteBuffer header = ByteBuffer.wrap(file.read(0, HEADER_BYTES));
     boolean isIndex = header.slice(0, MAGIC.length).equals(ByteBuffer.wrap(MAGIC));
     return isIndex ? Math.clamp(header.getLong(MAGIC.length), 0, complete) : 0;
   }
 
-  private ByteBuffer read(long position, int length) throws IOException {
-    byte[] bytes = new byte[length];
-    return file.at(
-        position,
-        disk -> {
-          disk.readFully(bytes);
-          return ByteBuffer.wrap(bytes);
-        });
-  }
-
   /** Decodes an entry. Returns empty if its checksum is wrong. */
   private Optional<Entry> decode(long place) throws IOException {
-    ByteBuffer entry = read(positionOf(place), ENTRY_BYTES);
+    ByteBuffer entry = ByteBuffer.wrap(file.read(positionOf(place), ENTRY_BYTES));
     boolean isIntact = entry.getInt(CONTENT_BYTES) == checksum(entry);
     return isIntact
         ? Optional.of(new Entry(entry.getLong(), entry.getLong(), entry.getLong(), entry.getInt()))

@@ -194,11 +194,13 @@ public final class BlockLog implements BlockSink, Ledger {
   private void scanRemainder(long forced, BiPredicate<Ledger, Bytes> configures)
       throws IOException {
     Entry last = index.last();
-    new BlockLogScan(file, disk.channel(), end, last == null ? null : last.number(), forced)
-        .run(block -> {
-          boolean isKnownAsInvalid = isLedger && block.isInvalid();
-          add(block, block.checksum(), !isKnownAsInvalid && configures.test(this, block.block()));
-        });
+    BlockLogScan scan =
+        new BlockLogScan(file, disk.channel(), end, last == null ? null : last.number(), forced);
+    for (var next = scan.next(); next.isPresent(); next = scan.next()) {
+      BlockLogRecord block = next.get();
+      boolean isKnownAsInvalid = isLedger && block.isInvalid();
+      add(block, block.checksum(), !isKnownAsInvalid && configures.test(this, block.block()));
+    }
   }
 
   /**
@@ -386,7 +388,7 @@ public final class BlockLog implements BlockSink, Ledger {
     try {
       add(record, disk.at(end, record::write), configures);
     } catch (IOException failure) {
-      truncateTail(failure);
+      cleanUp(failure, () -> disk.truncate(end));
       throw failed("append to", file, failure);
     }
   }
@@ -404,7 +406,10 @@ public final class BlockLog implements BlockSink, Ledger {
     try {
       disk.force();
     } catch (IOException failure) {
-      removeUnforced(failure);
+      // Discard the blocks appended since the last force, because there is no way to know which of
+      // them reached the disk.
+      cleanUp(failure, () -> truncateAfter(durable));
+      cleanUp(failure, () -> disk.truncate(end));
       throw failed("write", file, failure);
     }
     durable = index.size();
@@ -429,22 +434,10 @@ public final class BlockLog implements BlockSink, Ledger {
     }
   }
 
-  /**
-   * Discards the blocks appended since the last force, because there is no way to know which of
-   * them reached the disk.
-   */
-  private void removeUnforced(IOException reason) {
+  /** Cleans up after a failure, without letting a second failure hide the first. */
+  private static void cleanUp(IOException reason, DurableFiles.Action step) {
     try {
-      truncateAfter(durable);
-    } catch (IOException more) {
-      reason.addSuppressed(more);
-    }
-    truncateTail(reason);
-  }
-
-  private void truncateTail(IOException reason) {
-    try {
-      disk.truncate(end);
+      step.run();
     } catch (IOException more) {
       reason.addSuppressed(more);
     }
@@ -484,22 +477,11 @@ public final class BlockLog implements BlockSink, Ledger {
     try {
       return action.run();
     } catch (IOException failure) {
-      distrustIndex(failure);
+      // Either the log or its index is corrupt, so read the whole log when it is next opened.
+      cleanUp(failure, index::distrust);
       throw failed("read", file, failure);
     } finally {
       inUse.readLock().unlock();
-    }
-  }
-
-  /**
-   * Ensures that the whole log is read when it is next opened. Called when either the log or its
-   * index is corrupt.
-   */
-  private void distrustIndex(IOException reason) {
-    try {
-      index.distrust();
-    } catch (IOException more) {
-      reason.addSuppressed(more);
     }
   }
 

@@ -3,14 +3,13 @@ package dev.hearsay.application.ledger;
 
 import dev.hearsay.domain.InternalApi;
 import java.io.IOException;
-import org.jspecify.annotations.Nullable;
 
 /** Thrown when a {@link BlockLog} cannot be opened because it is already open. */
 @InternalApi
 public final class BlockLogInUseException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  BlockLogInUseException(String message, @Nullable Throwable cause) {
-    super(message, cause);
+  BlockLogInUseException(String message) {
+    super(message);
   }
 }

@@ -25,12 +25,6 @@ import org.slf4j.LoggerFactory;
  */
 final class BlockLogScan {
 
-  /** Receives the blocks of a log. */
-  @FunctionalInterface
-  interface Visitor {
-    void accept(BlockLogRecord block) throws IOException;
-  }
-
   private static final Logger LOG = LoggerFactory.getLogger(BlockLog.class);
 
   private static final String FORMAT = "HRSYLOG";
@@ -99,13 +93,7 @@ final class BlockLogScan {
    * @throws UnusableBlockLogException if the file has a different header
    */
   static void ensureHeader(SharedFile file) throws IOException {
-    byte[] found = new byte[(int) Math.min(file.length(), START)];
-    file.at(
-        0,
-        disk -> {
-          disk.readFully(found);
-          return found;
-        });
+    byte[] found = file.read(0, (int) Math.min(file.length(), START));
     boolean isZeros = file.length() == START && Arrays.equals(found, new byte[START]);
     if (!isZeros && !Arrays.equals(found, Arrays.copyOf(HEADER, found.length))) {
       throw new UnusableBlockLogException(
@@ -119,18 +107,6 @@ final class BlockLogScan {
     }
   }
 
-  /**
-   * Reads all blocks through the last complete one.
-   *
-   * @throws UnusableBlockLogException if the file is corrupt before its end
-   */
-  void run(Visitor visitor) throws IOException {
-    for (var next = read(); next.isPresent(); next = read()) {
-      visitor.accept(next.get());
-      reportProgress();
-    }
-  }
-
   private void reportProgress() {
     long all = size - start;
     long percent = all < LARGE_BYTES ? 0 : 100 * (position - start) / all;
@@ -140,8 +116,13 @@ final class BlockLogScan {
     }
   }
 
-  /** Returns the next block, or empty at the end of the file or at data left behind by a crash. */
-  private Optional<BlockLogRecord> read() throws IOException {
+  /**
+   * Returns the next block, or empty at the end of the file or at data left behind by a crash.
+   *
+   * @throws UnusableBlockLogException if the file is corrupt before its end
+   */
+  Optional<BlockLogRecord> next() throws IOException {
+    reportProgress();
     long left = size - position;
     if (left < BlockLogRecord.HEADER_BYTES) {
       return Optional.empty();

@@ -20,8 +20,9 @@ public final class DurableFiles {
 
   private DurableFiles() {}
 
+  /** An operation on a file. */
   @FunctionalInterface
-  private interface Action {
+  interface Action {
     void run() throws IOException;
   }
 

@@ -125,7 +125,7 @@ final class SharedFile implements AutoCloseable {
   }
 
   private static BlockLogInUseException inUseHere() {
-    return new BlockLogInUseException("it is already open in this process", null);
+    return new BlockLogInUseException("it is already open in this process");
   }
 
   private void lock(Locking locking) throws IOException {
@@ -144,7 +144,7 @@ final class SharedFile implements AutoCloseable {
       return;
     }
     if (lock == null) {
-      throw new BlockLogInUseException("another process has it open", null);
+      throw new BlockLogInUseException("another process has it open");
     }
   }
 
@@ -169,6 +169,16 @@ final class SharedFile implements AutoCloseable {
     } finally {
       idle.push(disk);
     }
+  }
+
+  byte[] read(long position, int length) throws IOException {
+    byte[] bytes = new byte[length];
+    return at(
+        position,
+        disk -> {
+          disk.readFully(bytes);
+          return bytes;
+        });
   }
 
   void write(long position, byte[] bytes) throws IOException {

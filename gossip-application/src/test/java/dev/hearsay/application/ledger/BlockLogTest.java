@@ -374,7 +374,11 @@ class BlockLogTest {
   private List<BlockLogRecord> records() throws IOException {
     List<BlockLogRecord> found = new ArrayList<>();
     try (FileChannel channel = FileChannel.open(file(), StandardOpenOption.READ)) {
-      new BlockLogScan(file(), channel, BlockLogScan.START, null, Long.MAX_VALUE).run(found::add);
+      BlockLogScan scan =
+          new BlockLogScan(file(), channel, BlockLogScan.START, null, Long.MAX_VALUE);
+      for (var next = scan.next(); next.isPresent(); next = scan.next()) {
+        found.add(next.get());
+      }
     }
     return found;
   }
