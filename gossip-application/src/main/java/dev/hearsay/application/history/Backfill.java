@@ -7,7 +7,7 @@ import static dev.hearsay.domain.id.BlockNumbers.lower;
 
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.domain.block.BlockRange;
-import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -180,14 +180,10 @@ public final class Backfill implements FetchTarget {
 
   private void reportSupplier() {
     Map.Entry<Long, String> run = suppliers.ceilingEntry(audit.next());
-    ports
-        .metrics()
-        .on(
-            new GossipEvent.Rejected(
-                Rejection.BAD_BLOCK,
-                run == null ? "the stored history of channel " + channel : run.getValue(),
-                "backfilled block %s: %s"
-                    .formatted(Long.toUnsignedString(audit.next()), audit.failure())));
+    String source = run == null ? "the stored history of channel " + channel : run.getValue();
+    String detail =
+        "backfilled block %s: %s".formatted(Long.toUnsignedString(audit.next()), audit.failure());
+    new Rejections(ports.metrics()).add(Rejection.BAD_BLOCK, source, detail);
     if (fetcher != null) {
       fetcher.wake();
     }

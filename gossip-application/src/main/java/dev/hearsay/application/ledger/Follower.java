@@ -10,6 +10,7 @@ import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
@@ -332,9 +333,8 @@ public final class Follower {
   }
 
   private void reportRejection(String reason) {
-    gossip
-        .metrics()
-        .on(new GossipEvent.Rejected(Rejection.BAD_BLOCK, "channel " + gossip.channel(), reason));
+    new Rejections(gossip.metrics())
+        .add(Rejection.BAD_BLOCK, "channel " + gossip.channel(), reason);
   }
 
   // ---- Stopping

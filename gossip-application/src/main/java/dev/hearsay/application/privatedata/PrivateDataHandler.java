@@ -8,6 +8,7 @@ import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.Subscription;
 import dev.hearsay.domain.config.CollectionConfig;
+import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.PrivateDataStep;
 import dev.hearsay.domain.id.BlockNumbers;
@@ -87,6 +88,7 @@ public final class PrivateDataHandler implements AutoCloseable {
   private final TransientStore store;
   private final PrivateDataFormat format;
   private final long retention;
+  private final Rejections rejections;
   private final Subscription<IncomingMessage> pushes;
   private final Subscription<IncomingMessage> requests;
   private final int maxWaitingKib =
@@ -113,6 +115,7 @@ public final class PrivateDataHandler implements AutoCloseable {
     this.store = store;
     this.format = format;
     this.retention = retention;
+    this.rejections = new Rejections(service.metrics());
     this.pushes = subscribe(PrivateDataMessage.class);
     this.requests = subscribe(RemotePrivateDataRequest.class);
   }
@@ -214,7 +217,7 @@ public final class PrivateDataHandler implements AutoCloseable {
   }
 
   private void refuse(IncomingMessage message, Rejection reason, String detail) {
-    reject(message.from(), reason, detail);
+    rejections.add(reason, message.from(), detail);
     if (message.content() instanceof RemotePrivateDataRequest) {
       respond(message, List.of());
     } else {
@@ -224,8 +227,9 @@ public final class PrivateDataHandler implements AutoCloseable {
     }
   }
 
-  private void reject(ConnectionInfo from, Rejection reason, String detail) {
-    service.metrics().on(new GossipEvent.Rejected(reason, from.peer().pkiId().toString(), detail));
+  private void reportTime(ChannelId channel, PrivateDataStep step, long beginNanos) {
+    Duration elapsed = Duration.ofNanos(System.nanoTime() - beginNanos);
+    service.metrics().on(new GossipEvent.PrivateDataHandled(channel, step, elapsed));
   }
 
   // ---- Requests from peers
@@ -263,12 +267,9 @@ public final class PrivateDataHandler implements AutoCloseable {
       }
     }
     if (denied > 0) {
-      reject(from, Rejection.COLLECTION_RULE_NOT_MET, denied + " requested");
+      rejections.add(Rejection.COLLECTION_RULE_NOT_MET, from, denied + " requested");
     }
-    Duration elapsed = Duration.ofNanos(System.nanoTime() - begin);
-    service
-        .metrics()
-        .on(new GossipEvent.PrivateDataHandled(channel, PrivateDataStep.RETRIEVE, elapsed));
+    reportTime(channel, PrivateDataStep.RETRIEVE, begin);
     return elements;
   }
 
@@ -339,10 +340,7 @@ public final class PrivateDataHandler implements AutoCloseable {
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
-    Duration elapsed = Duration.ofNanos(System.nanoTime() - begin);
-    service
-        .metrics()
-        .on(new GossipEvent.PrivateDataHandled(channel, PrivateDataStep.PURGE, elapsed));
+    reportTime(channel, PrivateDataStep.PURGE, begin);
   }
 
   private void notifyStore(WaitingBlock block) {
@@ -356,9 +354,7 @@ public final class PrivateDataHandler implements AutoCloseable {
   private void blockMissed(ChannelId channel, String reason) {
     if (storeHealthy) {
       storeHealthy = false;
-      service
-          .metrics()
-          .on(new GossipEvent.Rejected(Rejection.STORE_FAILED, "channel " + channel, reason));
+      rejections.add(Rejection.STORE_FAILED, "channel " + channel, reason);
     }
   }
 
