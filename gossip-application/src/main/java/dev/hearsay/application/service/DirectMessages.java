@@ -3,9 +3,7 @@ package dev.hearsay.application.service;
 
 import dev.hearsay.application.node.AckReport;
 import dev.hearsay.application.node.Input.Command;
-import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Reply;
-import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.ChannelId;
@@ -17,7 +15,7 @@ import dev.hearsay.domain.port.MessageCodec;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * Sends the application's messages to selected peers. Selection and encoding run on the caller's
@@ -27,12 +25,15 @@ final class DirectMessages {
 
   private final MessageCodec codec;
   private final CommandSender commands;
-  private final Supplier<NodeView> view;
+  private final Function<ChannelId, List<NetworkMember>> members;
 
-  DirectMessages(MessageCodec codec, CommandSender commands, Supplier<NodeView> view) {
+  DirectMessages(
+      MessageCodec codec,
+      CommandSender commands,
+      Function<ChannelId, List<NetworkMember>> members) {
     this.codec = codec;
     this.commands = commands;
-    this.view = view;
+    this.members = members;
   }
 
   CompletionStage<Void> send(GossipMessage message, List<PeerAddress> targets) {
@@ -54,14 +55,16 @@ final class DirectMessages {
     // Encode here so that an invalid message fails on the caller's thread, not on the node loop.
     var ignored = codec.encode(message);
     try {
-      return send(message, criteria, candidates(criteria));
+      return send(message, criteria, members.apply(criteria.channel()));
     } catch (UnknownChannelException unknown) {
       return CompletableFuture.failedStage(unknown);
     }
   }
 
   private CompletionStage<AckReport> send(
-      GossipMessage message, SendCriteria criteria, List<PeerAddress> candidates) {
+      GossipMessage message, SendCriteria criteria, List<NetworkMember> peers) {
+    List<PeerAddress> candidates =
+        peers.stream().filter(criteria.filter()).map(NetworkMember::address).toList();
     if (candidates.size() < criteria.minAck()) {
       return CompletableFuture.failedStage(
           new NotEnoughPeersException(criteria, candidates.size()));
@@ -71,26 +74,6 @@ final class DirectMessages {
             new Command.SendByCriteria(
                 message, candidates, criteria.maxPeers(), criteria.minAck(), criteria.timeout()))
         .thenApply(reply -> enough(criteria, reply));
-  }
-
-  private List<PeerAddress> candidates(SendCriteria criteria) {
-    return members(criteria.channel()).stream()
-        .filter(criteria.filter())
-        .map(NetworkMember::address)
-        .toList();
-  }
-
-  private List<NetworkMember> members(ChannelId channel) {
-    NodeView now = view.get();
-    return channel.isNone()
-        ? now.alive()
-        : now
-            .channel(channel)
-            .orElseThrow(() -> new UnknownChannelException(channel))
-            .peers()
-            .stream()
-            .map(ChannelPeer::member)
-            .toList();
   }
 
   private static AckReport enough(SendCriteria criteria, Reply reply) {

@@ -25,6 +25,7 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
+import dev.hearsay.domain.limit.Require;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
@@ -62,7 +63,7 @@ abstract class NodeApi implements GossipService, CommitService {
 
   NodeApi(NodeSettings settings, NodePorts ports) {
     this.ports = ports;
-    this.sending = new DirectMessages(ports.codec(), commands, this::view);
+    this.sending = new DirectMessages(ports.codec(), commands, this::members);
     this.publishing = new MessagePublisher(ports, commands, settings.service().unpushed().bytes());
     this.subscriptions =
         new SubscriptionQueues(settings.service(), ports.metrics(), commands, sending);
@@ -103,6 +104,13 @@ abstract class NodeApi implements GossipService, CommitService {
     return hasEnded() ? List.of() : joined(channel).peers();
   }
 
+  /** Returns the peers in a channel, or all live members for {@link ChannelId#NONE}. */
+  private List<NetworkMember> members(ChannelId channel) {
+    return channel.isNone()
+        ? view().alive()
+        : joined(channel).peers().stream().map(ChannelPeer::member).toList();
+  }
+
   private ChannelView joined(ChannelId channel) {
     return view().channel(channel).orElseThrow(() -> new UnknownChannelException(channel));
   }
@@ -138,8 +146,7 @@ abstract class NodeApi implements GossipService, CommitService {
   @Override
   public boolean isInMyOrg(PkiId peer) {
     OrgId own = view().org();
-    return identityInfo().stream()
-        .anyMatch(known -> known.pkiId().equals(peer) && known.org().equals(own));
+    return view().identityOf(peer).filter(known -> known.org().equals(own)).isPresent();
   }
 
   @Override
@@ -191,9 +198,7 @@ abstract class NodeApi implements GossipService, CommitService {
 
   @Override
   public CompletionStage<Void> limitStoredBlocks(long maxBytes) {
-    if (maxBytes < 0) {
-      throw new IllegalArgumentException("maxBytes is " + maxBytes + "; it must be 0 or more");
-    }
+    Require.that(maxBytes >= 0, "maxBytes", maxBytes, "be 0 or more");
     return commands.execute(new Command.LimitStoredBlocks(maxBytes));
   }
 

@@ -3,6 +3,7 @@ package dev.hearsay.application.service;
 
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.limit.Require;
 import java.time.Duration;
 import java.util.function.Predicate;
 
@@ -41,9 +42,7 @@ public record SendCriteria(
       throw new IllegalArgumentException(
           "minAck is " + minAck + ", but only " + maxPeers + " peers are asked");
     }
-    if (maxPeers > 0 && !timeout.isPositive()) {
-      throw new IllegalArgumentException("the timeout is " + timeout + "; it must be positive");
-    }
+    Require.that(maxPeers == 0 || timeout.isPositive(), "the timeout", timeout, "be positive");
   }
 
   /** Returns criteria that match all live members. */
