@@ -4,7 +4,9 @@ package dev.hearsay.application.node;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.SortedMap;
+import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The result of sending a message to several peers and asking them to acknowledge it.
@@ -27,37 +29,28 @@ public record AckReport(int successes, SortedMap<String, Integer> failures) {
    * values.
    */
   public String toJson() {
-    StringBuilder json = new StringBuilder("{");
+    StringJoiner json = new StringJoiner(",", "{", "}");
     if (successes > 0) {
-      json.append("\"successes\":").append(successes);
+      json.add("\"successes\":" + successes);
     }
     if (!failures.isEmpty()) {
-      json.append(successes > 0 ? "," : "").append("\"failures\":{");
-      String separator = "";
-      for (var failure : failures.entrySet()) {
-        json.append(separator);
-        appendQuoted(json, failure.getKey());
-        json.append(':').append(failure.getValue());
-        separator = ",";
-      }
-      json.append('}');
+      StringJoiner counts = new StringJoiner(",", "{", "}");
+      failures.forEach((error, count) -> counts.add(quoted(error) + ":" + count));
+      json.add("\"failures\":" + counts);
     }
-    return json.append('}').toString();
+    return json.toString();
   }
 
-  private static void appendQuoted(StringBuilder json, String text) {
-    json.append('"');
-    text.chars().forEach(c -> appendEscaped(json, (char) c));
-    json.append('"');
+  private static String quoted(String text) {
+    return text.chars()
+        .mapToObj(c -> escaped((char) c))
+        .collect(Collectors.joining("", "\"", "\""));
   }
 
-  private static void appendEscaped(StringBuilder json, char c) {
+  private static String escaped(char c) {
     if (c == '"' || c == '\\') {
-      json.append('\\').append(c);
-    } else if (c < ' ') {
-      json.append("\\u").append(HexFormat.of().toHexDigits(c));
-    } else {
-      json.append(c);
+      return "\\" + c;
     }
+    return c < ' ' ? "\\u" + HexFormat.of().toHexDigits(c) : String.valueOf(c);
   }
 }
