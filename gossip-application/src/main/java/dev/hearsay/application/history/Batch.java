@@ -96,7 +96,8 @@ final class Batch {
     // Another thread may advance the ledger, so the target is asked only once per block.
     for (OptionalLong next = target.next(); isWaiting(next); next = target.next()) {
       long number = next.getAsLong();
-      Bytes block = remove(number);
+      Bytes block = Objects.requireNonNull(waiting.remove(number));
+      waitingBytes -= block.length();
       switch (target.accept(number, block, source)) {
         case FetchTarget.Verdict.Stored() -> {
           stored++;
@@ -114,12 +115,6 @@ final class Batch {
         && !isRejected()
         && number.isPresent()
         && waiting.containsKey(number.getAsLong());
-  }
-
-  private Bytes remove(long number) {
-    Bytes block = Objects.requireNonNull(waiting.remove(number));
-    waitingBytes -= block.length();
-    return block;
   }
 
   private void reject(Rejection reason, long number, String detail) {

@@ -69,16 +69,13 @@ public final class InputQueue<I> implements Scheduler<I> {
 
   /** Adds an input. Never blocks. */
   public void put(I input) {
-    put(input, ordinary);
+    add(input, ordinary);
+    wake();
   }
 
   /** Adds an input ahead of the ordinary ones. Never blocks. */
   public void putUrgent(I input) {
-    put(input, urgent);
-  }
-
-  private void put(I input, Queue<I> inputs) {
-    add(input, inputs);
+    add(input, urgent);
     wake();
   }
 

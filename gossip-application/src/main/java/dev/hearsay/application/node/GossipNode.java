@@ -96,16 +96,12 @@ public final class GossipNode implements DrivenNode {
             ports,
             environment,
             compressor,
-            this::ledgerOf,
+            channel -> ledgers.apply(channel),
             created,
             () -> now,
             this::stop);
     this.commands = components.commands;
     this.view = snapshot();
-  }
-
-  private BlockReader ledgerOf(ChannelId channel) {
-    return ledgers.apply(channel);
   }
 
   /** Publishes this node's identity and starts all periodic work. */

@@ -2,18 +2,12 @@
 package dev.hearsay.application.recording;
 
 import dev.hearsay.application.node.BuiltInMaker;
-import dev.hearsay.application.node.DrivenNode;
 import dev.hearsay.application.node.GossipNode;
-import dev.hearsay.application.node.NodeEnvironment;
 import dev.hearsay.application.node.NodeMaker;
-import dev.hearsay.application.node.NodePorts;
-import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.domain.routing.StrategyProvider;
-import dev.hearsay.domain.time.Now;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -95,39 +89,30 @@ public final class Recorder implements BuiltInMaker, NodeMaker, AutoCloseable {
   @InternalApi
   @Override
   public NodeMaker with(Compressor compressor) {
-    return (settings, self, ports, environment, created) ->
-        newNode(settings, self, ports, environment, compressor, created);
-  }
-
-  private DrivenNode newNode(
-      NodeSettings settings,
-      SelfDescription self,
-      NodePorts ports,
-      NodeEnvironment environment,
-      Compressor compressor,
-      Now created) {
-    if (!made.compareAndSet(false, true)) {
-      throw new IllegalStateException(name + " is already recording another node");
-    }
-    StrategyProvider used = strategies == null ? settings.push().strategyProvider() : strategies;
-    StepObserver observer = new StepObserver(ports.codec());
-    GossipNode node =
-        new GossipNode(
-            settings,
-            used,
-            self,
-            observer.ports(ports),
-            observer.environment(environment),
-            compressor,
-            created);
-    OrgId org = node.view().org();
-    return new RecordedNode(
-        name,
-        node,
-        observer,
-        RecordingFile.codec(ports.codec()),
-        writer,
-        new Entry.Made(settings, used.name(), self, org, created, observer.endStep("")));
+    return (settings, self, ports, environment, created) -> {
+      if (!made.compareAndSet(false, true)) {
+        throw new IllegalStateException(name + " is already recording another node");
+      }
+      StrategyProvider used = strategies == null ? settings.push().strategyProvider() : strategies;
+      StepObserver observer = new StepObserver(ports.codec());
+      GossipNode node =
+          new GossipNode(
+              settings,
+              used,
+              self,
+              observer.ports(ports),
+              observer.environment(environment),
+              compressor,
+              created);
+      OrgId org = node.view().org();
+      return new RecordedNode(
+          name,
+          node,
+          observer,
+          RecordingFile.codec(ports.codec()),
+          writer,
+          new Entry.Made(settings, used.name(), self, org, created, observer.endStep("")));
+    };
   }
 
   /** Waits at most five seconds for the recording to be written. */
