@@ -1,18 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.wire.common.Block;
+import dev.hearsay.wire.common.BlockHeader;
+import dev.hearsay.wire.common.LastConfig;
 import dev.hearsay.wire.common.Metadata;
 import dev.hearsay.wire.common.OrdererBlockMetadata;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * A parser for the outer structure of blocks. Transactions and metadata remain views of the input.
+ * A parser and encoder for the outer structure of blocks. The transactions and metadata of a parsed
+ * block remain views of the input.
  */
 @InternalApi
 public final class SerializedBlocks {
@@ -24,7 +29,31 @@ public final class SerializedBlocks {
    */
   private static final long TRANSACTION_COST = 768;
 
+  /**
+   * The number of metadata entries after the signatures: last configuration, transaction filter,
+   * orderer and commit hash. All of them are empty in a new block.
+   */
+  private static final int OTHER_METADATA = 4;
+
   private SerializedBlocks() {}
+
+  /** Encodes a new block. */
+  public static Bytes encode(
+      BlockHeader header, List<ByteString> transactions, Metadata signatures) {
+    Block.Builder block = Block.newBuilder().setHeader(header);
+    block.getDataBuilder().addAllData(transactions);
+    block
+        .getMetadataBuilder()
+        .addMetadata(signatures.toByteString())
+        .addAllMetadata(Collections.nCopies(OTHER_METADATA, ByteString.EMPTY));
+    return Bytes.wrap(block.build().toByteArray());
+  }
+
+  /** Encodes the metadata value that orderers sign and that {@link #lastConfiguration} reads. */
+  public static ByteString signedValue(long lastConfiguration) {
+    LastConfig last = LastConfig.newBuilder().setIndex(lastConfiguration).build();
+    return OrdererBlockMetadata.newBuilder().setLastConfig(last).build().toByteString();
+  }
 
   /**
    * Parses a block.

@@ -13,18 +13,14 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.wire.HashFunction;
+import dev.hearsay.wire.SerializedBlocks;
 import dev.hearsay.wire.Transaction;
 import dev.hearsay.wire.TransactionPayloads;
 import dev.hearsay.wire.ZeroCopy;
-import dev.hearsay.wire.common.Block;
-import dev.hearsay.wire.common.BlockData;
 import dev.hearsay.wire.common.BlockHeader;
-import dev.hearsay.wire.common.BlockMetadata;
 import dev.hearsay.wire.common.ConfigEnvelope;
-import dev.hearsay.wire.common.LastConfig;
 import dev.hearsay.wire.common.Metadata;
 import dev.hearsay.wire.common.MetadataSignature;
-import dev.hearsay.wire.common.OrdererBlockMetadata;
 import dev.hearsay.wire.der.BoundedFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,13 +46,6 @@ public final class BlockMaker {
   public static final int MAX_PAYLOAD_BYTES = 64 << 20;
 
   private static final long FIRST = 1;
-
-  /**
-   * The remaining metadata entries of a block: last configuration, transaction filter, orderer, and
-   * commit hash. All four are empty when a block is sent.
-   */
-  private static final List<ByteString> OTHER_METADATA =
-      List.of(ByteString.EMPTY, ByteString.EMPTY, ByteString.EMPTY, ByteString.EMPTY);
 
   private final ByteString channel;
   private final Signer orderer;
@@ -237,39 +226,25 @@ public final class BlockMaker {
             .setDataHash(toByteString(hash.hash(transactions)))
             .build();
     Bytes headerBytes = BlockHashes.headerBytes(header);
-    Block block =
-        Block.newBuilder()
-            .setHeader(header)
-            .setData(BlockData.newBuilder().addAllData(data))
-            .setMetadata(metadata(headerBytes))
-            .build();
+    Bytes block = SerializedBlocks.encode(header, data, signatures(headerBytes));
     previousHash = hash.hash(headerBytes);
-    return new MadeBlock(nextNumber++, Bytes.wrap(block.toByteArray()));
+    return new MadeBlock(nextNumber++, block);
   }
 
   private Bytes transaction(int type, ByteString data) {
     return Bytes.wrap(orderer.transaction(type, channel, data, random).toByteArray());
   }
 
-  private BlockMetadata metadata(Bytes headerBytes) {
+  private Metadata signatures(Bytes headerBytes) {
     ByteString signatureHeader = orderer.newHeader(random);
-    ByteString value =
-        OrdererBlockMetadata.newBuilder()
-            .setLastConfig(LastConfig.newBuilder().setIndex(lastConfiguration))
-            .build()
-            .toByteString();
+    ByteString value = SerializedBlocks.signedValue(lastConfiguration);
     ByteString signed = value.concat(signatureHeader).concat(toByteString(headerBytes));
-    Metadata signatures =
-        Metadata.newBuilder()
-            .setValue(value)
-            .addSignatures(
-                MetadataSignature.newBuilder()
-                    .setSignatureHeader(signatureHeader)
-                    .setSignature(orderer.sign(signed)))
-            .build();
-    return BlockMetadata.newBuilder()
-        .addMetadata(signatures.toByteString())
-        .addAllMetadata(OTHER_METADATA)
+    return Metadata.newBuilder()
+        .setValue(value)
+        .addSignatures(
+            MetadataSignature.newBuilder()
+                .setSignatureHeader(signatureHeader)
+                .setSignature(orderer.sign(signed)))
         .build();
   }
 }

@@ -17,16 +17,17 @@ import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.config.ChannelRules;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.wire.BoundedParser;
 import dev.hearsay.wire.HashFunction;
+import dev.hearsay.wire.SerializedBlocks;
+import dev.hearsay.wire.SignedEnvelopes;
 import dev.hearsay.wire.Transaction;
 import dev.hearsay.wire.ZeroCopy;
-import dev.hearsay.wire.common.Block;
-import dev.hearsay.wire.common.BlockData;
 import dev.hearsay.wire.common.BlockDataHashingStructure;
 import dev.hearsay.wire.common.BlockHeader;
-import dev.hearsay.wire.common.BlockMetadata;
 import dev.hearsay.wire.common.Capabilities;
 import dev.hearsay.wire.common.Capability;
 import dev.hearsay.wire.common.ChannelHeader;
@@ -35,21 +36,15 @@ import dev.hearsay.wire.common.ConfigEnvelope;
 import dev.hearsay.wire.common.ConfigGroup;
 import dev.hearsay.wire.common.ConfigPolicy;
 import dev.hearsay.wire.common.ConfigValue;
-import dev.hearsay.wire.common.Envelope;
 import dev.hearsay.wire.common.HashingAlgorithm;
-import dev.hearsay.wire.common.Header;
 import dev.hearsay.wire.common.ImplicitMetaPolicy;
-import dev.hearsay.wire.common.LastConfig;
 import dev.hearsay.wire.common.MSPPrincipal;
 import dev.hearsay.wire.common.MSPRole;
 import dev.hearsay.wire.common.MSPRole.MSPRoleType;
 import dev.hearsay.wire.common.Metadata;
 import dev.hearsay.wire.common.OrdererAddresses;
-import dev.hearsay.wire.common.OrdererBlockMetadata;
-import dev.hearsay.wire.common.Payload;
 import dev.hearsay.wire.common.Policy;
 import dev.hearsay.wire.common.Policy.PolicyType;
-import dev.hearsay.wire.common.SignatureHeader;
 import dev.hearsay.wire.common.SignaturePolicy;
 import dev.hearsay.wire.common.SignaturePolicyEnvelope;
 import dev.hearsay.wire.config.NewChannel.Orderer;
@@ -63,7 +58,6 @@ import dev.hearsay.wire.orderer.etcdraft.Consenter;
 import dev.hearsay.wire.peer.AnchorPeer;
 import dev.hearsay.wire.peer.AnchorPeers;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -75,19 +69,6 @@ import java.util.List;
 public final class GenesisBlocks {
 
   private static final int HEADER_VERSION = 1;
-
-  /**
-   * The number of metadata entries after the signatures: last configuration, transaction filter,
-   * orderer and commit hash.
-   */
-  private static final int OTHER_METADATA = 4;
-
-  /** The metadata that marks block 0 as the latest configuration block. */
-  private static final ByteString LAST_CONFIG =
-      OrdererBlockMetadata.newBuilder()
-          .setLastConfig(LastConfig.getDefaultInstance())
-          .build()
-          .toByteString();
 
   private static final String ADMINS = "Admins";
   private static final String APPLICATION_CAPABILITY = "V2_5";
@@ -124,53 +105,33 @@ public final class GenesisBlocks {
       Instant made,
       Bytes nonce,
       HashFunction function) {
-    ByteString transaction =
-        transaction(
-            channel, orderers, function, header(channel, made, ZeroCopy.toByteString(nonce)));
+    ConfigGroup root = channelGroup(channel, orderers, function);
+    ByteString transaction = transaction(channel.name(), root, made, nonce);
     Bytes dataHash = function.hash(ZeroCopy.toBytes(transaction));
-    Block block =
-        Block.newBuilder()
-            .setHeader(BlockHeader.newBuilder().setDataHash(ZeroCopy.toByteString(dataHash)))
-            .setData(BlockData.newBuilder().addData(transaction))
-            .setMetadata(metadata())
-            .build();
-    Bytes written = Bytes.wrap(block.toByteArray());
+    Bytes written =
+        SerializedBlocks.encode(
+            BlockHeader.newBuilder().setDataHash(ZeroCopy.toByteString(dataHash)).build(),
+            List.of(transaction),
+            Metadata.newBuilder().setValue(SerializedBlocks.signedValue(0)).build());
     var ignored = ConfigBlocks.read(written); // Validates the block.
     return written;
   }
 
+  /** Returns the configuration transaction, which has neither a creator nor a signature. */
   private static ByteString transaction(
-      NewChannel channel, OrdererSettings orderers, HashFunction function, Header header) {
-    Config config =
-        Config.newBuilder().setChannelGroup(channelGroup(channel, orderers, function)).build();
-    Payload payload =
-        Payload.newBuilder()
-            .setHeader(header)
-            .setData(ConfigEnvelope.newBuilder().setConfig(config).build().toByteString())
-            .build();
-    return Envelope.newBuilder().setPayload(payload.toByteString()).build().toByteString();
-  }
-
-  private static Header header(NewChannel channel, Instant made, ByteString nonce) {
-    ChannelHeader channelHeader =
+      ChannelId channel, ConfigGroup root, Instant made, Bytes nonce) {
+    ChannelHeader header =
         ChannelHeader.newBuilder()
             .setType(Transaction.CONFIG)
             .setVersion(HEADER_VERSION)
             .setTimestamp(Timestamp.newBuilder().setSeconds(made.getEpochSecond()))
-            .setChannelIdBytes(ZeroCopy.toByteString(channel.name().name()))
-            .setTxId(HashFunction.SHA256.hash(ZeroCopy.toBytes(nonce)).toHex())
+            .setChannelIdBytes(ZeroCopy.toByteString(channel.name()))
+            .setTxId(HashFunction.SHA256.hash(nonce).toHex())
             .build();
-    return Header.newBuilder()
-        .setChannelHeader(channelHeader.toByteString())
-        .setSignatureHeader(SignatureHeader.newBuilder().setNonce(nonce).build().toByteString())
-        .build();
-  }
-
-  private static BlockMetadata metadata() {
-    return BlockMetadata.newBuilder()
-        .addMetadata(Metadata.newBuilder().setValue(LAST_CONFIG).build().toByteString())
-        .addAllMetadata(Collections.nCopies(OTHER_METADATA, ByteString.EMPTY))
-        .build();
+    Config config = Config.newBuilder().setChannelGroup(root).build();
+    ByteString data = ConfigEnvelope.newBuilder().setConfig(config).build().toByteString();
+    ByteString noCreator = SignedEnvelopes.signatureHeader(PeerIdentity.NONE, nonce);
+    return SignedEnvelopes.create(header, noCreator, data, payload -> Bytes.EMPTY).toByteString();
   }
 
   // ---- groups of the configuration
