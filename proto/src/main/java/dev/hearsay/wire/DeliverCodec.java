@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire;
 
+import static dev.hearsay.wire.RawFields.field;
+import static dev.hearsay.wire.RawFields.varint;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
-import com.google.protobuf.UnknownFieldSet;
-import com.google.protobuf.UnknownFieldSet.Field;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PeerIdentity;
@@ -86,27 +87,14 @@ public final class DeliverCodec {
   }
 
   private static ByteString seekInfo(DeliverRequest request, long last) {
-    UnknownFieldSet.Builder seekInfo =
-        UnknownFieldSet.newBuilder()
-            .addField(START, message(position(request.first())))
-            .addField(STOP, message(position(last)));
-    if (request.content() == Content.HEADERS) {
-      seekInfo.addField(CONTENT_TYPE, number(HEADER_WITH_SIG));
-    }
-    return seekInfo.build().toByteString();
+    ByteString range = field(START, position(request.first())).concat(field(STOP, position(last)));
+    return request.content() == Content.HEADERS
+        ? range.concat(varint(CONTENT_TYPE, HEADER_WITH_SIG))
+        : range;
   }
 
-  private static UnknownFieldSet.Builder position(long block) {
-    return UnknownFieldSet.newBuilder()
-        .addField(SPECIFIED, message(UnknownFieldSet.newBuilder().addField(NUMBER, number(block))));
-  }
-
-  private static Field message(UnknownFieldSet.Builder content) {
-    return Field.newBuilder().addLengthDelimited(content.build().toByteString()).build();
-  }
-
-  private static Field number(long value) {
-    return Field.newBuilder().addVarint(value).build();
+  private static ByteString position(long block) {
+    return field(SPECIFIED, varint(NUMBER, block));
   }
 
   /** A response from an orderer. */

@@ -2,13 +2,13 @@
 package dev.hearsay.crypto.block;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
+import static dev.hearsay.wire.RawFields.field;
+import static dev.hearsay.wire.RawFields.varint;
 import static dev.hearsay.wire.ZeroCopy.toByteString;
 import static dev.hearsay.wire.ZeroCopy.toBytes;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
-import com.google.protobuf.UnknownFieldSet;
-import com.google.protobuf.UnknownFieldSet.Field;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
@@ -132,18 +132,5 @@ public final class TransactionMaker {
     byte[] bytes = new byte[length];
     random.nextBytes(bytes);
     return Bytes.wrap(bytes);
-  }
-
-  private static ByteString field(int number, ByteString... parts) {
-    return encode(
-        number, Field.newBuilder().addLengthDelimited(ByteString.copyFrom(List.of(parts))));
-  }
-
-  private static ByteString varint(int number, long value) {
-    return encode(number, Field.newBuilder().addVarint(value));
-  }
-
-  private static ByteString encode(int number, Field.Builder value) {
-    return UnknownFieldSet.newBuilder().addField(number, value.build()).build().toByteString();
   }
 }
