@@ -99,7 +99,9 @@ public final class ConfigUpdates {
 
     private void add(String name, @Nullable ConfigGroup before, ConfigGroup after) {
       if (before == null) {
-        write.putGroups(name, created(after));
+        // Everything in a new group has version 0, including the group itself.
+        ReadWriteSets created = new ReadWriteSets(ConfigGroup.getDefaultInstance(), after);
+        write.putGroups(name, created.write.clearVersion().build());
         return;
       }
       ReadWriteSets sides = new ReadWriteSets(before, after);
@@ -131,21 +133,6 @@ public final class ConfigUpdates {
         read.putPolicies(name, same);
         write.putPolicies(name, same);
       }
-    }
-
-    /** Returns a copy of a newly added group in which everything has version 0. */
-    private static ConfigGroup created(ConfigGroup group) {
-      ConfigGroup.Builder created = group.toBuilder().clearVersion();
-      group.getGroupsMap().forEach((name, below) -> created.putGroups(name, created(below)));
-      group
-          .getValuesMap()
-          .forEach(
-              (name, value) -> created.putValues(name, value.toBuilder().clearVersion().build()));
-      group
-          .getPoliciesMap()
-          .forEach((name, policy) ->
-              created.putPolicies(name, policy.toBuilder().clearVersion().build()));
-      return created.build();
     }
   }
 }
