@@ -131,6 +131,7 @@ public final class BoundedParser {
     }
   }
 
+  /** The browser build replaces this method by name, so that it needs no descriptors. */
   private void payFor(Message type, Bytes bytes) throws InvalidProtocolBufferException {
     payForMessage(type.getDescriptorForType(), bytes, 0);
   }

@@ -202,11 +202,6 @@ final class ProtobufFields {
     return number == wanted && wireType == WireFormat.WIRETYPE_VARINT;
   }
 
-  /** Returns the value of the current field, which must be a varint. */
-  long varint() {
-    return varint;
-  }
-
   /** Returns the length of the current field, which must be length-delimited. */
   int length() {
     return (int) varint;

@@ -81,23 +81,15 @@ public final class ZeroCopy {
     }
 
     @Override
-    public void write(byte value) {
-      view = Bytes.EMPTY;
-    }
+    public void write(byte value) {}
 
     @Override
-    public void write(byte[] array, int offset, int length) {
-      view = Bytes.EMPTY;
-    }
+    public void write(byte[] array, int offset, int length) {}
 
     @Override
-    public void write(ByteBuffer buffer) {
-      view = Bytes.EMPTY;
-    }
+    public void write(ByteBuffer buffer) {}
 
     @Override
-    public void writeLazy(ByteBuffer buffer) {
-      view = Bytes.EMPTY;
-    }
+    public void writeLazy(ByteBuffer buffer) {}
   }
 }
