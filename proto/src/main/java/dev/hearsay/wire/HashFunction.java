@@ -3,6 +3,7 @@
 package dev.hearsay.wire;
 
 import dev.hearsay.domain.id.Bytes;
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.Provider;
@@ -65,14 +66,11 @@ public final class HashFunction {
   public Bytes hash(Bytes... parts) {
     MessageDigest digest = newDigest();
     for (Bytes part : parts) {
-      var ignored = part.read((array, offset, length) -> update(digest, array, offset, length));
+      // The digest would copy the read-only buffer that Bytes.asByteBuffer returns.
+      ByteBuffer view = part.read(ByteBuffer::wrap);
+      digest.update(view);
     }
     return Bytes.wrap(digest.digest());
-  }
-
-  private static MessageDigest update(MessageDigest digest, byte[] array, int offset, int length) {
-    digest.update(array, offset, length);
-    return digest;
   }
 
   @Override

@@ -2,6 +2,7 @@
 package dev.hearsay.crypto.signature;
 
 import dev.hearsay.domain.id.Bytes;
+import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -12,7 +13,6 @@ import java.security.SignatureException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A library that creates and verifies signatures. Its provider is created on first use and is
@@ -64,17 +64,8 @@ record CryptoLibrary(String name, Supplier<Provider> signatures, Supplier<Provid
   }
 
   private static void update(Signature signature, Bytes message) throws SignatureException {
-    SignatureException failure =
-        message.<@Nullable SignatureException>read((array, offset, length) -> {
-          try {
-            signature.update(array, offset, length);
-            return null;
-          } catch (SignatureException e) {
-            return e;
-          }
-        });
-    if (failure != null) {
-      throw failure;
-    }
+    // A library would copy the read-only buffer that Bytes.asByteBuffer returns.
+    ByteBuffer view = message.read(ByteBuffer::wrap);
+    signature.update(view);
   }
 }
