@@ -40,7 +40,7 @@ public record BcCrypto(
    *     the file, the reason and the fix
    */
   public static BcCrypto open(CryptoSettings settings, SignatureProvider provider, Instant now) {
-    return open(MspFolder.member(settings.mspFolder(), settings.mspId()), settings, provider, now);
+    return open(settings, settings.mspFolder().resolve("keystore"), provider, now);
   }
 
   /**
@@ -52,7 +52,9 @@ public record BcCrypto(
   public static BcCrypto open(
       CryptoSettings settings, Path keystore, SignatureProvider provider, Instant now) {
     MspFolder folder = MspFolder.member(settings.mspFolder(), settings.mspId(), keystore);
-    return open(folder, settings, provider, now);
+    Msp own = Msp.of(folder.configuration(), provider);
+    SigningIdentity self = SigningIdentity.of(folder, own, provider, now);
+    return open(folder, own, self, settings, provider, now);
   }
 
   /**
@@ -65,15 +67,8 @@ public record BcCrypto(
       CryptoSettings settings, PrivateKeySource keys, SignatureProvider provider, Instant now) {
     MspFolder folder = MspFolder.withoutKey(settings.mspFolder(), settings.mspId());
     Msp own = Msp.of(folder.configuration(), provider);
-    return open(
-        folder, own, SigningIdentity.of(folder, own, keys, provider, now), settings, provider, now);
-  }
-
-  private static BcCrypto open(
-      MspFolder folder, CryptoSettings settings, SignatureProvider provider, Instant now) {
-    Msp own = Msp.of(folder.configuration(), provider);
-    return open(
-        folder, own, SigningIdentity.of(folder, own, provider, now), settings, provider, now);
+    SigningIdentity self = SigningIdentity.of(folder, own, keys, provider, now);
+    return open(folder, own, self, settings, provider, now);
   }
 
   private static BcCrypto open(

@@ -72,7 +72,7 @@ record MspFiles(Path folder) {
   /** Returns the certificates in a subdirectory that must contain at least one. */
   List<MspPart> requiredCertificates(String name) {
     Path directory = folder.resolve(name);
-    return read(directory, MspFiles::withCertificate).required(directory);
+    return read(files(directory), MspFiles::withCertificate).required(directory);
   }
 
   /**
@@ -80,7 +80,7 @@ record MspFiles(Path folder) {
    * exist.
    */
   List<MspPart> certificates(String name) {
-    return read(folder.resolve(name), MspFiles::withCertificate).optional();
+    return read(files(folder.resolve(name)), MspFiles::withCertificate).optional();
   }
 
   /**
@@ -89,9 +89,8 @@ record MspFiles(Path folder) {
    * required.
    */
   List<KeyFile> requiredKeys(Path keystore) {
-    Content<KeyFile> keys = read(keystore, KeyFile::of);
-    Path own = folder.resolve(KEYSTORE);
-    return (own.equals(keystore) ? keys : keys.with(read(own, KeyFile::of))).required(keystore);
+    List<Path> files = filesInAll(Stream.of(keystore, folder.resolve(KEYSTORE)));
+    return read(files, KeyFile::of).required(keystore);
   }
 
   /**
@@ -153,11 +152,11 @@ record MspFiles(Path folder) {
     LOG.warn("{}: skipped: {}", file, reason);
   }
 
-  /** Applies {@code parser} to each file in a directory. */
-  private static <T> Content<T> read(Path directory, Function<MspPart, T> parser) {
+  /** Applies {@code parser} to each file. */
+  private static <T> Content<T> read(List<Path> files, Function<MspPart, T> parser) {
     List<T> parts = new ArrayList<>();
     List<CryptoConfigurationException> skipped = new ArrayList<>();
-    for (Path file : files(directory)) {
+    for (Path file : files) {
       try {
         parts.add(parser.apply(read(file)));
       } catch (CryptoConfigurationException unusable) {
@@ -173,12 +172,6 @@ record MspFiles(Path folder) {
     List<T> optional() {
       skipped.forEach(error -> warn(error.where(), error.reason()));
       return parts;
-    }
-
-    Content<T> with(Content<T> other) {
-      return new Content<>(
-          Stream.concat(parts.stream(), other.parts.stream()).toList(),
-          Stream.concat(skipped.stream(), other.skipped.stream()).toList());
     }
 
     List<T> required(Path directory) {
@@ -227,10 +220,12 @@ record MspFiles(Path folder) {
 
   /** Returns the files in the MSP directory, its standard subdirectories and the keystore. */
   List<Path> all(Path keystore) {
-    return Stream.concat(Stream.of(folder, keystore), SUBDIRECTORIES.stream().map(folder::resolve))
-        .distinct()
-        .flatMap(directory -> files(directory).stream())
-        .toList();
+    return filesInAll(
+        Stream.concat(Stream.of(folder, keystore), SUBDIRECTORIES.stream().map(folder::resolve)));
+  }
+
+  private static List<Path> filesInAll(Stream<Path> directories) {
+    return directories.distinct().flatMap(directory -> files(directory).stream()).toList();
   }
 
   /** Returns the files and symbolic links in a directory, excluding subdirectories. */

@@ -75,13 +75,9 @@ public record MspFolder(
    *     the file
    */
   public static MspFolder member(Path folder, String mspId, Path keystore) {
-    MspConfiguration configuration = organization(folder, mspId);
-    MspFiles files = new MspFiles(folder);
-    return new MspFolder(
-        configuration,
-        files.requiredCertificates("signcerts").getFirst(),
-        files.requiredKeys(keystore),
-        keystore);
+    MspFolder member = withoutKey(folder, mspId);
+    List<KeyFile> keys = new MspFiles(folder).requiredKeys(keystore);
+    return new MspFolder(member.configuration(), member.certificate(), keys, keystore);
   }
 
   /**

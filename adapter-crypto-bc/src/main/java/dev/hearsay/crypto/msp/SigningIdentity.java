@@ -12,7 +12,6 @@ import dev.hearsay.wire.HashFunction;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.function.Function;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
 /**
@@ -52,8 +51,9 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
    */
   public static SigningIdentity of(
       MspFolder folder, Msp msp, SignatureProvider provider, Instant now) {
-    return of(
-        folder, msp, provider, now, certificate -> findKey(certificate, folder, msp, provider));
+    Member member = validate(folder.certificate(), msp, provider, now);
+    SigningKey key = findKey(member.certificate(), folder, msp, provider);
+    return new SigningIdentity(member.identity(), key);
   }
 
   /**
@@ -64,21 +64,12 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
    */
   public static SigningIdentity of(
       MspFolder folder, Msp msp, PrivateKeySource keys, SignatureProvider provider, Instant now) {
-    return of(
-        folder,
-        msp,
-        provider,
-        now,
-        certificate -> externalKey(certificate, folder.certificate(), msp, keys, provider));
+    Member member = validate(folder.certificate(), msp, provider, now);
+    SigningKey key = externalKey(member.certificate(), folder.certificate(), msp, keys, provider);
+    return new SigningIdentity(member.identity(), key);
   }
 
-  private static SigningIdentity of(
-      MspFolder folder,
-      Msp msp,
-      SignatureProvider provider,
-      Instant now,
-      Function<Certificate, SigningKey> keys) {
-    MspPart file = folder.certificate();
+  private static Member validate(MspPart file, Msp msp, SignatureProvider provider, Instant now) {
     Certificate certificate =
         file.requireCertificate("provide the node's own certificate in PEM format");
     if (now.isAfter(certificate.notAfter())) {
@@ -89,11 +80,6 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
     if (provider.verificationKey(certificate.publicKey(), msp.hashFamily()).isEmpty()) {
       throw provider.unsupported(file.origin(), certificate.publicKey());
     }
-    Member member = validate(file, certificate, msp);
-    return new SigningIdentity(member.identity(), keys.apply(certificate));
-  }
-
-  private static Member validate(MspPart file, Certificate certificate, Msp msp) {
     ParsedIdentity identity = ParsedIdentity.of(msp.org(), msp.withLowS(certificate).pem());
     if (ParsedIdentity.isTooLarge(identity.identity())) {
       throw file.unusable(
