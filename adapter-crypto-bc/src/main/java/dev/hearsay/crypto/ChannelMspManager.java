@@ -84,15 +84,12 @@ final class ChannelMspManager {
       ChannelConfig config, Organization organization, SignatureProvider provider) {
     String where = "channel " + config.channel() + ", MSP " + organization.org();
     Optional<MspConfiguration> decoded = MspConfigCodec.decode(where, organization.msp());
-    decoded
-        .map(MspConfiguration::mspId)
-        .filter(mspId -> !mspId.equals(organization.org().mspId()))
-        .ifPresent(mspId -> {
-          throw new CryptoConfigurationException(
-              where,
-              "its MSP is called '" + mspId + "'",
-              "give the organization the same name as its MSP");
-        });
+    if (decoded.isPresent() && !decoded.get().mspId().equals(organization.org().mspId())) {
+      throw new CryptoConfigurationException(
+          where,
+          "its MSP is called '" + decoded.get().mspId() + "'",
+          "give the organization the same name as its MSP");
+    }
     return decoded.map(msp -> Msp.of(msp, config.rules().level(), provider));
   }
 

@@ -78,7 +78,7 @@ public final class Msp {
         MspAuthorities.of(
             configuration.tlsAuthorities(), revocations); // Only validates the TLS CAs.
     this.identityHash = identityHash(configuration.hashes().identity(), where);
-    this.units = OrganizationalUnitRules.of(configuration.units(), authorities, identityHash);
+    this.units = new OrganizationalUnitRules(configuration.units(), authorities, identityHash);
     this.hashFamily = hashFamily(configuration.hashes().signatureFamily(), where);
     for (MspPart admin : configuration.admins()) {
       Certificate.parsePem(admin.content())

@@ -20,15 +20,10 @@ import java.util.stream.Collectors;
  */
 final class OrganizationalUnitRules {
 
-  private final List<RequiredUnit> required;
+  private final List<RequiredUnit> required = new ArrayList<>();
 
   /** The roles by unit name, or an empty map if roles are not enforced. */
-  private final Map<String, RoleUnit> roles;
-
-  private OrganizationalUnitRules(List<RequiredUnit> required, Map<String, RoleUnit> roles) {
-    this.required = required;
-    this.roles = roles;
-  }
+  private final Map<String, RoleUnit> roles = new LinkedHashMap<>();
 
   private record RequiredUnit(String name, Bytes certifiersIdentifier) {}
 
@@ -50,26 +45,22 @@ final class OrganizationalUnitRules {
    * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a unit refers to a certificate
    *     that is not one of the organization's CAs
    */
-  static OrganizationalUnitRules of(Units units, MspAuthorities authorities, HashFunction hash) {
-    List<RequiredUnit> required = new ArrayList<>();
+  OrganizationalUnitRules(Units units, MspAuthorities authorities, HashFunction hash) {
     for (Unit unit : units.required()) {
       required.add(
           new RequiredUnit(
               unit.name(), authorities.certifiersIdentifier(unit.certificate(), hash)));
     }
-    Map<String, RoleUnit> roles = new LinkedHashMap<>();
-    units
-        .roles()
-        .forEach((role, unit) -> {
-          Bytes certifiersIdentifier =
-              unit.certificate().isNone()
-                  ? Bytes.EMPTY
-                  : authorities.certifiersIdentifier(unit.certificate(), hash);
-          if (units.rolesEnforced()) {
-            roles.put(unit.name(), new RoleUnit(role, certifiersIdentifier));
-          }
-        });
-    return new OrganizationalUnitRules(required, roles);
+    for (Map.Entry<Role, Unit> role : units.roles().entrySet()) {
+      Unit unit = role.getValue();
+      Bytes certifiersIdentifier =
+          unit.certificate().isNone()
+              ? Bytes.EMPTY
+              : authorities.certifiersIdentifier(unit.certificate(), hash);
+      if (units.rolesEnforced()) {
+        roles.put(unit.name(), new RoleUnit(role.getKey(), certifiersIdentifier));
+      }
+    }
   }
 
   /** Returns whether each member must have exactly one role. */
