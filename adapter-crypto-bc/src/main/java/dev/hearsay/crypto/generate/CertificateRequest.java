@@ -18,7 +18,6 @@ import java.util.regex.Pattern;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.ASN1OctetString;
-import org.bouncycastle.asn1.ASN1Sequence;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
@@ -29,7 +28,6 @@ import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
-import org.bouncycastle.asn1.x509.TBSCertificate;
 
 /**
  * The content of a certificate to be issued by a {@link CertificateAuthority}.
@@ -128,14 +126,8 @@ public record CertificateRequest(
 
   /** Returns the host names and IP addresses for which a TLS certificate is valid. */
   static List<String> hostsOf(Certificate certificate) {
-    GeneralNames names =
-        GeneralNames.fromExtensions(
-            TBSCertificate.getInstance(
-                    ASN1Sequence.getInstance(certificate.encoded().toArray()).getObjectAt(0))
-                .getExtensions(),
-            Extension.subjectAlternativeName);
     List<String> hosts = new ArrayList<>();
-    for (GeneralName name : names == null ? new GeneralName[0] : names.getNames()) {
+    for (GeneralName name : certificate.alternativeNames()) {
       if (name.getTagNo() == GeneralName.dNSName) {
         hosts.add(name.getName().toString());
       } else if (name.getTagNo() == GeneralName.iPAddress) {

@@ -2,15 +2,13 @@
 package dev.hearsay.crypto.generate;
 
 import dev.hearsay.crypto.base.CryptoConfigurationException;
-import dev.hearsay.crypto.signature.Curve;
+import dev.hearsay.crypto.signature.HashFamily;
 import dev.hearsay.crypto.signature.Scheme;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.crypto.x509.Certificate;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
-import org.bouncycastle.asn1.edec.EdECObjectIdentifiers;
-import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
 /** The algorithm for identity keys. TLS keys always use P-256. */
 public enum KeyAlgorithm {
@@ -52,17 +50,8 @@ public enum KeyAlgorithm {
 
   /** Returns the algorithm of a certificate's key, or empty if it is none of these algorithms. */
   static Optional<KeyAlgorithm> of(Certificate certificate) {
-    SubjectPublicKeyInfo key = certificate.publicKey();
-    if (key.getAlgorithm().getAlgorithm().equals(EdECObjectIdentifiers.id_Ed25519)) {
-      return Optional.of(ED25519);
-    }
-    return Curve.of(key)
-        .flatMap(curve ->
-            switch (curve) {
-              case P256 -> Optional.of(P256);
-              case P384 -> Optional.of(P384);
-              case P224, P521 -> Optional.empty();
-            });
+    return Scheme.of(certificate.publicKey(), HashFamily.SHA2)
+        .flatMap(found -> Arrays.stream(values()).filter(each -> each.scheme == found).findFirst());
   }
 
   /** Returns the command-line option value that selects this algorithm. */

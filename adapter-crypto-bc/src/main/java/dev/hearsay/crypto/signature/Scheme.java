@@ -2,11 +2,14 @@
 
 package dev.hearsay.crypto.signature;
 
+import dev.hearsay.domain.InternalApi;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.bouncycastle.asn1.edec.EdECObjectIdentifiers;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +65,14 @@ public enum Scheme {
     return Arrays.stream(values())
         .filter(scheme -> scheme.algorithm().equals(algorithm))
         .findFirst();
+  }
+
+  /** Returns the scheme for a public key, or empty if Fabric does not support the key. */
+  @InternalApi
+  public static Optional<Scheme> of(SubjectPublicKeyInfo key, HashFamily family) {
+    return key.getAlgorithm().getAlgorithm().equals(EdECObjectIdentifiers.id_Ed25519)
+        ? Optional.of(ED25519)
+        : Curve.of(key).map(curve -> ecdsa(curve, family));
   }
 
   static Scheme ecdsa(Curve curve, HashFamily family) {

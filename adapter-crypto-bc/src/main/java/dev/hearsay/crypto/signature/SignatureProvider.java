@@ -18,7 +18,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bouncycastle.asn1.edec.EdECObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
@@ -301,18 +300,12 @@ public final class SignatureProvider {
         .filter(added -> added.keys().equals(info.getAlgorithm()))
         .map(CustomAlgorithm::supported)
         .findFirst()
-        .or(() -> scheme(info, family).flatMap(this::supported));
+        .or(() -> Scheme.of(info, family).flatMap(this::supported));
   }
 
   private Optional<SupportedAlgorithm> supported(Scheme scheme) {
     return library(scheme)
         .map(library -> new SupportedAlgorithm(scheme.algorithm(), scheme.form(), library));
-  }
-
-  private static Optional<Scheme> scheme(SubjectPublicKeyInfo info, HashFamily family) {
-    return info.getAlgorithm().getAlgorithm().equals(EdECObjectIdentifiers.id_Ed25519)
-        ? Optional.of(Scheme.ED25519)
-        : Curve.of(info).map(curve -> Scheme.ecdsa(curve, family));
   }
 
   /**

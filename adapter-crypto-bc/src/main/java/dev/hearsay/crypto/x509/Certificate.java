@@ -29,6 +29,7 @@ import org.bouncycastle.asn1.x500.AttributeTypeAndValue;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.asn1.x509.TBSCertificate;
 import org.bouncycastle.asn1.x509.Time;
@@ -216,6 +217,11 @@ public final class Certificate {
   /** Returns the subject key identifier, or empty if there is none. */
   public Optional<Bytes> subjectKeyIdentifier() {
     return Optional.ofNullable(extensions.subjectKeyIdentifier());
+  }
+
+  /** Returns the subject alternative names. */
+  public List<GeneralName> alternativeNames() {
+    return extensions.alternativeNames();
   }
 
   CertificateExtensions extensions() {
