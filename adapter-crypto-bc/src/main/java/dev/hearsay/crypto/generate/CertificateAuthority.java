@@ -10,7 +10,9 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.wire.der.PemBlock;
 import dev.hearsay.wire.der.PemFile;
 import dev.hearsay.wire.der.Pkcs8;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -19,6 +21,7 @@ import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.Provider;
 import java.security.SecureRandom;
+import java.security.Signature;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.time.Instant;
@@ -27,6 +30,7 @@ import java.util.Date;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.cert.X509v2CRLBuilder;
@@ -191,8 +195,32 @@ public final class CertificateAuthority {
     }
   }
 
+  /** Returns a signer for a single certificate or CRL. */
   private ContentSigner signer() {
-    return new CertificateSigner(algorithm, owner.provider(), keys.getPrivate());
+    ByteArrayOutputStream content = new ByteArrayOutputStream();
+    return new ContentSigner() {
+      @Override
+      public AlgorithmIdentifier getAlgorithmIdentifier() {
+        return algorithm.inCertificates();
+      }
+
+      @Override
+      public OutputStream getOutputStream() {
+        return content;
+      }
+
+      @Override
+      public byte[] getSignature() {
+        try {
+          Signature signature = algorithm.newSignature(owner.provider());
+          signature.initSign(keys.getPrivate());
+          signature.update(content.toByteArray());
+          return signature.sign();
+        } catch (GeneralSecurityException e) {
+          throw new IllegalStateException("the new key cannot sign", e);
+        }
+      }
+    };
   }
 
   private static X500Name name(Owner owner, CertificateRequest request) {
