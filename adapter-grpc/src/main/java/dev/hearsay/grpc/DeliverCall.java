@@ -7,7 +7,6 @@ import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.OrdererListener;
-import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.wire.DeliverCodec;
 import dev.hearsay.wire.DeliverCodec.Response;
 import dev.hearsay.wire.net.DialOrder;
@@ -46,37 +45,14 @@ final class DeliverCall {
   private static final int READ_AHEAD_BYTES = 256 * 1_024;
   private static final int OVERHEAD_BYTES = 128;
 
-  /**
-   * Passes the events of one delivery to the node's listener. Its methods are never called
-   * concurrently.
-   */
-  record Events(long delivery, GuardedListener<OrdererListener> listener, Runnable onEnd) {
-
-    void received(Bytes block) {
-      listener.report(target -> target.received(delivery, block));
-    }
-
-    void receiving(int bytes) {
-      listener.report(target -> target.receiving(delivery, bytes));
-    }
-
-    void tlsFailed(TlsFailure cause) {
-      listener.report(target -> target.tlsFailed(delivery, cause));
-    }
-
-    /** Called exactly once as the last event, unless the delivery is canceled. */
-    void ended(DeliveryEnd cause, String detail) {
-      onEnd.run();
-      listener.report(target -> target.ended(delivery, cause, detail));
-    }
-  }
-
+  private final long delivery;
   private final ClientChannels channels;
   private final @Nullable OrdererTls tls;
   private final Orderer orderer;
   private final DeliverRequest request;
   private final Supplier<Bytes> envelope;
-  private final Events events;
+  private final GuardedListener<OrdererListener> listener;
+  private final Runnable onEnd;
   private final SynchronizationContext context = GrpcTransports.newSynchronizationContext();
   private final Queue<Waiting> waiting = new ArrayDeque<>();
 
@@ -98,20 +74,25 @@ final class DeliverCall {
    *
    * @param tls the TLS setup, or {@code null} for plaintext
    * @param envelope encodes and signs the request
+   * @param onEnd runs once, before the end is reported, unless the delivery is canceled
    */
   DeliverCall(
+      long delivery,
       ClientChannels channels,
       @Nullable OrdererTls tls,
       Orderer orderer,
       DeliverRequest request,
       Supplier<Bytes> envelope,
-      Events events) {
+      GuardedListener<OrdererListener> listener,
+      Runnable onEnd) {
+    this.delivery = delivery;
     this.channels = channels;
     this.tls = tls;
     this.orderer = orderer;
     this.request = request;
     this.envelope = envelope;
-    this.events = events;
+    this.listener = listener;
+    this.onEnd = onEnd;
   }
 
   /**
@@ -162,7 +143,7 @@ final class DeliverCall {
     for (; permitted > 0 && !waiting.isEmpty(); permitted--) {
       Waiting next = waiting.remove();
       waitingBytes -= next.bytes();
-      events.received(next.block());
+      listener.report(target -> target.received(delivery, next.block()));
     }
     if (finish != null && waiting.isEmpty()) {
       finish.run();
@@ -188,7 +169,8 @@ final class DeliverCall {
   private void end(DeliveryEnd cause, String detail) {
     if (!ended) {
       release();
-      events.ended(cause, detail);
+      onEnd.run();
+      listener.report(target -> target.ended(delivery, cause, detail));
     }
   }
 
@@ -262,7 +244,7 @@ final class DeliverCall {
     private void onProgress(int bytes) {
       context.execute(() -> {
         if (!ended) {
-          events.receiving(bytes);
+          listener.report(target -> target.receiving(delivery, bytes));
         }
       });
     }
@@ -286,7 +268,8 @@ final class DeliverCall {
       if (ended || finish != null) {
         return;
       }
-      FailureText.tlsFailure(status.getCause()).ifPresent(events::tlsFailed);
+      FailureText.tlsFailure(status.getCause())
+          .ifPresent(cause -> listener.report(target -> target.tlsFailed(delivery, cause)));
       if (StatusText.isMessageTooLarge(status)) {
         endAfterBlocks(DeliveryEnd.BLOCK_TOO_LARGE, StatusText.of(status));
       } else if (established && status.isOk()) {

@@ -13,6 +13,7 @@ import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -110,9 +111,10 @@ public final class GrpcOrdererClient implements OrdererClient {
    */
   @Override
   public void deliverThrough(long number, Orderer orderer, DeliverRequest request, long last) {
-    var events = new DeliverCall.Events(number, listener, () -> deliveries.remove(number));
+    Supplier<Bytes> envelope = () -> signed(request, last);
+    Runnable onEnd = () -> deliveries.remove(number);
     DeliverCall delivery =
-        new DeliverCall(channels, tls, orderer, request, () -> signed(request, last), events);
+        new DeliverCall(number, channels, tls, orderer, request, envelope, listener, onEnd);
     if (deliveries.putIfAbsent(number, delivery) != null) {
       throw new IllegalArgumentException("delivery " + number + " is not new");
     }
