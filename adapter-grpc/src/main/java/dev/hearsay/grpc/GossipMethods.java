@@ -92,8 +92,9 @@ final class GossipMethods {
       implements KnownLength, Drainable {
 
     private final Envelope envelope;
-    private @Nullable InputStream copy;
-    private boolean drained;
+
+    /** The unread bytes, or null if nothing has been read or drained yet. */
+    private @Nullable InputStream rest;
 
     EnvelopeInputStream(Envelope envelope) {
       this.envelope = envelope;
@@ -101,41 +102,38 @@ final class GossipMethods {
 
     @Override
     public int drainTo(OutputStream target) throws IOException {
-      if (copy != null) {
-        return Math.toIntExact(copy.transferTo(target));
+      if (rest != null) {
+        return Math.toIntExact(rest.transferTo(target));
       }
       EnvelopeCodec.write(envelope, target);
-      drained = true;
+      rest = InputStream.nullInputStream();
       return EnvelopeCodec.size(envelope);
     }
 
     @Override
     public int available() throws IOException {
-      if (drained) {
-        return 0;
-      }
-      return copy == null ? EnvelopeCodec.size(envelope) : copy.available();
+      return rest == null ? EnvelopeCodec.size(envelope) : rest.available();
     }
 
     @Override
     public int read() throws IOException {
-      return drained ? -1 : copied().read();
+      return rest().read();
     }
 
     @Override
     public int read(byte[] target, int offset, int length) throws IOException {
-      return drained ? -1 : copied().read(target, offset, length);
+      return rest().read(target, offset, length);
     }
 
     /**
-     * Returns a copy of the encoded envelope, for callers that read the stream instead of calling
-     * {@code drainTo}.
+     * Returns the unread bytes. The envelope is copied only for callers that read the stream
+     * instead of calling {@code drainTo}.
      */
-    private InputStream copied() {
-      if (copy == null) {
-        copy = new ByteArrayInputStream(EnvelopeCodec.toArray(envelope));
+    private InputStream rest() {
+      if (rest == null) {
+        rest = new ByteArrayInputStream(EnvelopeCodec.toArray(envelope));
       }
-      return copy;
+      return rest;
     }
   }
 }
