@@ -118,12 +118,9 @@ record TlsContexts(
   private record Contexts(SslContext preferred, Supplier<SslContext> jdk) {
 
     static Contexts of(TlsLibrary library, Function<SslProvider, SslContext> create) {
-      if (library.isBoringSsl()) {
-        return new Contexts(
-            create.apply(SslProvider.OPENSSL), new Memoized<>(() -> create.apply(SslProvider.JDK)));
-      }
-      SslContext jdk = create.apply(SslProvider.JDK);
-      return new Contexts(jdk, () -> jdk);
+      Supplier<SslContext> jdk = new Memoized<>(() -> create.apply(SslProvider.JDK));
+      SslContext preferred = library.isBoringSsl() ? create.apply(SslProvider.OPENSSL) : jdk.get();
+      return new Contexts(preferred, jdk);
     }
   }
 
