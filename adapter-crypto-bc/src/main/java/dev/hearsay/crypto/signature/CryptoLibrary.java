@@ -20,12 +20,16 @@ import java.util.function.Supplier;
  *
  * @param name the name to use in logs
  * @param signatures the provider for signatures and ECDSA keys
- * @param edwardsKeys the provider for Ed25519 keys. Not every library can parse these keys, but
- *     every library accepts keys that another one has parsed
+ * @param edwards the provider for Ed25519 keys, and for Ed25519 signatures of large messages. Not
+ *     every library can parse these keys, but every library accepts keys that another one has
+ *     parsed
  */
-record CryptoLibrary(String name, Supplier<Provider> signatures, Supplier<Provider> edwardsKeys) {
+record CryptoLibrary(String name, Supplier<Provider> signatures, Supplier<Provider> edwards) {
 
   private static final String EDDSA = "Ed25519";
+
+  /** Ed25519 needs the whole message at once, and Corretto buffers at most this many bytes. */
+  private static final int MAX_BUFFERED_BYTES = 1 << 20;
 
   PublicKey publicKey(SignatureAlgorithm algorithm, byte[] subjectPublicKeyInfo)
       throws GeneralSecurityException {
@@ -38,13 +42,13 @@ record CryptoLibrary(String name, Supplier<Provider> signatures, Supplier<Provid
   }
 
   private KeyFactory keyFactory(SignatureAlgorithm algorithm) throws GeneralSecurityException {
-    Supplier<Provider> provider = algorithm.keyType().equals(EDDSA) ? edwardsKeys : signatures;
+    Supplier<Provider> provider = algorithm.keyType().equals(EDDSA) ? edwards : signatures;
     return algorithm.newKeyFactory(provider.get());
   }
 
   Bytes sign(SignatureAlgorithm algorithm, PrivateKey key, Bytes message)
       throws GeneralSecurityException {
-    Signature signature = algorithm.newSignature(signatures.get());
+    Signature signature = newSignature(algorithm, message);
     signature.initSign(key);
     update(signature, message);
     return Bytes.wrap(signature.sign());
@@ -53,7 +57,7 @@ record CryptoLibrary(String name, Supplier<Provider> signatures, Supplier<Provid
   /** Returns whether the signature is valid. A malformed signature is treated as invalid. */
   boolean verify(SignatureAlgorithm algorithm, PublicKey key, Bytes signature, Bytes message)
       throws GeneralSecurityException {
-    Signature verifier = algorithm.newSignature(signatures.get());
+    Signature verifier = newSignature(algorithm, message);
     verifier.initVerify(key);
     update(verifier, message);
     try {
@@ -61,6 +65,12 @@ record CryptoLibrary(String name, Supplier<Provider> signatures, Supplier<Provid
     } catch (SignatureException malformed) {
       return false;
     }
+  }
+
+  private Signature newSignature(SignatureAlgorithm algorithm, Bytes message)
+      throws GeneralSecurityException {
+    boolean isTooLarge = algorithm.keyType().equals(EDDSA) && message.length() > MAX_BUFFERED_BYTES;
+    return algorithm.newSignature(isTooLarge ? edwards.get() : signatures.get());
   }
 
   private static void update(Signature signature, Bytes message) throws SignatureException {

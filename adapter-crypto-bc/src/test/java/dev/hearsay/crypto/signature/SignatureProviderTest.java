@@ -52,6 +52,23 @@ final class SignatureProviderTest {
     }
   }
 
+  /** A configuration transaction can be this large, and is signed as a whole. */
+  @ParameterizedTest
+  @EnumSource
+  void messagesOverOneMebibyteAreSignedAndVerified(Scheme scheme) {
+    Bytes large = Bytes.wrap(new byte[(1 << 20) + 1]);
+    Bytes valid = signingKey(SignatureProvider.select(ProviderPreference.BC), scheme).sign(large);
+
+    for (ProviderPreference preference : ProviderPreference.values()) {
+      SigningKey signer = signingKey(SignatureProvider.select(preference), scheme);
+      VerificationKey key = signer.verificationKey();
+
+      assertThat(key.verify(valid, large)).as("verified by %s", preference).isTrue();
+      assertThat(key.verify(signer.sign(large), large)).as("signed by %s", preference).isTrue();
+      assertThat(key.verify(signer.sign(MESSAGE), large)).isFalse();
+    }
+  }
+
   private static SigningKey signingKey(SignatureProvider provider, Scheme scheme) {
     KnownAnswer known = KnownAnswer.of(scheme);
     HashFamily family = scheme.name().endsWith("SHA3") ? HashFamily.SHA3 : HashFamily.SHA2;
