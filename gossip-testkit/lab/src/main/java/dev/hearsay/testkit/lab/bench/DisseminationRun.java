@@ -43,28 +43,11 @@ final class DisseminationRun {
   private final Workload workload;
   private final LocalNetwork network;
   private final Consumer<String> progress;
-  private final TimedBlockMaker maker;
+  private final IntFunction<Content.Payload> maker;
+  private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
 
-  /**
-   * Creates blocks and tracks the CPU time spent doing so, because that time must not be attributed
-   * to the nodes.
-   */
-  private static final class TimedBlockMaker {
-    private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-    private final IntFunction<Content.Payload> maker;
-    private long cpuNanos;
-
-    private TimedBlockMaker(IntFunction<Content.Payload> maker) {
-      this.maker = maker;
-    }
-
-    private Content.Payload next(int payloadBytes) {
-      long before = threads.getCurrentThreadCpuTime();
-      Content.Payload block = maker.apply(payloadBytes);
-      cpuNanos += threads.getCurrentThreadCpuTime() - before;
-      return block;
-    }
-  }
+  /** The CPU time spent creating blocks, which must not be attributed to the nodes. */
+  private long makerNanos;
 
   /**
    * Prepares a measurement.
@@ -79,7 +62,7 @@ final class DisseminationRun {
     this.workload = options.workload();
     this.network = network;
     this.progress = progress;
-    this.maker = new TimedBlockMaker(network.blockMaker(options.clients.count));
+    this.maker = network.blockMaker(options.clients.count);
   }
 
   /**
@@ -99,12 +82,12 @@ final class DisseminationRun {
     }
     progress.accept("measuring " + Quantity.of(workload.blocks(), "block"));
     Map<Rejection, Long> before = network.rejections();
-    long makerNanosBefore = maker.cpuNanos;
+    long makerNanosBefore = makerNanos;
     try (HeapMonitor heap = HeapMonitor.start(PARTS)) {
       ResourceMeter meter = new ResourceMeter(network);
       double publishSeconds = publish(workload, published -> heap.enter(partOf(published)));
       Pacer.pause(COOL_DOWN);
-      ResourceMeter.Usage usage = meter.used(maker.cpuNanos - makerNanosBefore);
+      ResourceMeter.Usage usage = meter.used(makerNanos - makerNanosBefore);
       await(DELIVERY_TIMEOUT, network.deliveries()::isComplete);
       return new DisseminationResult(
           options,
@@ -182,7 +165,7 @@ final class DisseminationRun {
    */
   private double publish(Workload blocks, IntConsumer progressed) throws InterruptedException {
     long begin = System.nanoTime();
-    BlockPublisher publisher = new BlockPublisher(blocks, maker::next, network::publish, begin);
+    BlockPublisher publisher = new BlockPublisher(blocks, this::nextBlock, network::publish, begin);
     long last = begin;
     while (!publisher.isDone()) {
       long now = System.nanoTime();
@@ -195,6 +178,13 @@ final class DisseminationRun {
       Pacer.await(Math.min(wait, POLL_INTERVAL.toNanos()));
     }
     return (last - begin) / 1e9;
+  }
+
+  private Content.Payload nextBlock(int payloadBytes) {
+    long before = threads.getCurrentThreadCpuTime();
+    Content.Payload block = maker.apply(payloadBytes);
+    makerNanos += threads.getCurrentThreadCpuTime() - before;
+    return block;
   }
 
   private int partOf(int published) {
