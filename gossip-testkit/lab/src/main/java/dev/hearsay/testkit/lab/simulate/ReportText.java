@@ -10,9 +10,12 @@ import static dev.hearsay.testkit.lab.simulate.ReportFormat.ratio;
 import static dev.hearsay.testkit.lab.simulate.ReportFormat.time;
 
 import dev.hearsay.testkit.fault.Fault;
+import dev.hearsay.testkit.scenario.InteractiveNetwork;
 import dev.hearsay.testkit.scenario.LatencySummary;
 import dev.hearsay.testkit.scenario.ScenarioReport;
 import dev.hearsay.testkit.scenario.ScenarioReport.Propagation;
+import dev.hearsay.testkit.scenario.ScenarioReport.Run;
+import dev.hearsay.testkit.scenario.Script;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +42,19 @@ final class ReportText {
     text.counts();
     text.end(wallSeconds);
     return text.lines;
+  }
+
+  /** Returns the report of a script. */
+  static List<String> lines(InteractiveNetwork network, Run run, double wallSeconds) {
+    List<String> lines = new ArrayList<>();
+    lines.add("steps, by time since the start");
+    for (Script.Step step : network.script().steps()) {
+      lines.add(ReportFormat.line(time(step.at()), step.action() + " " + step.value()));
+    }
+    lines.add("ledger heights");
+    network.heights().forEach((node, height) -> lines.add(ReportFormat.line(node, "" + height)));
+    lines.add(end(run, wallSeconds));
+    return lines;
   }
 
   private void schedule() {
@@ -158,7 +174,7 @@ final class ReportText {
   }
 
   /** Returns the line that reports a run's duration and the trace hash that identifies the run. */
-  static String end(ScenarioReport.Run run, double wallSeconds) {
+  private static String end(Run run, double wallSeconds) {
     double simulated = run.simulated().toMillis() / THOUSAND;
     return "%s in %s s, %s times as fast as real time; %s, trace %s"
         .formatted(

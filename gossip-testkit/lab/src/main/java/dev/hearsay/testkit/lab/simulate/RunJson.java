@@ -8,9 +8,11 @@ import static dev.hearsay.testkit.lab.load.JsonValues.hundredths;
 import dev.hearsay.testkit.fault.Fault;
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.invariant.Violation;
+import dev.hearsay.testkit.scenario.InteractiveNetwork;
 import dev.hearsay.testkit.scenario.LatencySummary;
 import dev.hearsay.testkit.scenario.ScenarioReport;
 import dev.hearsay.testkit.scenario.ScenarioReport.Propagation;
+import dev.hearsay.testkit.scenario.ScenarioReport.Run;
 import dev.hearsay.testkit.scenario.ScenarioSettings;
 import java.time.Duration;
 import java.util.Collection;
@@ -46,6 +48,18 @@ final class RunJson {
     report.uplink().ifPresent(use -> json.put("uplink", uplink(use, report.settings())));
     putCounts(json, report);
     json.put("command", report.settings().command());
+    return json;
+  }
+
+  /** Returns the JSON fields of a script in output order. */
+  static Map<String, @Nullable Object> of(InteractiveNetwork network, Run run, double wallSeconds) {
+    Map<String, @Nullable Object> json = new LinkedHashMap<>();
+    json.put("script", network.script().toString());
+    json.put("simulatedSeconds", run.simulated().toMillis() / 1_000.0);
+    json.put("wallSeconds", hundredths(wallSeconds));
+    json.put("events", run.events());
+    json.put("traceHash", run.traceHash());
+    json.put("heights", network.heights());
     return json;
   }
 
