@@ -47,52 +47,35 @@ final class DeliverySums {
     List.of(all, pushed, lastNode, lastNodePushOnly).forEach(NavigableMap::clear);
   }
 
-  /** The deliveries of one block. */
-  final class Block {
-    private long slowest = -1;
-    private boolean everywhere = true;
-    private boolean pushOnly = true;
+  /**
+   * The arrival of a block at one node.
+   *
+   * @param nanos the time since the block was published
+   * @param count the number of times that the block was delivered
+   */
+  record Delivery(long nanos, boolean wasPulled, int count) {}
 
-    /** Records that a node should have received the block but has not. */
-    void missing() {
-      expected++;
-      everywhere = false;
-    }
-
-    /**
-     * Records that a node has received the block.
-     *
-     * @param nanos the time since the block was published
-     * @param count the number of times that the block was delivered
-     */
-    void delivered(long nanos, boolean wasPulled, int count) {
-      expected++;
-      deliveries++;
-      duplicates += count - 1;
-      pulled += wasPulled ? 1 : 0;
-      count(nanos, all);
-      if (!wasPulled) {
-        count(nanos, pushed);
-      }
-      slowest = Math.max(slowest, nanos);
-      pushOnly &= !wasPulled;
-    }
-
-    /** Finishes the block after all of its deliveries have been recorded. */
-    void end() {
-      if (everywhere && slowest >= 0) {
-        count(slowest, lastNode);
-        if (pushOnly) {
-          count(slowest, lastNodePushOnly);
-        }
-      }
-    }
-  }
-
-  /** Starts recording the next block. */
-  Block next() {
+  /** Adds a block that {@code receivers} nodes should have received. */
+  void add(int receivers, List<Delivery> arrived) {
     published++;
-    return new Block();
+    expected += receivers;
+    deliveries += arrived.size();
+    for (Delivery delivery : arrived) {
+      duplicates += delivery.count() - 1;
+      count(delivery.nanos(), all);
+      if (delivery.wasPulled()) {
+        pulled++;
+      } else {
+        count(delivery.nanos(), pushed);
+      }
+    }
+    long slowest = arrived.stream().mapToLong(Delivery::nanos).max().orElse(-1);
+    if (arrived.size() == receivers && slowest >= 0) {
+      count(slowest, lastNode);
+      if (arrived.stream().noneMatch(Delivery::wasPulled)) {
+        count(slowest, lastNodePushOnly);
+      }
+    }
   }
 
   /**

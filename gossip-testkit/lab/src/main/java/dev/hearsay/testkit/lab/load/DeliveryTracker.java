@@ -5,10 +5,13 @@ package dev.hearsay.testkit.lab.load;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.testkit.lab.load.DeliverySums.Delivery;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeSet;
@@ -62,17 +65,10 @@ public final class DeliveryTracker {
       return received.size() + published.size();
     }
 
-    private void addTo(DeliverySums.Block sums, long number, long since) {
-      Long arrival = received.get(number);
-      if (published.contains(number)) {
-        return;
-      }
-      if (arrival == null) {
-        sums.missing();
-      } else {
-        sums.delivered(
-            arrival - since, pulled.contains(number), deliveries.getOrDefault(number, 1));
-      }
+    private Optional<Delivery> deliveryOf(long number, long since) {
+      int count = deliveries.getOrDefault(number, 1);
+      return Optional.ofNullable(received.get(number))
+          .map(arrival -> new Delivery(arrival - since, pulled.contains(number), count));
     }
 
     private boolean lacks(long number) {
@@ -199,10 +195,12 @@ public final class DeliveryTracker {
   }
 
   private void add(long number, DeliverySums sums) {
-    DeliverySums.Block block = sums.next();
     long since = Objects.requireNonNull(blocks.get(number));
-    nodes.values().forEach(node -> node.addTo(block, number, since));
-    block.end();
+    List<NodeBlocks> receivers =
+        nodes.values().stream().filter(node -> !node.published.contains(number)).toList();
+    sums.add(
+        receivers.size(),
+        receivers.stream().flatMap(node -> node.deliveryOf(number, since).stream()).toList());
   }
 
   /**
