@@ -6,10 +6,9 @@ import static dev.hearsay.testkit.lab.load.JsonValues.byName;
 
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.testkit.lab.load.DeliveryReport;
-import java.util.Collections;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,14 +42,7 @@ public record DemoResult(
    *     measured
    */
   public record Cost(
-      long dials, Map<Rejection, Long> rejections, long rssPeakBytes, @Nullable Double idle) {
-    /** Makes a copy of the rejections, sorted by reason. */
-    public Cost {
-      Map<Rejection, Long> sorted = new EnumMap<>(Rejection.class);
-      sorted.putAll(rejections);
-      rejections = Collections.unmodifiableMap(sorted);
-    }
-  }
+      long dials, Map<Rejection, Long> rejections, long rssPeakBytes, @Nullable Double idle) {}
 
   /**
    * Returns whether all nodes discovered each other, all blocks were published, and every node
@@ -69,7 +61,7 @@ public record DemoResult(
     json.put("converged", membershipMillis != null);
     json.put("membershipMillis", membershipMillis);
     json.putAll(deliveries.toJson());
-    json.put("rejections", byName(cost.rejections()));
+    json.put("rejections", byName(new TreeMap<>(cost.rejections())));
     json.put("dials", cost.dials());
     json.put("rssPeakBytes", cost.rssPeakBytes());
     if (cost.idle() != null) {
