@@ -2,7 +2,6 @@
 
 package dev.hearsay.testkit.lab.network;
 
-import dev.hearsay.cli.support.TemporaryDirectory;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
 import dev.hearsay.crypto.block.TransactionMaker;
@@ -27,7 +26,6 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.testkit.lab.load.TransactionFile;
 import dev.hearsay.wire.config.NewChannel;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
@@ -40,11 +38,8 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * A network's generated keys and certificates, stored in a temporary directory that is deleted on
- * close.
- */
-final class CryptoMaterial implements AutoCloseable {
+/** A network's generated keys and certificates. */
+final class CryptoMaterial {
   private static final String ORDERERS = "OrdererMSP";
 
   private static final long BLOCK_SEED = 20_150_717;
@@ -53,51 +48,32 @@ final class CryptoMaterial implements AutoCloseable {
   /** The capability level that permits all key types. */
   private static final ChannelLevel LEVEL = ChannelLevel.V3_0;
 
-  private final TemporaryDirectory folder;
+  private final Path folder;
   private final GeneratedNetwork network;
   private final SignatureProvider signatures;
-
-  private CryptoMaterial(
-      TemporaryDirectory folder, GeneratedNetwork network, SignatureProvider signatures) {
-    this.folder = folder;
-    this.network = network;
-    this.signatures = signatures;
-  }
 
   /**
    * Generates the CAs, nodes and administrators of all organizations, plus an orderer.
    *
+   * @param folder an empty directory, which the caller deletes
    * @param keys the algorithm for identity keys
-   * @throws UncheckedIOException if the directory cannot be created
    */
-  static CryptoMaterial generate(NetworkPlan plan, SignatureAlgorithm keys) {
-    TemporaryDirectory folder = TemporaryDirectory.create();
-    try {
-      List<OrganizationPlan> organizations =
-          IntStream.range(0, plan.organizations().size())
-              .mapToObj(
-                  i -> OrganizationPlan.of(plan.organizations().get(i).mspId(), plan.members(i)))
-              .toList();
-      GeneratorSettings settings =
-          new GeneratorSettings(
-              folder.path(),
-              organizations,
-              List.of(OrganizationPlan.of(ORDERERS, 1)),
-              KeyAlgorithm.P256,
-              List.of());
-      return new CryptoMaterial(
-          folder,
-          new CryptoGenerator(Clock.systemUTC()).generate(settings, keys),
-          SignatureProvider.select(ProviderPreference.AUTO).with(keys));
-    } catch (RuntimeException e) {
-      folder.close();
-      throw e;
-    }
-  }
-
-  /** Returns the temporary directory. */
-  Path folder() {
-    return folder.path();
+  CryptoMaterial(Path folder, NetworkPlan plan, SignatureAlgorithm keys) {
+    List<OrganizationPlan> organizations =
+        IntStream.range(0, plan.organizations().size())
+            .mapToObj(
+                i -> OrganizationPlan.of(plan.organizations().get(i).mspId(), plan.members(i)))
+            .toList();
+    GeneratorSettings settings =
+        new GeneratorSettings(
+            folder,
+            organizations,
+            List.of(OrganizationPlan.of(ORDERERS, 1)),
+            KeyAlgorithm.P256,
+            List.of());
+    this.folder = folder;
+    this.network = new CryptoGenerator(Clock.systemUTC()).generate(settings, keys);
+    this.signatures = SignatureProvider.select(ProviderPreference.AUTO).with(keys);
   }
 
   /** Returns the nodes of the organization at the given index in the plan. */
@@ -122,7 +98,7 @@ final class CryptoMaterial implements AutoCloseable {
             network.ordererOrganizations().stream()
                 .map(org -> folder(org).ordering(List.of()))
                 .toList());
-    return ChannelFile.create(folder().resolve(channel + ".block"), created, signatures.hash());
+    return ChannelFile.create(folder.resolve(channel + ".block"), created, signatures.hash());
   }
 
   private static OrganizationFiles folder(Organization organization) {
@@ -163,7 +139,7 @@ final class CryptoMaterial implements AutoCloseable {
             "ClientMSP", "clients.example.com", TransactionFile.ENDORSERS + clients);
     GeneratorSettings settings =
         new GeneratorSettings(
-            folder().resolve("clients"), List.of(plan), List.of(), KeyAlgorithm.P256, List.of());
+            folder.resolve("clients"), List.of(plan), List.of(), KeyAlgorithm.P256, List.of());
     Organization org =
         new CryptoGenerator(Clock.systemUTC()).generate(settings).peerOrganizations().getFirst();
     return TransactionFile.maker(
@@ -177,11 +153,5 @@ final class CryptoMaterial implements AutoCloseable {
 
   private static Content.Payload payload(MadeBlock block) {
     return new Content.Payload(block.number(), block.serialized(), List.of());
-  }
-
-  /** Deletes the directory and its contents. */
-  @Override
-  public void close() {
-    folder.close();
   }
 }

@@ -11,6 +11,7 @@ import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.application.startup.StartupPlan;
+import dev.hearsay.cli.support.TemporaryDirectory;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.domain.connection.ConnectionSettings;
 import dev.hearsay.domain.discovery.Seed;
@@ -61,6 +62,7 @@ public final class LocalNetwork implements AutoCloseable {
   private final NodeWiring wiring;
   private final Function<NodeSlot, List<GossipMetrics>> listeners;
   private final @Nullable EventFeed feed;
+  private final Path folder;
   private final CryptoMaterial material;
   private final Map<String, LocalNode> nodes = new LinkedHashMap<>();
   private final DeliveryTracker deliveries;
@@ -102,7 +104,8 @@ public final class LocalNetwork implements AutoCloseable {
     this.listeners = listeners;
     this.feed = feed;
     try {
-      this.material = closer.register(CryptoMaterial.generate(plan, wiring.keys()));
+      this.folder = closer.register(TemporaryDirectory.create()).path();
+      this.material = new CryptoMaterial(folder, plan, wiring.keys());
       List<NodeSlot> slots = slots(ports.apply(plan.members()).iterator());
       this.separateSlot = plan.hasMemberProcess() ? removeSeparate(slots) : null;
       this.deliveries = new DeliveryTracker(slots.stream().map(NodeSlot::name).toList());
@@ -245,7 +248,7 @@ public final class LocalNetwork implements AutoCloseable {
    * the network is closed.
    */
   public Path blockLogOf(String node) {
-    return material.folder().resolve(node + ".blocks");
+    return folder.resolve(node + ".blocks");
   }
 
   /**
