@@ -46,9 +46,6 @@ final class RunningNetwork implements AutoCloseable {
   @SuppressWarnings("NullAway.Init") // Set by startRelay().
   private RelayControl control;
 
-  @SuppressWarnings("NullAway.Init") // Set by startRelay().
-  private RelayedConnections connections;
-
   /** The containers of peers and applications, including stopped ones. */
   private final Map<RelayedNode, GenericContainer<?>> containers = new LinkedHashMap<>();
 
@@ -80,8 +77,7 @@ final class RunningNetwork implements AutoCloseable {
     showLog("relay", relay);
     relay.start();
     control = relay.control();
-    connections = new RelayedConnections(control);
-    connections.heal();
+    control.heal();
   }
 
   // ---- start
@@ -189,8 +185,8 @@ final class RunningNetwork implements AutoCloseable {
     return publisher;
   }
 
-  RelayedConnections connections() {
-    return connections;
+  RelayControl connections() {
+    return control;
   }
 
   String ordererAddress() {

@@ -5,7 +5,7 @@ package dev.hearsay.testkit.containers.relay;
 import java.time.Duration;
 
 /** A fault that the relay injects into the traffic on one {@link RelayRoute}. */
-public sealed interface Impairment {
+sealed interface Impairment {
 
   /** Returns an impairment that forwards data immediately. */
   static Impairment none() {

@@ -6,34 +6,83 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * A client that controls a running {@link Relay}. Each method returns once its change is in effect.
- *
- * @param address the address on which the relay accepts requests
+ * Nodes are identified by name. Not thread-safe.
  */
-public record RelayControl(InetSocketAddress address) {
+public final class RelayControl {
   private static final int TIMEOUT_MILLIS = 60_000;
+
+  private final InetSocketAddress address;
+  private final Set<RelayRoute> interrupted = new HashSet<>();
+
+  /** Creates a client for the relay that accepts requests on {@code address}. */
+  public RelayControl(InetSocketAddress address) {
+    this.address = address;
+  }
+
+  /** Returns the address on which the relay accepts requests. */
+  public InetSocketAddress address() {
+    return address;
+  }
 
   /** Registers the host name of a node's container and the port that the node listens on. */
   public void place(String node, String host, int port) {
     request(Stream.of("%s %s %s %s".formatted(Relay.CONTAINER, node, host, port)));
   }
 
-  /** Applies an impairment to the traffic on the given routes. */
-  public void impair(Collection<RelayRoute> routes, Impairment impairment) {
+  /** Blocks the connections between two groups of nodes. */
+  public void interrupt(Collection<String> one, Collection<String> other) {
+    List<RelayRoute> directions = between(one, other);
+    impair(directions, new Impairment.Interruption());
+    interrupted.addAll(directions);
+  }
+
+  /** Returns whether the connections between two nodes are blocked. */
+  public boolean isInterrupted(String one, String other) {
+    return interrupted.contains(new RelayRoute(one, other));
+  }
+
+  /**
+   * Delays the connections between two groups of nodes. The delay replaces any partition between
+   * the groups.
+   */
+  public void delay(
+      Collection<String> one, Collection<String> other, Duration latency, double loss) {
+    List<RelayRoute> directions = between(one, other);
+    impair(directions, new Impairment.Delay(latency, loss));
+    directions.forEach(interrupted::remove);
+  }
+
+  private static List<RelayRoute> between(Collection<String> one, Collection<String> other) {
+    return one.stream()
+        .flatMap(a ->
+            other.stream()
+                .filter(b -> !b.equals(a))
+                .flatMap(b -> Stream.of(new RelayRoute(a, b), new RelayRoute(b, a))))
+        .distinct()
+        .toList();
+  }
+
+  private void impair(Collection<RelayRoute> routes, Impairment impairment) {
     request(
         routes.stream()
             .map(route ->
                 String.join(" ", Relay.IMPAIR, route.from(), route.to(), impairment.text())));
   }
 
-  /** Removes all impairments. */
+  /** Removes all partitions and delays. */
   public void heal() {
     request(Stream.of(Relay.HEAL));
+    interrupted.clear();
   }
 
   private void request(Stream<String> lines) {

@@ -8,7 +8,7 @@ package dev.hearsay.testkit.containers.relay;
  * @param from the name of the sender
  * @param to the name of the receiver
  */
-public record RelayRoute(String from, String to) {
+record RelayRoute(String from, String to) {
 
   RelayRoute reversed() {
     return new RelayRoute(to, from);
