@@ -88,13 +88,20 @@ final class ContainerEngine {
    */
   private static Optional<String> missing(DockerClient client, DockerImageName requested) {
     DockerImageName image = ImageNameSubstitutor.instance().apply(requested);
-    try {
-      client.inspectImageCmd(image.asCanonicalNameString()).exec();
+    if (hasImage(client, image.asCanonicalNameString())) {
       return Optional.empty();
+    }
+    // An image name without an owner prefix refers to a locally built image, which cannot be
+    // pulled.
+    return image.getUnversionedPart().contains("/") ? pull(client, image) : Optional.of("");
+  }
+
+  static boolean hasImage(DockerClient client, String name) {
+    try {
+      client.inspectImageCmd(name).exec();
+      return true;
     } catch (NotFoundException absent) {
-      // An image name without an owner prefix refers to a locally built image, which cannot be
-      // pulled.
-      return image.getUnversionedPart().contains("/") ? pull(client, image) : Optional.of("");
+      return false;
     }
   }
 

@@ -71,27 +71,18 @@ public final class HearsayImage {
     try {
       HearsayImage image = new HearsayImage(HearsayJars.find(HearsayImage.class.getClassLoader()));
       String name = REPOSITORY + ":" + image.tag();
-      if (!exists(engine, name)) {
+      if (!ContainerEngine.hasImage(engine, name)) {
         LOG.info("building the image {}, which takes about a minute", name);
         image.build(name);
         image.removeOthers(engine, name);
       }
       DockerImageName other = ImageNameSubstitutor.instance().apply(DockerImageName.parse(name));
-      if (!exists(engine, other.asCanonicalNameString())) {
+      if (!ContainerEngine.hasImage(engine, other.asCanonicalNameString())) {
         engine.tagImageCmd(name, other.getUnversionedPart(), other.getVersionPart()).exec();
       }
       return name;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot build the node image", e);
-    }
-  }
-
-  private static boolean exists(DockerClient engine, String name) {
-    try {
-      engine.inspectImageCmd(name).exec();
-      return true;
-    } catch (NotFoundException absent) {
-      return false;
     }
   }
 
