@@ -2,11 +2,11 @@
 package dev.hearsay.testkit.examples.pem;
 
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.wire.der.BoundedFile;
 import dev.hearsay.wire.der.PemBlock;
 import dev.hearsay.wire.der.PemFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -79,12 +79,10 @@ public final class PemReader {
 
   /** Reads a file of at most 1 MiB. */
   public static Bytes read(Path file) {
-    try (InputStream in = Files.newInputStream(file)) {
-      byte[] content = in.readNBytes(MAX_FILE_BYTES + 1);
-      if (content.length > MAX_FILE_BYTES) {
-        throw new UnusableMaterialException(file + " is larger than 1 MiB: provide a PEM file");
-      }
-      return Bytes.wrap(content);
+    try {
+      return BoundedFile.read(file, MAX_FILE_BYTES)
+          .orElseThrow(() ->
+              new UnusableMaterialException(file + " is larger than 1 MiB: provide a PEM file"));
     } catch (IOException e) {
       throw new UnusableMaterialException(
           file + " cannot be read (" + e.getClass().getSimpleName() + "): correct the path", e);
