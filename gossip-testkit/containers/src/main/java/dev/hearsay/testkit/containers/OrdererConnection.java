@@ -6,20 +6,17 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.wire.BoundedParser;
 import dev.hearsay.wire.orderer.BroadcastResponse;
 import io.grpc.CallOptions;
-import io.grpc.ClientCall;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
+import io.grpc.stub.ClientCalls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /** Sends transactions to an orderer. */
@@ -57,30 +54,13 @@ final class OrdererConnection implements AutoCloseable {
    * @throws IOException if no response arrives
    */
   BroadcastResponse send(Bytes transaction) throws IOException {
-    ClientCall<Bytes, Bytes> call = channel.newCall(BROADCAST, CallOptions.DEFAULT);
-    CompletableFuture<Bytes> response = new CompletableFuture<>();
-    call.start(
-        new ClientCall.Listener<>() {
-          @Override
-          public void onMessage(Bytes message) {
-            response.complete(message);
-          }
-
-          @Override
-          public void onClose(Status status, Metadata trailers) {
-            response.completeExceptionally(status.asException());
-          }
-        },
-        new Metadata());
-    call.request(1);
-    call.sendMessage(transaction);
-    call.halfClose();
+    CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     try {
-      return BoundedParser.parseAlone(
-          BroadcastResponse.getDefaultInstance(),
-          response.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join());
-    } catch (CompletionException e) {
-      throw new IOException("the orderer does not respond: " + e.getCause(), e);
+      // The orderer responds once to each transaction and ends the stream when the client does.
+      Bytes response = ClientCalls.blockingUnaryCall(channel, BROADCAST, options, transaction);
+      return BoundedParser.parseAlone(BroadcastResponse.getDefaultInstance(), response);
+    } catch (StatusRuntimeException e) {
+      throw new IOException("the orderer does not respond: " + e, e);
     }
   }
 
