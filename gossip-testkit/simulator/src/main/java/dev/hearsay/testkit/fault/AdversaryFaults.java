@@ -20,8 +20,8 @@ final class AdversaryFaults {
   private AdversaryFaults() {}
 
   /** Adds an adversary to the target node's organization until the fault ends. */
-  static Runnable join(FaultContext context, Fault fault, AdversaryBehavior behavior) {
-    SimulatedNode target = context.target(fault);
+  static Runnable join(FaultContext context, AdversaryBehavior behavior) {
+    SimulatedNode target = context.target();
     String name = context.newName("adversary");
     List<ChannelId> channels = List.copyOf(target.configurations().keySet());
     Adversary adversary =
@@ -29,18 +29,19 @@ final class AdversaryFaults {
             context.simulation(),
             new Adversary.Member(name, context.newIdentity(target.org(), name), channels),
             behavior,
-            context.randomness(fault),
-            () -> context.count(fault.kind()));
+            context.randomness(),
+            context::count);
     adversary.join();
     return adversary::leave;
   }
 
-  static Runnable flood(FaultContext context, Fault fault) {
-    int perSecond = Math.ceilDiv(MAX_REQUESTS_PER_SECOND * fault.strength(), Fault.FULL_STRENGTH);
-    return join(context, fault, new RequestFlood(perSecond));
+  static Runnable flood(FaultContext context) {
+    int perSecond =
+        Math.ceilDiv(MAX_REQUESTS_PER_SECOND * context.fault().strength(), Fault.FULL_STRENGTH);
+    return join(context, new RequestFlood(perSecond));
   }
 
-  static Runnable malformed(FaultContext context, Fault fault) {
+  static Runnable malformed(FaultContext context) {
     List<SimulatedNode> nodes = context.simulation().nodes();
     List<ChannelId> channels =
         nodes.stream()
@@ -50,27 +51,27 @@ final class AdversaryFaults {
             .toList();
     List<Endpoint> foreignEndpoints =
         nodes.stream()
-            .filter(node -> !node.org().equals(context.target(fault).org()))
+            .filter(node -> !node.org().equals(context.target().org()))
             .map(node -> node.self().externalEndpoint())
             .filter(endpoint -> !endpoint.isNone())
             .toList();
     int largest = context.simulation().network().largestMessage();
-    return join(context, fault, new MalformedMessages(channels, foreignEndpoints, largest));
+    return join(context, new MalformedMessages(channels, foreignEndpoints, largest));
   }
 
   /**
    * Makes the target node discard messages that it should forward or send as responses. Unlike the
    * other faults here, this one does not add a separate adversary.
    */
-  static Runnable selectiveDrop(FaultContext context, Fault fault) {
-    SimulatedNode target = context.target(fault);
-    Randomness randomness = context.randomness(fault);
+  static Runnable selectiveDrop(FaultContext context) {
+    SimulatedNode target = context.target();
+    Randomness randomness = context.randomness();
 
     return target.discardOutbound(envelope -> {
       boolean discarded =
           isForOthers(target, context.simulation().decode(envelope).content())
-              && randomness.nextInt(Fault.FULL_STRENGTH) < fault.strength();
-      context.count(fault.kind(), discarded ? 1 : 0);
+              && randomness.nextInt(Fault.FULL_STRENGTH) < context.fault().strength();
+      context.count(discarded ? 1 : 0);
       return discarded;
     });
   }

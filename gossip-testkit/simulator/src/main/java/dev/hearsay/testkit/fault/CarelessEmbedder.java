@@ -29,17 +29,15 @@ final class CarelessEmbedder {
   private static final long FIRST_SUBSCRIPTION = 1_000_000;
 
   private final FaultContext context;
-  private final Fault fault;
   private final SimulatedNode node;
   private final int start;
   private final long subscription;
   private long sequence;
   private boolean ended;
 
-  CarelessEmbedder(FaultContext context, Fault fault) {
+  CarelessEmbedder(FaultContext context) {
     this.context = context;
-    this.fault = fault;
-    this.node = context.target(fault);
+    this.node = context.target();
     this.start = node.starts();
     this.subscription = FIRST_SUBSCRIPTION + context.simulation().elapsed().toNanos();
   }
@@ -53,7 +51,7 @@ final class CarelessEmbedder {
         .filter(endpoint -> !endpoint.isNone())
         .reduce((ignored, last) -> last)
         .ifPresent(endpoint -> command(new Command.Connect(new Seed.Bootstrap(endpoint))));
-    context.plan(fault.length().dividedBy(2), this::leaveChannels);
+    context.plan(context.fault().length().dividedBy(2), this::leaveChannels);
     gossipRepeatedly();
     return this::end;
   }
@@ -61,7 +59,7 @@ final class CarelessEmbedder {
   private void command(Command command) {
     if (node.isRunning() && node.starts() == start) {
       node.command(command);
-      context.count(fault.kind());
+      context.count();
     }
   }
 

@@ -18,7 +18,6 @@ import dev.hearsay.testkit.crypto.KeylessBlock;
 import dev.hearsay.testkit.memory.LinkCondition;
 import dev.hearsay.testkit.memory.Passage;
 import dev.hearsay.testkit.memory.ZeroRunCompressor;
-import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,9 +32,11 @@ final class CommitFaults {
   private static final int FAR_GAP = 1_000_000;
   private static final int PADDING_BYTES = 1_024;
 
+  private final FaultContext context;
   private final List<SimulatedHost> hosts;
 
-  CommitFaults(List<SimulatedHost> hosts) {
+  CommitFaults(FaultContext context, List<SimulatedHost> hosts) {
+    this.context = context;
     this.hosts = hosts;
   }
 
@@ -43,41 +44,42 @@ final class CommitFaults {
     return hosts.stream().flatMap(host -> host.channels().stream()).filter(filter).toList();
   }
 
-  private List<SimulatedCommitter> channelsOf(SimulatedNode node) {
-    return committers(each -> each.node().equals(node));
+  /** Returns the channels of the fault's node. */
+  private List<SimulatedCommitter> channels() {
+    return committers(each -> each.node().equals(context.target()));
   }
 
-  /** Chooses one of the channels of a fault's node. */
-  private SimulatedCommitter oneChannel(FaultContext context, Fault fault) {
-    List<SimulatedCommitter> channels = channelsOf(context.target(fault));
-    return channels.get(context.randomness(fault).fork("channel").nextInt(channels.size()));
+  /** Chooses one of the channels of the fault's node. */
+  private SimulatedCommitter oneChannel() {
+    List<SimulatedCommitter> channels = channels();
+    return channels.get(context.randomness().fork("channel").nextInt(channels.size()));
   }
 
-  Runnable hungDisk(FaultContext context, Fault fault) {
-    oneChannel(context, fault).hangDisk(fault.length(), () -> context.count(fault.kind()));
+  Runnable hungDisk() {
+    oneChannel().hangDisk(context.fault().length(), context::count);
     return () -> {};
   }
 
-  Runnable slowConsumer(FaultContext context, Fault fault) {
-    oneChannel(context, fault).slowDownConsumer(fault.length(), () -> context.count(fault.kind()));
+  Runnable slowConsumer() {
+    oneChannel().slowDownConsumer(context.fault().length(), context::count);
     return () -> {};
   }
 
-  Runnable ordererOutage(FaultContext context, Fault fault) {
-    context.count(fault.kind());
+  Runnable ordererOutage() {
+    context.count();
     List<Runnable> restarts =
         committers(each -> true).stream().map(SimulatedCommitter::stopOrderers).toList();
     return () -> restarts.forEach(Runnable::run);
   }
 
-  Runnable restartInOutage(FaultContext context, Fault fault) {
-    context.plan(fault.length().dividedBy(2), newerJoinBlock(context, fault));
-    return ordererOutage(context, fault);
+  Runnable restartInOutage() {
+    context.plan(context.fault().length().dividedBy(2), newerJoinBlock());
+    return ordererOutage();
   }
 
   /** The fault is counted only if another node takes over. A static leader just stays frozen. */
-  Runnable deposedLeader(FaultContext context, Fault fault) {
-    SimulatedCommitter target = oneChannel(context, fault);
+  Runnable deposedLeader() {
+    SimulatedCommitter target = oneChannel();
     List<SimulatedCommitter> org =
         committers(each ->
             each.chain().equals(target.chain()) && each.node().org().equals(target.node().org()));
@@ -89,7 +91,7 @@ final class CommitFaults {
     List<Runnable> undo = new ArrayList<>();
     Runnable depose =
         () -> {
-          undo.add(ordererOutage(context, fault));
+          undo.add(ordererOutage());
           context.plan(Duration.ZERO, () -> resumes.forEach(Runnable::run));
         };
     org.stream()
@@ -101,16 +103,15 @@ final class CommitFaults {
     };
   }
 
-  Runnable crashInCommit(FaultContext context, Fault fault) {
-    SimulatedNode target = context.target(fault);
+  Runnable crashInCommit() {
     List<Runnable> crashes = new ArrayList<>();
     Runnable cancel =
-        oneChannel(context, fault)
+        oneChannel()
             .breakAt(
-                oneOf(Step.values(), context.randomness(fault)),
+                oneOf(Step.values(), context.randomness()),
                 () -> {
-                  context.count(fault.kind());
-                  crashes.add(context.downtime().crash(target));
+                  context.count();
+                  crashes.add(context.crash());
                 });
     return () -> {
       cancel.run();
@@ -122,12 +123,10 @@ final class CommitFaults {
    * Restarts the node with a newer join block. The fault is counted only if the ledger has not yet
    * reached that block.
    */
-  Runnable newerJoinBlock(FaultContext context, Fault fault) {
-    SimulatedNode target = context.target(fault);
-    Runnable restart = context.downtime().crash(target);
+  Runnable newerJoinBlock() {
+    Runnable restart = context.crash();
     return () -> {
-      channelsOf(target)
-          .forEach(each -> context.count(fault.kind(), each.fetchJoinBlock() ? 1 : 0));
+      channels().forEach(each -> context.count(each.fetchJoinBlock() ? 1 : 0));
       restart.run();
     };
   }
@@ -136,16 +135,14 @@ final class CommitFaults {
    * Restarts the node with an empty disk. Half of the time, the node crashes again while it is
    * backfilling. The fault is counted only if there is anything to backfill.
    */
-  Runnable lostDisk(FaultContext context, Fault fault) {
-    SimulatedNode target = context.target(fault);
-    Runnable restart = context.downtime().crash(target);
+  Runnable lostDisk() {
+    Runnable restart = context.crash();
     return () -> {
-      for (SimulatedCommitter committer : channelsOf(target)) {
+      for (SimulatedCommitter committer : channels()) {
         boolean backfills = committer.replaceDisk();
-        context.count(fault.kind(), backfills ? 1 : 0);
-        if (backfills && context.randomness(fault).nextInt(2) == 0) {
-          var ignored =
-              committer.breakAt(Step.AFTER_BACKFILL, () -> context.downtime().crash(target).run());
+        context.count(backfills ? 1 : 0);
+        if (backfills && context.randomness().nextInt(2) == 0) {
+          var ignored = committer.breakAt(Step.AFTER_BACKFILL, () -> context.crash().run());
         }
       }
       restart.run();
@@ -153,37 +150,32 @@ final class CommitFaults {
   }
 
   /** Fills the node's disk and counts each failed write. */
-  Runnable fullDisk(FaultContext context, Fault fault) {
-    Randomness randomness = context.randomness(fault);
-    return oneChannel(context, fault)
+  Runnable fullDisk() {
+    Randomness randomness = context.randomness();
+    return oneChannel()
         .disk()
-        .fill(
-            oneOf(Failure.values(), randomness),
-            randomness.nextInt(MAX_ROOM),
-            () -> context.count(fault.kind()));
+        .fill(oneOf(Failure.values(), randomness), randomness.nextInt(MAX_ROOM), context::count);
   }
 
-  Runnable lyingOrderer(FaultContext context, Fault fault) {
-    SimulatedNode target = context.target(fault);
-    if (target.isRunning()) {
-      OrderedChain chain = oneChannel(context, fault).chain();
-      Randomness randomness = context.randomness(fault);
+  Runnable lyingOrderer() {
+    if (context.target().isRunning()) {
+      OrderedChain chain = oneChannel().chain();
+      Randomness randomness = context.randomness();
       boolean configures = randomness.nextInt(2) == 0;
       long gap = configures ? 1 + randomness.nextInt(MAX_GAP) : FAR_GAP;
       long number = chain.newest() + gap + 1;
       Bytes block = chain.forge(number, configures);
-      target.command(context.simulation().gossip(chain.channel(), number, block));
-      context.count(fault.kind());
+      context.target().command(context.simulation().gossip(chain.channel(), number, block));
+      context.count();
     }
     return () -> {};
   }
 
   /** Alters responses on the node's links, so that the lie also covers the blocks in its memory. */
-  static Runnable lyingHistory(FaultContext context, Fault fault) {
-    ImposedConditions conditions = new ImposedConditions(context, fault);
-    String metadata =
-        conditions.randomness().nextInt(2) == 0 ? "damaged" : "x".repeat(PADDING_BYTES);
-    return conditions.outbound(ignored -> new ReplacedMetadata(context.simulation(), metadata));
+  Runnable lyingHistory() {
+    String metadata = context.randomness().nextInt(2) == 0 ? "damaged" : "x".repeat(PADDING_BYTES);
+    return LinkFaults.outbound(
+        context, ignored -> new ReplacedMetadata(context.simulation(), metadata));
   }
 
   /** Replaces the metadata of each block in a state transfer response. */
@@ -215,15 +207,14 @@ final class CommitFaults {
     }
   }
 
-  Runnable wrongJoinBlock(FaultContext context, Fault fault) {
-    SimulatedNode target = context.target(fault);
-    SimulatedCommitter committer = oneChannel(context, fault);
-    Runnable restart = context.downtime().crash(target);
+  Runnable wrongJoinBlock() {
+    SimulatedCommitter committer = oneChannel();
+    Runnable restart = context.crash();
     return () -> {
       long first = committer.disk().first();
       int stored = Math.toIntExact(committer.disk().height() - first);
-      committer.tryWrongJoinBlock(first + context.randomness(fault).nextInt(stored));
-      context.count(fault.kind());
+      committer.tryWrongJoinBlock(first + context.randomness().nextInt(stored));
+      context.count();
       restart.run();
     };
   }

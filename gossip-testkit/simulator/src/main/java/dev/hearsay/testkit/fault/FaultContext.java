@@ -8,35 +8,41 @@ import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
-/** The state shared by the faults of one {@link FaultInjector}. */
+/** One fault that is being injected, and the operations that all kinds of faults are built from. */
 final class FaultContext {
 
   private static final Duration LONGER_THAN_ANY_RUN = Duration.ofDays(3_650);
 
+  private final Fault fault;
   private final Simulation simulation;
-  private final Consumer<SimulatedNode> starter;
   private final Downtime downtime;
-  private final ChannelUpdates channelUpdates;
-  private final Map<FaultKind, Long> counts = new EnumMap<>(FaultKind.class);
-  private int names;
+  private final Map<FaultKind, Long> counts;
+  private final IntSupplier serials;
 
-  FaultContext(Simulation simulation, Consumer<SimulatedNode> starter) {
+  /**
+   * Creates the context of a fault. All faults of a simulation share the other arguments.
+   *
+   * @param serials supplies a different number for each call
+   */
+  FaultContext(
+      Fault fault,
+      Simulation simulation,
+      Downtime downtime,
+      Map<FaultKind, Long> counts,
+      IntSupplier serials) {
+    this.fault = fault;
     this.simulation = simulation;
-    this.starter = starter;
-    this.downtime = new Downtime(simulation, this::start);
-    this.channelUpdates = new ChannelUpdates(simulation);
+    this.downtime = downtime;
+    this.counts = counts;
+    this.serials = serials;
   }
 
-  /** Starts a node and gives it any channel configurations that faults have changed. */
-  void start(SimulatedNode node) {
-    starter.accept(node);
-    channelUpdates.sendTo(node);
+  Fault fault() {
+    return fault;
   }
 
   Simulation simulation() {
@@ -53,32 +59,31 @@ final class FaultContext {
     return downtime;
   }
 
-  /** Returns the channel configurations that faults have changed. */
-  ChannelUpdates channelUpdates() {
-    return channelUpdates;
-  }
-
   // ---- nodes
 
-  /** Returns the first of a fault's nodes. */
-  SimulatedNode target(Fault fault) {
+  /** Returns the first of the fault's nodes. */
+  SimulatedNode target() {
     return simulation.node(fault.nodes().getFirst());
   }
 
   /** Returns the names of all nodes other than the fault's nodes. */
-  List<String> others(Fault fault) {
+  List<String> others() {
     return simulation.nodes().stream()
         .map(SimulatedNode::name)
         .filter(name -> !fault.concerns(name))
         .toList();
   }
 
+  /** Kills the target and keeps it down until the returned action runs. */
+  Runnable crash() {
+    return downtime.crash(target());
+  }
+
   // ---- identities
 
   /** Returns a name that no participant is using yet. */
   String newName(String prefix) {
-    names++;
-    return prefix + names;
+    return prefix + serials.getAsInt();
   }
 
   /** Issues an identity for a participant that is not a {@link SimulatedNode}. */
@@ -103,24 +108,20 @@ final class FaultContext {
 
   // ---- randomness and counts
 
-  /** Returns the random stream for one fault. */
-  Randomness randomness(Fault fault) {
+  /** Returns the fault's random stream. Each call starts the same stream from its beginning. */
+  Randomness randomness() {
     return simulation.randomness("fault " + fault);
   }
 
-  /** Counts one actual effect of a fault. */
-  void count(FaultKind kind) {
-    count(kind, 1);
+  /** Counts one actual effect of the fault. */
+  void count() {
+    count(1);
   }
 
-  /** Counts zero or more actual effects of a fault. */
-  void count(FaultKind kind, long times) {
+  /** Counts zero or more actual effects of the fault. */
+  void count(long times) {
     if (times > 0) {
-      counts.merge(kind, times, Long::sum);
+      counts.merge(fault.kind(), times, Long::sum);
     }
-  }
-
-  Map<FaultKind, Long> counts() {
-    return Collections.unmodifiableMap(counts);
   }
 }

@@ -18,6 +18,7 @@ import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +33,13 @@ public final class FaultInjector {
       List.copyOf(EnumSet.range(FaultKind.CRASH_IN_COMMIT, FaultKind.DEPOSED_LEADER));
 
   private final Simulation simulation;
-  private final FaultContext context;
+  private final Consumer<SimulatedNode> starter;
+  private final Downtime downtime;
+  private final ChannelUpdates channelUpdates;
+  private final Map<FaultKind, Long> counts = new EnumMap<>(FaultKind.class);
   private final List<Fault> active = new ArrayList<>();
   private List<SimulatedHost> hosts = List.of();
+  private int serial;
 
   /**
    * Creates an injector with no faults scheduled.
@@ -44,7 +49,9 @@ public final class FaultInjector {
    */
   public FaultInjector(Simulation simulation, Consumer<SimulatedNode> starter) {
     this.simulation = simulation;
-    this.context = new FaultContext(simulation, starter);
+    this.starter = starter;
+    this.downtime = new Downtime(simulation, this::start);
+    this.channelUpdates = new ChannelUpdates(simulation);
   }
 
   /**
@@ -107,65 +114,67 @@ public final class FaultInjector {
    *     exactly once
    */
   private Runnable begin(Fault fault) {
-    CommitFaults commits = new CommitFaults(hosts);
+    FaultContext context = new FaultContext(fault, simulation, downtime, counts, () -> ++serial);
+    CommitFaults commits = new CommitFaults(context, hosts);
     return switch (fault.kind()) {
-      case DROP -> LinkFaults.affectMessages(context, fault, Loss::new);
-      case DELAY -> LinkFaults.delay(context, fault);
-      case DUPLICATE -> LinkFaults.affectMessages(context, fault, Duplication::new);
-      case REORDER -> LinkFaults.reorder(context, fault);
-      case CORRUPT -> LinkFaults.affectMessages(context, fault, Damage::flippedBit);
-      case TRUNCATE -> LinkFaults.affectMessages(context, fault, Damage::truncation);
-      case THROTTLE -> LinkFaults.throttle(context, fault);
-      case FAIL_BUT_DELIVER -> LinkFaults.breakLinks(context, fault, LinkBreak.WRITER);
-      case ONE_WAY -> LinkFaults.oneWay(context, fault);
-      case HALF_OPEN -> LinkFaults.halfOpen(context, fault);
-      case RESET -> LinkFaults.reset(context, fault);
-      case PARTITION -> LinkFaults.separate(context, fault, fault.nodes());
-      case ONE_WAY_PARTITION -> LinkFaults.oneWayPartition(context, fault);
-      case BRIDGE_PARTITION -> LinkFaults.bridgePartition(context, fault);
-      case CRASH -> NodeFaults.crash(context, fault);
-      case RESTART -> NodeFaults.restart(context, fault);
-      case NEW_IDENTITY -> NodeFaults.newIdentity(context, fault);
-      case PAUSE -> NodeFaults.pause(context, fault);
-      case SLOW_NODE -> NodeFaults.slowNode(context, fault);
-      case CLOCK_JUMP -> NodeFaults.clockJump(context, fault);
-      case CLOCK_DRIFT -> NodeFaults.clockDrift(context, fault);
-      case IDENTITY_EXPIRY -> IdentityFaults.expiry(context, fault);
-      case RENEWAL -> IdentityFaults.renewal(context, fault);
-      case LATE_RENEWAL -> IdentityFaults.lateRenewal(context, fault);
-      case REVOCATION -> IdentityFaults.revocation(context, fault);
-      case CA_CHANGE -> IdentityFaults.caChange(context, fault);
-      case TLS_SWAP -> IdentityFaults.tlsSwap(context, fault);
-      case TLS_LAPSE -> IdentityFaults.tlsLapse(context, fault);
-      case FORGED_SIGNATURES -> AdversaryFaults.join(context, fault, new ForgedSignatures());
-      case REPLAYED_ALIVE -> AdversaryFaults.join(context, fault, new ReplayedAlive());
-      case STALE_TIMESTAMPS -> AdversaryFaults.join(context, fault, new StaleTimestamps());
-      case FUTURE_TIMESTAMPS -> AdversaryFaults.join(context, fault, new FutureTimestamps());
-      case EQUIVOCATING_HEIGHTS -> AdversaryFaults.join(context, fault, new EquivocatingHeights());
-      case DIGEST_LIES -> AdversaryFaults.join(context, fault, new DigestLies());
-      case REQUEST_FLOOD -> AdversaryFaults.flood(context, fault);
-      case SELECTIVE_DROP -> AdversaryFaults.selectiveDrop(context, fault);
-      case NONSENSE -> AdversaryFaults.malformed(context, fault);
-      case ENDPOINT_PROBING -> AdversaryFaults.join(context, fault, new EndpointProbing());
-      case CARELESS_EMBEDDER -> new CarelessEmbedder(context, fault).begin();
-      case CRASH_IN_COMMIT -> commits.crashInCommit(context, fault);
-      case NEWER_JOIN_BLOCK -> commits.newerJoinBlock(context, fault);
-      case FULL_DISK -> commits.fullDisk(context, fault);
-      case LOST_DISK -> commits.lostDisk(context, fault);
-      case LYING_ORDERER -> commits.lyingOrderer(context, fault);
-      case LYING_HISTORY -> CommitFaults.lyingHistory(context, fault);
-      case WRONG_JOIN_BLOCK -> commits.wrongJoinBlock(context, fault);
-      case HUNG_DISK -> commits.hungDisk(context, fault);
-      case SLOW_CONSUMER -> commits.slowConsumer(context, fault);
-      case ORDERER_OUTAGE -> commits.ordererOutage(context, fault);
-      case RESTART_IN_OUTAGE -> commits.restartInOutage(context, fault);
-      case DEPOSED_LEADER -> commits.deposedLeader(context, fault);
+      case DROP -> LinkFaults.affectMessages(context, Loss::new);
+      case DELAY -> LinkFaults.delay(context);
+      case DUPLICATE -> LinkFaults.affectMessages(context, Duplication::new);
+      case REORDER -> LinkFaults.reorder(context);
+      case CORRUPT -> LinkFaults.affectMessages(context, Damage::flippedBit);
+      case TRUNCATE -> LinkFaults.affectMessages(context, Damage::truncation);
+      case THROTTLE -> LinkFaults.throttle(context);
+      case FAIL_BUT_DELIVER -> LinkFaults.breakLinks(context, LinkBreak.WRITER);
+      case ONE_WAY -> LinkFaults.oneWay(context);
+      case HALF_OPEN -> LinkFaults.halfOpen(context);
+      case RESET -> LinkFaults.reset(context);
+      case PARTITION -> LinkFaults.separate(context, fault.nodes());
+      case ONE_WAY_PARTITION -> LinkFaults.oneWayPartition(context);
+      case BRIDGE_PARTITION -> LinkFaults.bridgePartition(context);
+      case CRASH -> NodeFaults.crash(context);
+      case RESTART -> NodeFaults.restart(context);
+      case NEW_IDENTITY -> NodeFaults.newIdentity(context);
+      case PAUSE -> NodeFaults.pause(context);
+      case SLOW_NODE -> NodeFaults.slowNode(context);
+      case CLOCK_JUMP -> NodeFaults.clockJump(context);
+      case CLOCK_DRIFT -> NodeFaults.clockDrift(context);
+      case IDENTITY_EXPIRY -> IdentityFaults.expiry(context);
+      case RENEWAL -> IdentityFaults.renewal(context);
+      case LATE_RENEWAL -> IdentityFaults.lateRenewal(context);
+      case REVOCATION -> IdentityFaults.revocation(context);
+      case CA_CHANGE -> IdentityFaults.caChange(context, channelUpdates);
+      case TLS_SWAP -> IdentityFaults.tlsSwap(context);
+      case TLS_LAPSE -> IdentityFaults.tlsLapse(context);
+      case FORGED_SIGNATURES -> AdversaryFaults.join(context, new ForgedSignatures());
+      case REPLAYED_ALIVE -> AdversaryFaults.join(context, new ReplayedAlive());
+      case STALE_TIMESTAMPS -> AdversaryFaults.join(context, new StaleTimestamps());
+      case FUTURE_TIMESTAMPS -> AdversaryFaults.join(context, new FutureTimestamps());
+      case EQUIVOCATING_HEIGHTS -> AdversaryFaults.join(context, new EquivocatingHeights());
+      case DIGEST_LIES -> AdversaryFaults.join(context, new DigestLies());
+      case REQUEST_FLOOD -> AdversaryFaults.flood(context);
+      case SELECTIVE_DROP -> AdversaryFaults.selectiveDrop(context);
+      case NONSENSE -> AdversaryFaults.malformed(context);
+      case ENDPOINT_PROBING -> AdversaryFaults.join(context, new EndpointProbing());
+      case CARELESS_EMBEDDER -> new CarelessEmbedder(context).begin();
+      case CRASH_IN_COMMIT -> commits.crashInCommit();
+      case NEWER_JOIN_BLOCK -> commits.newerJoinBlock();
+      case FULL_DISK -> commits.fullDisk();
+      case LOST_DISK -> commits.lostDisk();
+      case LYING_ORDERER -> commits.lyingOrderer();
+      case LYING_HISTORY -> commits.lyingHistory();
+      case WRONG_JOIN_BLOCK -> commits.wrongJoinBlock();
+      case HUNG_DISK -> commits.hungDisk();
+      case SLOW_CONSUMER -> commits.slowConsumer();
+      case ORDERER_OUTAGE -> commits.ordererOutage();
+      case RESTART_IN_OUTAGE -> commits.restartInOutage();
+      case DEPOSED_LEADER -> commits.deposedLeader();
     };
   }
 
-  /** Starts a node that missed the earlier faults, giving it the current channel configurations. */
+  /** Starts a node and gives it any channel configurations that faults have changed. */
   public void start(SimulatedNode node) {
-    context.start(node);
+    starter.accept(node);
+    channelUpdates.sendTo(node);
   }
 
   /** Returns the faults that are currently active. */
@@ -175,6 +184,6 @@ public final class FaultInjector {
 
   /** Returns the number of actual effects for each kind of fault. */
   public Map<FaultKind, Long> counts() {
-    return context.counts();
+    return Collections.unmodifiableMap(counts);
   }
 }

@@ -13,65 +13,65 @@ final class NodeFaults {
 
   private NodeFaults() {}
 
-  static Runnable crash(FaultContext context, Fault fault) {
-    return context.downtime().crash(countedTarget(context, fault));
+  static Runnable crash(FaultContext context) {
+    return context.downtime().crash(countedTarget(context));
   }
 
-  static Runnable restart(FaultContext context, Fault fault) {
-    return context.downtime().stop(countedTarget(context, fault));
+  static Runnable restart(FaultContext context) {
+    return context.downtime().stop(countedTarget(context));
   }
 
-  static Runnable newIdentity(FaultContext context, Fault fault) {
-    SimulatedNode target = countedTarget(context, fault);
-    Runnable undo = context.downtime().crash(target);
+  static Runnable newIdentity(FaultContext context) {
+    SimulatedNode target = countedTarget(context);
+    Runnable undo = context.crash();
     target.renew(context.newIdentity(target));
     return undo;
   }
 
   /** Pauses the node and counts the inputs that had to wait. */
-  static Runnable pause(FaultContext context, Fault fault) {
-    SimulatedNode target = context.target(fault);
+  static Runnable pause(FaultContext context) {
+    SimulatedNode target = context.target();
     if (!target.isRunning()) {
       return () -> {};
     }
     Runnable resume = target.pause();
     return () -> {
-      context.count(fault.kind(), target.waitingInputs());
+      context.count(target.waitingInputs());
       resume.run();
     };
   }
 
-  static Runnable slowNode(FaultContext context, Fault fault) {
-    SimulatedNode target = countedTarget(context, fault);
-    Duration perStep = fault.portionOf(SLOWEST_STEP);
+  static Runnable slowNode(FaultContext context) {
+    SimulatedNode target = countedTarget(context);
+    Duration perStep = context.fault().portionOf(SLOWEST_STEP);
     target.slowDown(perStep);
     return () -> target.slowDown(perStep.negated());
   }
 
-  static Runnable clockJump(FaultContext context, Fault fault) {
-    SimulatedNode target = countedTarget(context, fault);
-    Duration distance = fault.portionOf(LONGEST_JUMP);
-    Duration jump = isForward(context, fault) ? distance : distance.negated();
+  static Runnable clockJump(FaultContext context) {
+    SimulatedNode target = countedTarget(context);
+    Duration distance = context.fault().portionOf(LONGEST_JUMP);
+    Duration jump = isForward(context) ? distance : distance.negated();
     target.clock().jump(jump);
     return () -> target.clock().jump(jump.negated());
   }
 
-  static Runnable clockDrift(FaultContext context, Fault fault) {
-    SimulatedNode target = countedTarget(context, fault);
-    int amount = Math.ceilDiv(LARGEST_DRIFT * fault.strength(), Fault.FULL_STRENGTH);
-    int drift = isForward(context, fault) ? amount : -amount;
+  static Runnable clockDrift(FaultContext context) {
+    SimulatedNode target = countedTarget(context);
+    int amount = Math.ceilDiv(LARGEST_DRIFT * context.fault().strength(), Fault.FULL_STRENGTH);
+    int drift = isForward(context) ? amount : -amount;
     target.clock().drift(drift);
     return () -> target.clock().drift(-drift);
   }
 
   /** Returns the fault's target node, and counts an effect if that node is running. */
-  private static SimulatedNode countedTarget(FaultContext context, Fault fault) {
-    SimulatedNode target = context.target(fault);
-    context.count(fault.kind(), target.isRunning() ? 1 : 0);
+  private static SimulatedNode countedTarget(FaultContext context) {
+    SimulatedNode target = context.target();
+    context.count(target.isRunning() ? 1 : 0);
     return target;
   }
 
-  private static boolean isForward(FaultContext context, Fault fault) {
-    return context.randomness(fault).nextInt(2) == 0;
+  private static boolean isForward(FaultContext context) {
+    return context.randomness().nextInt(2) == 0;
   }
 }
