@@ -13,7 +13,7 @@ import java.util.Map;
  * Checks that the heartbeats that a node signs have strictly increasing timestamps between
  * restarts. Heartbeats may still be sent out of order, because some have to wait for a link.
  */
-final class AliveTimestampsIncrease extends ReportingInvariant {
+final class AliveTimestampsIncrease extends Invariant {
 
   private final Map<String, PeerTime> newest = new HashMap<>();
 

@@ -25,7 +25,7 @@ import java.util.Set;
  * adversary may request any number of copies.
  */
 @InternalApi
-public final class BlockTrafficIsBounded extends ReportingInvariant {
+public final class BlockTrafficIsBounded extends Invariant {
 
   /** The number of bytes that a correct implementation may send. */
   public interface Budget {

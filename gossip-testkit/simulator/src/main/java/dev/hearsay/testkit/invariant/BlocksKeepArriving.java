@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
  * before the missing blocks expire and stop being recoverable.
  */
 @InternalApi
-public final class BlocksKeepArriving extends ReportingInvariant {
+public final class BlocksKeepArriving extends Invariant {
 
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 

@@ -36,51 +36,46 @@ import org.jspecify.annotations.Nullable;
 public final class CommitInvariants implements CommitObserver, SimulationListener {
 
   /** Stored blocks match the orderers' blocks, and the committer continues after the last one. */
-  public static final Invariant GAPLESS_PREFIX =
-      () -> "every ledger is a gapless prefix of the chain";
+  public static final String GAPLESS_PREFIX = "every ledger is a gapless prefix of the chain";
 
   /** The committer, the node and the ledger have the configuration of the last valid update. */
-  public static final Invariant RIGHT_CONFIGURATION = () -> "the configuration matches the height";
+  public static final String RIGHT_CONFIGURATION = "the configuration matches the height";
 
   /** A node applies only the chain's valid configurations, and stores no unauthorized update. */
-  public static final Invariant PROVEN_CONFIGURATION =
-      () -> "only proven configurations take effect";
+  public static final String PROVEN_CONFIGURATION = "only proven configurations take effect";
 
   /**
    * A ledger skips only to the operator's join block, and only if a source lacks its next block.
    */
-  public static final Invariant NO_SKIP = () -> "only a join block moves a ledger past a gap";
+  public static final String NO_SKIP = "only a join block moves a ledger past a gap";
 
   /** A node may store an old block with a damaged signature for a while, but never serves it. */
-  public static final Invariant VALID_HISTORY = () -> "every served block has a valid signature";
+  public static final String VALID_HISTORY = "every served block has a valid signature";
 
   /** A join block from another chain is refused, and the ledger stays as it was. */
-  public static final Invariant MATCHING_JOIN_BLOCK =
-      () -> "a join block that contradicts the ledger is refused";
+  public static final String MATCHING_JOIN_BLOCK =
+      "a join block that contradicts the ledger is refused";
 
   /** A node never advertises a block that would be lost in a crash. */
-  public static final Invariant DURABLE_HEIGHT = () -> "reported heights are durable";
+  public static final String DURABLE_HEIGHT = "reported heights are durable";
 
   /** Listeners are told of consecutive blocks, even if a failed write makes the ledger go back. */
-  public static final Invariant CONSUMED_IN_ORDER =
-      () -> "between crashes, a consumer sees each block once and in order";
+  public static final String CONSUMED_IN_ORDER =
+      "between crashes, a consumer sees each block once and in order";
 
   /**
    * The blocks that were handed to a node's channels and are not stored yet fit their heap shares.
    */
-  public static final Invariant WITHIN_BUDGET =
-      () -> "the bytes that a node holds stay within its budget";
+  public static final String WITHIN_BUDGET = "the bytes that a node holds stay within its budget";
 
   /**
    * A published block becomes durable. After a crash or a failed write, {@link #COMPLETE_LEDGER}
    * applies instead.
    */
-  public static final Invariant PUBLISHED_IS_STORED =
-      () -> "a node stores every block that it published";
+  public static final String PUBLISHED_IS_STORED = "a node stores every block that it published";
 
   /** A ledger waits neither for other channels nor, once it has the next block, for any peer. */
-  public static final Invariant KEEPS_GROWING =
-      () -> "a channel with a reachable source keeps growing";
+  public static final String KEEPS_GROWING = "a channel with a reachable source keeps growing";
 
   /** The goal that every member must reach after the last fault. See {@link #gapOf}. */
   public static final String COMPLETE_LEDGER = "every ledger reaches the end of the chain";
@@ -460,8 +455,8 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
     return chain.configurations().floorEntry(number).getValue();
   }
 
-  private void report(Invariant invariant, SimulatedNode node, String detail) {
-    reporter.report(invariant, node.name() + " " + inChannel(detail), node.name());
+  private void report(String rule, SimulatedNode node, String detail) {
+    reporter.report(rule, node.name() + " " + inChannel(detail), node.name());
   }
 
   private String inChannel(String detail) {

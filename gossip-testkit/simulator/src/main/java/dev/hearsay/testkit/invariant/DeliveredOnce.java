@@ -17,7 +17,7 @@ import java.util.Map;
  * or leaves the channel in between. If a block was withdrawn, a block with the same number may be
  * delivered again.
  */
-final class DeliveredOnce extends ReportingInvariant {
+final class DeliveredOnce extends Invariant {
 
   private final Map<String, Map<Subscriber, BitSet>> delivered = new HashMap<>();
 

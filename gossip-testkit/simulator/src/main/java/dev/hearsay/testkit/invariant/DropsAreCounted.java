@@ -39,7 +39,7 @@ import java.util.TreeSet;
  * valid handshake. The parts of a large block do not count as blocks either, but the parts listed
  * in one manifest may be assembled into one block.
  */
-final class DropsAreCounted extends ReportingInvariant {
+final class DropsAreCounted extends Invariant {
 
   /**
    * The reasons for which a node rejects a whole message, including all of its blocks, but reports

@@ -73,14 +73,6 @@ public final class Invariants {
   }
 
   /**
-   * Reports a violation. This method is the {@link ViolationReporter} for invariants that only some
-   * runs use.
-   */
-  public void report(Invariant invariant, String detail, String... nodes) {
-    violated(invariant.name(), detail, nodes);
-  }
-
-  /**
    * Checks the properties that must hold once the network has had time to finish all work in
    * progress.
    */
@@ -89,8 +81,11 @@ public final class Invariants {
     simulation.nodes().stream().filter(SimulatedNode::isRunning).forEach(sizes::check);
   }
 
-  /** Reports a violation that was found outside of these invariants. */
-  public void violated(String rule, String detail, String... nodes) {
+  /**
+   * Reports a violation. This method is also the {@link ViolationReporter} for checks that only
+   * some runs use.
+   */
+  public void report(String rule, String detail, String... nodes) {
     if (violations.size() < MAX_VIOLATIONS) {
       boolean isFirst = violations.stream().noneMatch(before -> before.rule().equals(rule));
       List<String> events = isFirst ? recent.of(nodes) : List.of();

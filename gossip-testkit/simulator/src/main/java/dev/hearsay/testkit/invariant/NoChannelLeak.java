@@ -23,7 +23,7 @@ import java.util.Optional;
  * admit cannot tell which peers are members. An empty private data response does not reveal
  * anything that was not in the request, so it may go to any peer.
  */
-final class NoChannelLeak extends ReportingInvariant {
+final class NoChannelLeak extends Invariant {
 
   private final Simulation simulation;
   private final ExpectedState expected;

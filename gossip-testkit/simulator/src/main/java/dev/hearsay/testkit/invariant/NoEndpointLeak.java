@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * information about a member that has no external endpoint. Heartbeats nested in membership
  * requests and responses are checked too.
  */
-final class NoEndpointLeak extends ReportingInvariant {
+final class NoEndpointLeak extends Invariant {
 
   private final Simulation simulation;
 

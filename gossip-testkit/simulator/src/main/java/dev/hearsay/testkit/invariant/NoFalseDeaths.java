@@ -12,7 +12,7 @@ import dev.hearsay.testkit.simulation.Simulation;
  * node that starts late is also allowed to consider a member dead if another node that was affected
  * by a fault lists the member as dead.
  */
-final class NoFalseDeaths extends ReportingInvariant {
+final class NoFalseDeaths extends Invariant {
 
   private final Simulation simulation;
   private final ExpectedState expected;

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * Checks that a stopped or killed node does not produce any messages, events or outputs until it is
  * restarted, even if timers and job results still arrive.
  */
-final class NoOutputAfterStop extends ReportingInvariant {
+final class NoOutputAfterStop extends Invariant {
 
   private final Set<String> stopped = new HashSet<>();
 

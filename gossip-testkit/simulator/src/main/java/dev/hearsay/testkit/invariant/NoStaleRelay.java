@@ -20,7 +20,7 @@ import java.util.Set;
  * <p>Up to {@value #MAX_PAIRS} (receiver, author) pairs are checked per node. Receivers that have
  * changed identity are skipped, because other nodes forward to each identity separately.
  */
-final class NoStaleRelay extends ReportingInvariant {
+final class NoStaleRelay extends Invariant {
 
   private static final int MAX_PAIRS = 512;
 

@@ -11,7 +11,7 @@ import java.util.Optional;
  * Checks that each delivered block is byte-for-byte identical to the orderers' block with the same
  * number, unless a lying orderer signed the block.
  */
-final class OnlyVerifiedIsDelivered extends ReportingInvariant {
+final class OnlyVerifiedIsDelivered extends Invariant {
 
   private final ExpectedState expected;
 

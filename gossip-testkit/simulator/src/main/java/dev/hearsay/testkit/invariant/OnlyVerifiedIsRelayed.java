@@ -24,7 +24,7 @@ import java.util.SequencedMap;
  * recorded any message of that kind from the same author, as is the case when the author is an
  * adversary.
  */
-final class OnlyVerifiedIsRelayed extends ReportingInvariant {
+final class OnlyVerifiedIsRelayed extends Invariant {
 
   static final int REMEMBERED = 512;
 

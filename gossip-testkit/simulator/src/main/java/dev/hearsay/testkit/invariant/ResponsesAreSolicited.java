@@ -22,7 +22,7 @@ import java.util.Set;
  *
  * <p>The invariant remembers each node's last {@value #MAX_OPEN} outstanding requests.
  */
-final class ResponsesAreSolicited extends ReportingInvariant {
+final class ResponsesAreSolicited extends Invariant {
 
   private static final int MAX_OPEN = 1_024;
 

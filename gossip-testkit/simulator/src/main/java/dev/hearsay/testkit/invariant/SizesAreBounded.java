@@ -12,7 +12,7 @@ import java.util.Set;
  * every {@value #INTERVAL} steps, which is often enough to catch unbounded growth. The check is
  * postponed while the node has queued inputs, because handling them may remove expired entries.
  */
-final class SizesAreBounded extends ReportingInvariant {
+final class SizesAreBounded extends Invariant {
 
   static final int INTERVAL = 512;
 

@@ -11,9 +11,9 @@ public interface ViolationReporter {
   /**
    * Reports a violation.
    *
-   * @param invariant the violated invariant
+   * @param rule the name of the violated invariant or goal
    * @param detail a one-line description of what happened
    * @param nodes the names of the nodes involved
    */
-  void report(Invariant invariant, String detail, String... nodes);
+  void report(String rule, String detail, String... nodes);
 }

@@ -95,6 +95,8 @@ public final class Scenario {
     this.plan = new BlockPlan(settings, simulation.randomness("block sizes"));
     this.meter = new UplinkMeter(simulation, settings, plan);
     this.injector = new FaultInjector(simulation, this::start);
+    ExpectedState expected = new Expected();
+    this.invariants = new Invariants(simulation, expected, this::describe, onViolation);
     if (settings.commits()) {
       Randomness speeds = simulation.randomness("machines");
       for (SimulatedNode node : simulation.nodes()) {
@@ -108,10 +110,8 @@ public final class Scenario {
     }
     this.activeFaults = new ActiveFaults(simulation, schedule, Duration.ZERO);
 
-    ExpectedState expected = new Expected();
     RecoverableBlocks recoverable = recoverableBlocks(expected);
     this.liveness = new Liveness(simulation, expected, recoverable);
-    this.invariants = new Invariants(simulation, expected, this::describe, onViolation);
     Duration resolution = settings.duration().dividedBy(MEMBERSHIP_SAMPLES).plusNanos(1);
     this.membership = new MembershipTimeline(simulation::elapsed, resolution);
     this.propagation =
@@ -124,10 +124,6 @@ public final class Scenario {
       uplinkInvariants(expected, recoverable).forEach(simulation::listen);
     }
     configureNetwork();
-  }
-
-  private void violated(Invariant invariant, String detail, String... involved) {
-    invariants.report(invariant, detail, involved);
   }
 
   private RecoverableBlocks recoverableBlocks(ExpectedState expected) {
@@ -158,7 +154,7 @@ public final class Scenario {
       List<SimulatedHost> machines =
           hosts.stream().filter(host -> members.contains(host.node())).toList();
       committing.add(
-          new CommittingChannel(simulation, name, machines, settings.blocks(), this::violated));
+          new CommittingChannel(simulation, name, machines, settings.blocks(), invariants::report));
       channels.put(name, committing.getLast());
       return;
     }
@@ -302,7 +298,7 @@ public final class Scenario {
     boolean hasFormed = simulation.runUntil(membership::isComplete, recovery()).isPresent();
     if (!hasFormed) {
       String first = simulation.nodes().getFirst().name();
-      invariants.violated("membership converges", "the network never formed", first);
+      invariants.report("membership converges", "the network never formed", first);
     }
     return hasFormed;
   }
@@ -378,7 +374,7 @@ public final class Scenario {
     if (!pollUntil(() -> ledgerGaps().isEmpty() && liveness.isReached(), limit)) {
       Stream.concat(ledgerGaps().stream(), liveness.gaps().stream())
           .forEach(
-              gap -> invariants.violated(gap.rule(), gap.node() + " " + gap.detail(), gap.node()));
+              gap -> invariants.report(gap.rule(), gap.node() + " " + gap.detail(), gap.node()));
     }
     return simulation.elapsed().minus(begin);
   }

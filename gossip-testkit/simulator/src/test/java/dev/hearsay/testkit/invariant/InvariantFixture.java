@@ -54,7 +54,7 @@ final class InvariantFixture implements ExpectedState {
   private final List<String> violations = new ArrayList<>();
 
   ViolationReporter reporter() {
-    return (invariant, _, _) -> violations.add(invariant.name());
+    return (rule, _, _) -> violations.add(rule);
   }
 
   /** The names of the violated invariants. */

@@ -34,7 +34,7 @@ class ViolationTest {
     emit(invariants, fixture.neighbour, height(77));
     emit(invariants, fixture.foreigner, height(88));
 
-    invariants.violated("the rule", "the detail", "node", "neighbour");
+    invariants.report("the rule", "the detail", "node", "neighbour");
 
     assertThat(violations).hasSize(1);
     assertThat(violations.getFirst().toString())
@@ -53,9 +53,9 @@ class ViolationTest {
     Invariants invariants = new Invariants(fixture.simulation, fixture, () -> run, ignored -> {});
     emit(invariants, fixture.node, height(1));
 
-    invariants.violated("the rule", "the detail", "node");
-    invariants.violated("the rule", "another detail", "node");
-    invariants.violated("another rule", "the detail", "node");
+    invariants.report("the rule", "the detail", "node");
+    invariants.report("the rule", "another detail", "node");
+    invariants.report("another rule", "the detail", "node");
 
     assertThat(invariants.violations())
         .extracting(violation -> violation.toString().lines().count())

@@ -183,7 +183,7 @@ enum Bug {
       "application.commit.Committer",
       "recover",
       withCall("height", Bug::heightOfFailedAppend),
-      CommitInvariants.NO_SKIP.name(),
+      CommitInvariants.NO_SKIP,
       2),
 
   /** A restarted node continues after its join block instead of its ledger. */
@@ -191,14 +191,14 @@ enum Bug {
       "application.commit.Committer",
       "continueFromLedger",
       toNothing(),
-      CommitInvariants.GAPLESS_PREFIX.name()),
+      CommitInvariants.GAPLESS_PREFIX),
 
   /** The node is not told about a new configuration. */
   CONFIGURATION_NOT_APPLIED(
       "application.commit.ConfigurationTracker",
       "apply",
       toAnswer(TypeKind.REFERENCE, Bug::noChange),
-      CommitInvariants.RIGHT_CONFIGURATION.name()),
+      CommitInvariants.RIGHT_CONFIGURATION),
 
   /**
    * A restarted node keeps the configuration of its join block, although its ledger has a newer
@@ -208,28 +208,28 @@ enum Bug {
       "application.commit.StoredBlocks",
       "isNewer",
       toAnswer(false),
-      CommitInvariants.RIGHT_CONFIGURATION.name()),
+      CommitInvariants.RIGHT_CONFIGURATION),
 
   /** Updates need no signatures of administrators. */
   ADMINISTRATORS_NOT_CHECKED(
       "domain.configupdate.ConfigReplay",
       "isFulfilled",
       toAnswer(true),
-      CommitInvariants.PROVEN_CONFIGURATION.name()),
+      CommitInvariants.PROVEN_CONFIGURATION),
 
   /** Anybody may create a configuration transaction. */
   CREATOR_NOT_CHECKED(
       "domain.configupdate.ConfigUpdateValidator",
       "validate",
       withCall("count", code -> code.loadConstant(1)),
-      CommitInvariants.PROVEN_CONFIGURATION.name()),
+      CommitInvariants.PROVEN_CONFIGURATION),
 
   /** Blocks are never forced. */
   BLOCKS_NOT_FORCED(
       "application.commit.Committer$Attachment",
       "force",
       toNothing(),
-      CommitInvariants.DURABLE_HEIGHT.name()),
+      CommitInvariants.DURABLE_HEIGHT),
 
   /** A channel stays suspended after its disk has been freed. */
   NOT_RESUMED_AFTER_FULL_DISK(
@@ -240,50 +240,40 @@ enum Bug {
 
   /** A ledger skips to its join block without waiting for an answer from any source. */
   SILENCE_TAKEN_AS_DENIAL(
-      "application.history.CatchUp",
-      "isGapPermanent",
-      toAnswer(true),
-      CommitInvariants.NO_SKIP.name(),
-      3),
+      "application.history.CatchUp", "isGapPermanent", toAnswer(true), CommitInvariants.NO_SKIP, 3),
   /** Backfilled blocks are served before their signatures have been checked. */
   UNVERIFIED_HISTORY_SERVED(
       "application.history.VerifiedBlocks",
       "read",
       withCall("isBelow", constant(false)),
-      CommitInvariants.VALID_HISTORY.name(),
+      CommitInvariants.VALID_HISTORY,
       9),
   /** The hash of a join block is not compared with the ledger. */
   JOIN_BLOCK_NOT_COMPARED(
       "application.commit.StoredChain",
       "requireSameChain",
       toNothing(),
-      CommitInvariants.MATCHING_JOIN_BLOCK.name(),
+      CommitInvariants.MATCHING_JOIN_BLOCK,
       4),
   /** The blocks that a failed write has lost reach the consumer again. */
   CONSUMER_REWOUND_AFTER_FULL_DISK(
       "application.commit.Committer",
       "recover",
       first(Bug::rewindConsumer),
-      CommitInvariants.CONSUMED_IN_ORDER.name()),
+      CommitInvariants.CONSUMED_IN_ORDER),
   /** An orderer may send 256 blocks ahead, whatever their size. */
   BLOCKS_COUNTED_INSTEAD_OF_BYTES(
       "application.delivery.SharedOrdererClient$View",
       "request",
       first(code -> code.loadConstant(256).istore(code.parameterSlot(1))),
-      CommitInvariants.WITHIN_BUDGET.name(),
+      CommitInvariants.WITHIN_BUDGET,
       2),
   /** A leader publishes blocks, but never makes them durable. */
   PUBLISHED_BLOCKS_NOT_FORCED(
-      "application.ledger.Follower",
-      "force",
-      toNothing(),
-      CommitInvariants.PUBLISHED_IS_STORED.name()),
+      "application.ledger.Follower", "force", toNothing(), CommitInvariants.PUBLISHED_IS_STORED),
   /** A leader connects to an orderer, but requests no blocks. */
   NO_BLOCKS_REQUESTED(
-      "domain.delivery.BlockStream",
-      "requestNext",
-      toNothing(),
-      CommitInvariants.KEEPS_GROWING.name());
+      "domain.delivery.BlockStream", "requestNext", toNothing(), CommitInvariants.KEEPS_GROWING);
 
   private static final int SEEDS = 5;
 

@@ -280,7 +280,7 @@ final class ChangingOrganizations {
       boolean isExpected = isInChannel(other) && !other.equals(node);
       if (seen.contains(other.pkiId()) != isExpected) {
         String detail = node.name() + (isExpected ? " misses " : " sees ") + other.name();
-        invariants.violated("the channel converges", detail, node.name(), other.name());
+        invariants.report("the channel converges", detail, node.name(), other.name());
       }
     }
   }

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
  *       sends nothing to such an organization.
  * </ul>
  */
-final class RemovedIsGone implements Invariant {
+final class RemovedIsGone extends Invariant {
 
   /** The time that a node has for messages that were queued, and for checks that had begun. */
   private static final Duration GRACE = Duration.ofSeconds(3);
@@ -51,7 +51,6 @@ final class RemovedIsGone implements Invariant {
   private final Simulation simulation;
   private final List<ChannelId> channels;
   private final BiFunction<ChannelId, Long, ChannelConfig> history;
-  private final ViolationReporter reporter;
   private final Map<Joined, ChannelConfig> applied = new HashMap<>();
 
   /** The end of the grace period of each organization that a node's channel has lost. */
@@ -71,15 +70,10 @@ final class RemovedIsGone implements Invariant {
       List<ChannelId> channels,
       BiFunction<ChannelId, Long, ChannelConfig> history,
       ViolationReporter reporter) {
+    super("what a configuration removes is gone", reporter);
     this.simulation = simulation;
     this.channels = channels;
     this.history = history;
-    this.reporter = reporter;
-  }
-
-  @Override
-  public String name() {
-    return "what a configuration removes is gone";
   }
 
   @Override
@@ -221,6 +215,6 @@ final class RemovedIsGone implements Invariant {
   }
 
   private void report(SimulatedNode node, String what) {
-    reporter.report(this, node.name() + " " + what, node.name());
+    report(node.name() + " " + what, node.name());
   }
 }
