@@ -102,7 +102,7 @@ public final class Liveness {
   }
 
   private boolean participates(ChannelId channel, SimulatedNode node) {
-    return expected.isMember(channel, node.name()) && !expected.wasRemoved(channel, node);
+    return expected.isMember(channel, node.name()) && !expected.of(channel).wasRemoved(node);
   }
 
   /**
@@ -156,7 +156,9 @@ public final class Liveness {
       ChannelId channel, SimulatedNode node, ChannelPeer peer, Map<PkiId, SimulatedNode> running) {
     SimulatedNode other = running.get(peer.member().pkiId());
     long known = peer.properties().ledgerHeight();
-    return other != null && participates(channel, other) && expected.height(channel, other) != known
+    return other != null
+            && participates(channel, other)
+            && expected.of(channel).height(other) != known
         ? Optional.of(
             new Gap("heights agree", node.name(), "knows height " + known + " of " + other.name()))
         : Optional.empty();

@@ -23,8 +23,9 @@ final class OnlyVerifiedIsDelivered extends Invariant {
   @Override
   public void delivered(SimulatedNode node, long subscription, ChannelMessage message) {
     if (message.content() instanceof Content.DataMessage(Content.Payload payload)) {
-      Optional<Bytes> block = expected.published(message.channel(), payload.number());
-      if (block.filter(payload.block()::equals).isEmpty() && !expected.isForged(payload.block())) {
+      ExpectedChannel channel = expected.of(message.channel());
+      Optional<Bytes> block = channel.block(payload.number());
+      if (block.filter(payload.block()::equals).isEmpty() && !channel.isForged(payload.block())) {
         report(node.name() + " delivered a wrong block " + payload.number(), node.name());
       }
     }

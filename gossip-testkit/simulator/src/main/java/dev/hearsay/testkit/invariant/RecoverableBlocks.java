@@ -124,12 +124,13 @@ public final class RecoverableBlocks implements SimulationListener {
 
   /** Returns the numbers of the recoverable blocks that a member is missing. */
   List<Long> missing(ChannelId channel, SimulatedNode member) {
-    if (expected.height(channel, member) > expected.newest(channel)) {
+    ExpectedChannel blocks = expected.of(channel);
+    if (blocks.height(member) > blocks.newest()) {
       return List.of();
     }
-    long oldestKept = oldestKept(channel);
-    return LongStream.rangeClosed(expected.height(channel, member), expected.newest(channel))
-        .filter(number -> !expected.has(channel, member, number))
+    long oldestKept = oldestKept(blocks);
+    return LongStream.rangeClosed(blocks.height(member), blocks.newest())
+        .filter(number -> !blocks.has(member, number))
         .filter(number ->
             isUnpublished(channel, number, member)
                 || (number >= oldestKept && isRecoverable(new Block(channel, number), member)))
@@ -137,10 +138,10 @@ public final class RecoverableBlocks implements SimulationListener {
         .toList();
   }
 
-  private long oldestKept(ChannelId channel) {
+  private long oldestKept(ExpectedChannel blocks) {
     long bytes = 0;
-    for (long number = expected.newest(channel); number > 0; number--) {
-      bytes += expected.published(channel, number).map(Bytes::length).orElse(0) + ENVELOPE_BYTES;
+    for (long number = blocks.newest(); number > 0; number--) {
+      bytes += blocks.block(number).map(Bytes::length).orElse(0) + ENVELOPE_BYTES;
       if (bytes > keptBytes) {
         return number + 1;
       }
@@ -151,7 +152,7 @@ public final class RecoverableBlocks implements SimulationListener {
   private boolean isUnpublished(ChannelId channel, long number, SimulatedNode member) {
     return simulation.nodes().stream()
         .filter(node -> node.org().equals(member.org()) && expected.isMember(channel, node.name()))
-        .noneMatch(node -> expected.has(channel, node, number));
+        .noneMatch(node -> expected.of(channel).has(node, number));
   }
 
   private boolean isRecoverable(Block block, SimulatedNode member) {

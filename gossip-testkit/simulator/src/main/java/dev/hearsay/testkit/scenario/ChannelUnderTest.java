@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.scenario;
 
-import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.testkit.invariant.ExpectedChannel;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.SimulationListener;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** A channel in a {@link Scenario}, with its orderers, its members and their ledgers. */
-abstract class ChannelUnderTest implements SimulationListener {
+abstract class ChannelUnderTest implements ExpectedChannel, SimulationListener {
 
   /** The members of each organization. An organization's first member is its anchor peer. */
   final Map<OrgId, List<SimulatedNode>> members = new LinkedHashMap<>();
@@ -45,16 +44,4 @@ abstract class ChannelUnderTest implements SimulationListener {
   abstract void createBlock(int bytes);
 
   abstract boolean isMember(String node);
-
-  /** Returns the number of the latest block, or 0 if none has been created yet. */
-  abstract long newest();
-
-  /** Returns the orderers' block with the given number, or empty if there is none. */
-  abstract Optional<Bytes> block(long number);
-
-  /** Returns the height of a member's ledger. */
-  abstract long height(SimulatedNode member);
-
-  /** Returns whether a member's application has received a block. */
-  abstract boolean has(SimulatedNode member, long number);
 }

@@ -196,8 +196,9 @@ final class CommittingChannel extends ChannelUnderTest {
     }
   }
 
-  OrderedChain chain() {
-    return chain;
+  @Override
+  public boolean isForged(Bytes block) {
+    return chain.isForged(block);
   }
 
   private SimulatedCommitter committerOf(SimulatedNode node) {
@@ -224,8 +225,8 @@ final class CommittingChannel extends ChannelUnderTest {
             .allMatch(leader -> leader.hasFailed() && next < leader.disk().firstVerified());
   }
 
-  /** Returns whether a member's organization was removed from the channel. */
-  boolean hasRemoved(SimulatedNode member) {
+  @Override
+  public boolean wasRemoved(SimulatedNode member) {
     return !chain.hasMember(member.org());
   }
 

@@ -4,7 +4,6 @@ package dev.hearsay.testkit.scenario;
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.discovery.DiscoverySettings;
-import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
@@ -18,6 +17,7 @@ import dev.hearsay.testkit.fault.FaultInjector;
 import dev.hearsay.testkit.fault.FaultSchedule;
 import dev.hearsay.testkit.invariant.BlockTrafficIsBounded;
 import dev.hearsay.testkit.invariant.BlocksKeepArriving;
+import dev.hearsay.testkit.invariant.ExpectedChannel;
 import dev.hearsay.testkit.invariant.ExpectedState;
 import dev.hearsay.testkit.invariant.Invariant;
 import dev.hearsay.testkit.invariant.Invariants;
@@ -34,7 +34,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -473,33 +472,8 @@ public final class Scenario {
     }
 
     @Override
-    public boolean wasRemoved(ChannelId channel, SimulatedNode member) {
-      return channel(channel) instanceof CommittingChannel ledgers && ledgers.hasRemoved(member);
-    }
-
-    @Override
-    public Optional<Bytes> published(ChannelId channel, long number) {
-      return channel(channel).block(number);
-    }
-
-    @Override
-    public boolean isForged(Bytes block) {
-      return committing.stream().anyMatch(channel -> channel.chain().isForged(block));
-    }
-
-    @Override
-    public long newest(ChannelId channel) {
-      return channel(channel).newest();
-    }
-
-    @Override
-    public boolean has(ChannelId channel, SimulatedNode member, long number) {
-      return channel(channel).has(member, number);
-    }
-
-    @Override
-    public long height(ChannelId channel, SimulatedNode member) {
-      return channel(channel).height(member);
+    public ExpectedChannel of(ChannelId name) {
+      return channel(name);
     }
 
     @Override

@@ -31,7 +31,7 @@ import java.util.TreeSet;
  * neighbour} are of one organization and in a channel with one block; {@code foreigner} is of
  * another organization and in no channel.
  */
-final class InvariantFixture implements ExpectedState {
+final class InvariantFixture implements ExpectedState, ExpectedChannel {
 
   static final ChannelId CHANNEL = ChannelId.of("mychannel");
   static final String BLOCK = "the block";
@@ -126,22 +126,27 @@ final class InvariantFixture implements ExpectedState {
   }
 
   @Override
-  public Optional<Bytes> published(ChannelId channel, long number) {
+  public ExpectedChannel of(ChannelId channel) {
+    return this;
+  }
+
+  @Override
+  public Optional<Bytes> block(long number) {
     return number == 1 ? Optional.of(Bytes.utf8(BLOCK)) : Optional.empty();
   }
 
   @Override
-  public long newest(ChannelId channel) {
+  public long newest() {
     return 1;
   }
 
   @Override
-  public boolean has(ChannelId channel, SimulatedNode member, long number) {
+  public boolean has(SimulatedNode member, long number) {
     return committed.contains(member.name());
   }
 
   @Override
-  public long height(ChannelId channel, SimulatedNode member) {
+  public long height(SimulatedNode member) {
     return 1;
   }
 

@@ -13,6 +13,7 @@ import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.testkit.fault.FaultInjector;
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.fault.FaultSchedule;
+import dev.hearsay.testkit.invariant.ExpectedChannel;
 import dev.hearsay.testkit.invariant.ExpectedState;
 import dev.hearsay.testkit.invariant.Invariants;
 import dev.hearsay.testkit.invariant.Liveness;
@@ -293,7 +294,7 @@ final class ChangingOrganizations {
    * Leaves channel membership to {@link RemovedIsGone}, because nodes legitimately disagree about
    * it. For the same reason, any node may be declared dead. The channels have no blocks.
    */
-  private static final class Permissive implements ExpectedState {
+  private static final class Permissive implements ExpectedState, ExpectedChannel {
     @Override
     public List<ChannelId> channels() {
       return List.of(CHANNEL, STEADY_CHANNEL);
@@ -305,22 +306,27 @@ final class ChangingOrganizations {
     }
 
     @Override
-    public Optional<Bytes> published(ChannelId channel, long number) {
+    public ExpectedChannel of(ChannelId channel) {
+      return this;
+    }
+
+    @Override
+    public Optional<Bytes> block(long number) {
       return Optional.empty();
     }
 
     @Override
-    public long newest(ChannelId channel) {
+    public long newest() {
       return 0;
     }
 
     @Override
-    public boolean has(ChannelId channel, SimulatedNode member, long number) {
+    public boolean has(SimulatedNode member, long number) {
       return false;
     }
 
     @Override
-    public long height(ChannelId channel, SimulatedNode member) {
+    public long height(SimulatedNode member) {
       return 1;
     }
 
