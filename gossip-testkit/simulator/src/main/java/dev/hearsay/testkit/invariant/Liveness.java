@@ -88,17 +88,19 @@ public final class Liveness {
       }
     }
     return Stream.concat(
-        stopped.stream(), running.values().stream().flatMap(node -> gapsOf(node, running)));
+        stopped.stream(),
+        running.values().stream().flatMap(node -> gapsOf(node, running).stream()));
   }
 
-  private Stream<Gap> gapsOf(SimulatedNode node, Map<PkiId, SimulatedNode> running) {
-    return Stream.concat(
-        missingMembers(node, running).stream(),
-        expected.channels().stream()
-            .filter(channel -> participates(channel, node))
-            .flatMap(channel ->
-                Stream.concat(
-                    missingBlocks(channel, node).stream(), wrongHeights(channel, node, running))));
+  private List<Gap> gapsOf(SimulatedNode node, Map<PkiId, SimulatedNode> running) {
+    List<Gap> gaps = new ArrayList<>();
+    missingMembers(node, running).ifPresent(gaps::add);
+    for (ChannelId channel : expected.channels()) {
+      if (participates(channel, node)) {
+        gaps.addAll(gapsIn(channel, node, running));
+      }
+    }
+    return gaps;
   }
 
   private boolean participates(ChannelId channel, SimulatedNode node) {
@@ -137,30 +139,26 @@ public final class Liveness {
     return node == null ? peer.toString() : node.name();
   }
 
-  private Optional<Gap> missingBlocks(ChannelId channel, SimulatedNode node) {
-    List<Long> missing = blocks.missing(channel, node);
-    return missing.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new Gap("every expected block is delivered", node.name(), "is missing " + missing));
-  }
-
-  private Stream<Gap> wrongHeights(
+  /** Checks a member's blocks, and the heights that the member knows of its peers. */
+  private List<Gap> gapsIn(
       ChannelId channel, SimulatedNode node, Map<PkiId, SimulatedNode> running) {
+    List<Gap> gaps = new ArrayList<>();
+    List<Long> missing = blocks.missing(channel, node);
+    if (!missing.isEmpty()) {
+      gaps.add(new Gap("every expected block is delivered", node.name(), "is missing " + missing));
+    }
     List<ChannelPeer> peers =
         node.view().channel(channel).map(view -> view.peers()).orElse(List.of());
-    return peers.stream().flatMap(peer -> wrongHeight(channel, node, peer, running).stream());
-  }
-
-  private Optional<Gap> wrongHeight(
-      ChannelId channel, SimulatedNode node, ChannelPeer peer, Map<PkiId, SimulatedNode> running) {
-    SimulatedNode other = running.get(peer.member().pkiId());
-    long known = peer.properties().ledgerHeight();
-    return other != null
-            && participates(channel, other)
-            && expected.of(channel).height(other) != known
-        ? Optional.of(
-            new Gap("heights agree", node.name(), "knows height " + known + " of " + other.name()))
-        : Optional.empty();
+    for (ChannelPeer peer : peers) {
+      SimulatedNode other = running.get(peer.member().pkiId());
+      long known = peer.properties().ledgerHeight();
+      if (other != null
+          && participates(channel, other)
+          && expected.of(channel).height(other) != known) {
+        gaps.add(
+            new Gap("heights agree", node.name(), "knows height " + known + " of " + other.name()));
+      }
+    }
+    return gaps;
   }
 }
