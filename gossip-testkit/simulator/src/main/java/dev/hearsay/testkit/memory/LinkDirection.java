@@ -4,7 +4,6 @@ package dev.hearsay.testkit.memory;
 import dev.hearsay.domain.message.Envelope;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -22,6 +21,9 @@ final class LinkDirection {
   private long messages;
   private long bytes;
 
+  /** The number of partitions that currently separate the two nodes. */
+  private int separations;
+
   LinkDirection(MemoryNetwork network, String from, String to) {
     this.network = network;
     this.from = from;
@@ -36,6 +38,18 @@ final class LinkDirection {
 
   void lift(Imposed imposed) {
     network.exclusively(() -> conditions.remove(imposed));
+  }
+
+  void separate() {
+    separations++;
+  }
+
+  void rejoin() {
+    separations = Math.max(0, separations - 1);
+  }
+
+  void rejoinAll() {
+    separations = 0;
   }
 
   /** Counts and reports a written envelope, whether or not it is delivered. */
@@ -74,11 +88,13 @@ final class LinkDirection {
     return conditions.stream().map(Imposed::signalDelay).reduce(Duration.ZERO, Duration::plus);
   }
 
-  /** Returns the most restrictive access among the conditions. */
+  /** Returns the most restrictive access among the conditions and partitions. */
   Access access() {
-    return conditions.stream()
-        .map(Imposed::access)
-        .max(Comparator.naturalOrder())
-        .orElse(Access.OPEN);
+    Access worst = separations > 0 ? Access.REFUSED : Access.OPEN;
+    for (Imposed imposed : conditions) {
+      Access access = imposed.access();
+      worst = access.compareTo(worst) > 0 ? access : worst;
+    }
+    return worst;
   }
 }

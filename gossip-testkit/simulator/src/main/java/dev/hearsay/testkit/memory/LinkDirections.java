@@ -2,9 +2,7 @@
 package dev.hearsay.testkit.memory;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,26 +11,16 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Tracks each direction between two nodes that has ever had a link or a condition. This class also
- * tracks which nodes are partitioned from each other. Guarded by the network's lock.
+ * Tracks each direction between two nodes that has ever had a link or a condition. Guarded by the
+ * network's lock.
  */
 final class LinkDirections {
-
-  private static final LinkCondition UNREACHABLE =
-      new LinkCondition() {
-        @Override
-        public Access access() {
-          return Access.REFUSED;
-        }
-      };
 
   private final MemoryNetwork network;
   private final Map<String, Map<String, LinkDirection>> byNames = new TreeMap<>();
 
   /** The actions that impose the network-wide conditions on each newly created direction. */
   private final List<Consumer<LinkDirection>> everywhere = new ArrayList<>();
-
-  private final Map<String, Deque<List<Imposed>>> separations = new TreeMap<>();
 
   LinkDirections(MemoryNetwork network) {
     this.network = network;
@@ -76,9 +64,10 @@ final class LinkDirections {
    * Looks up a direction. An unused direction is created only if there are network-wide conditions.
    */
   private Optional<LinkDirection> find(String from, String to) {
-    if (!everywhere.isEmpty()) {
-      return Optional.of(get(from, to));
-    }
+    return everywhere.isEmpty() ? existing(from, to) : Optional.of(get(from, to));
+  }
+
+  private Optional<LinkDirection> existing(String from, String to) {
     return Optional.ofNullable(byNames.getOrDefault(from, Map.of()).get(to));
   }
 
@@ -87,32 +76,16 @@ final class LinkDirections {
   }
 
   void separate(String one, String other) {
-    separations
-        .computeIfAbsent(pair(one, other), ignored -> new ArrayDeque<>())
-        .push(
-            List.of(
-                get(one, other).impose(UNREACHABLE, () -> {}),
-                get(other, one).impose(UNREACHABLE, () -> {})));
+    get(one, other).separate();
+    get(other, one).separate();
   }
 
   void rejoin(String one, String other) {
-    Deque<List<Imposed>> between = separations.get(pair(one, other));
-    if (between != null) {
-      between.pop().forEach(Imposed::lift);
-      if (between.isEmpty()) {
-        separations.remove(pair(one, other));
-      }
-    }
+    existing(one, other).ifPresent(LinkDirection::rejoin);
+    existing(other, one).ifPresent(LinkDirection::rejoin);
   }
 
   void rejoinAll() {
-    separations
-        .values()
-        .forEach(between -> between.forEach(separation -> separation.forEach(Imposed::lift)));
-    separations.clear();
-  }
-
-  private static String pair(String one, String other) {
-    return one.compareTo(other) <= 0 ? one + '\n' + other : other + '\n' + one;
+    all().forEach(LinkDirection::rejoinAll);
   }
 }
