@@ -39,7 +39,6 @@ public final class MemoryNetwork {
   static final Duration DIAL_TIMEOUT = Duration.ofSeconds(3);
 
   private static final String TIMED_OUT = "timed out";
-  private static final String NO_HANDSHAKE = "the TLS handshake failed";
 
   private final Delivery delivery;
   private final ReentrantLock lock = new ReentrantLock();
@@ -342,17 +341,14 @@ public final class MemoryNetwork {
   }
 
   private void accept(MemoryLinkEnd dialler, Endpoint endpoint) {
-    String from = dialler.ownerName();
-    String failureReason = failureReason(from, endpoint);
+    String failureReason = tryToReach(dialler.ownerName(), endpoint);
     MemoryComm target = serving.get(endpoint);
     if (failureReason.equals(TIMED_OUT)) {
       dialler.timeOutDial();
     } else if (target == null || !failureReason.isEmpty()) {
       dialler.refuseDial(nameAt(endpoint), failureReason);
-    } else if (shakeHands(from, target)) {
-      connect(dialler, target, endpoint);
     } else {
-      dialler.refuseDial(target.name(), NO_HANDSHAKE);
+      connect(dialler, target, endpoint);
     }
   }
 
@@ -390,7 +386,7 @@ public final class MemoryNetwork {
     deliver(
         signal(from.name(), to),
         () -> {
-          String failureReason = pingFailureReason(from.name(), endpoint);
+          String failureReason = tryToReach(from.name(), endpoint);
           if (failureReason.equals(TIMED_OUT)
               || directions.access(to, from.name()) == Access.SILENT) {
             from.after(DIAL_TIMEOUT, () -> answer.accept(TIMED_OUT));
@@ -400,30 +396,27 @@ public final class MemoryNetwork {
         });
   }
 
-  private String pingFailureReason(String from, Endpoint endpoint) {
-    String failureReason = failureReason(from, endpoint);
-    MemoryComm target = serving.get(endpoint);
-    if (target == null || !failureReason.isEmpty()) {
-      return failureReason;
-    }
-    return shakeHands(from, target) ? "" : NO_HANDSHAKE;
-  }
-
   private Transit signal(String from, String to) {
     return new Transit(from, to, 0, directions.signalDelay(from, to));
   }
 
-  /** Returns why {@code endpoint} is unreachable, or an empty string if it is reachable. */
-  private String failureReason(String from, Endpoint endpoint) {
+  /**
+   * Attempts a connection, including its TLS handshake. Returns why the attempt failed, or an empty
+   * string if it succeeded.
+   */
+  private String tryToReach(String from, Endpoint endpoint) {
     Access access = directions.access(from, nameAt(endpoint));
     if (access == Access.SILENT) {
       return TIMED_OUT;
     }
-    if (!serving.containsKey(endpoint)) {
+    MemoryComm target = serving.get(endpoint);
+    if (target == null) {
       return "connection refused: nothing is listening on " + endpoint;
     }
-    boolean reachable = access == Access.OPEN && !unreachable.contains(endpoint);
-    return reachable ? "" : "network unreachable: " + endpoint;
+    if (access != Access.OPEN || unreachable.contains(endpoint)) {
+      return "network unreachable: " + endpoint;
+    }
+    return shakeHands(from, target) ? "" : "the TLS handshake failed";
   }
 
   private String nameAt(Endpoint endpoint) {
