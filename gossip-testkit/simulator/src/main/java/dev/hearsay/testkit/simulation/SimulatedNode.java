@@ -73,15 +73,16 @@ public final class SimulatedNode {
   private StrategyProvider strategies;
   private Duration stepTime = Duration.ZERO;
   private boolean recording;
-  private @Nullable GossipNode node;
-  private @Nullable SimulatedProcess process;
-  private @Nullable MemoryComm comm;
-  private @Nullable KeylessCrypto crypto;
+  private @Nullable Running running;
   private boolean stopping;
   private int starts;
   private long steps;
   private long lastTicket;
   private long lastSubscription = RESERVED_SUBSCRIPTIONS;
+
+  /** The parts of a node that exist from a start until the process is killed. */
+  private record Running(
+      GossipNode node, SimulatedProcess process, MemoryComm comm, KeylessCrypto crypto) {}
 
   SimulatedNode(
       Simulation simulation,
@@ -158,7 +159,7 @@ public final class SimulatedNode {
   }
 
   private void requireStopped(String changed) {
-    if (node != null) {
+    if (running != null) {
       throw new IllegalStateException(name + " is running: kill it before changing its " + changed);
     }
   }
@@ -176,17 +177,16 @@ public final class SimulatedNode {
 
   /** Starts the node, with a new incarnation number if it has run before. */
   public void start() {
-    if (node != null) {
+    if (running != null) {
       throw new IllegalStateException(name + " is already running");
     }
     int run = ++starts;
     MemoryComm transport = simulation.network().join(name, endpoints());
     SimulatedProcess inputs =
         new SimulatedProcess(simulation.eventQueue(), () -> stepTime, input -> step(run, input));
-    GossipNode started = create(transport, inputs);
-    node = started;
-    comm = transport;
-    process = inputs;
+    KeylessCrypto crypto = new KeylessCrypto(simulation.authority(), identity(), trusted);
+    GossipNode started = create(transport, inputs, crypto);
+    running = new Running(started, inputs, transport, crypto);
     Ingress ingress = new Ingress(simulation.codec(), inputs::put, this::emitted);
     transport.start(new ReceivedReports(ingress));
     simulation.listeners().forEach(listener -> listener.started(this));
@@ -199,10 +199,8 @@ public final class SimulatedNode {
         : new Endpoint[] {self.internalEndpoint(), self.externalEndpoint()};
   }
 
-  private GossipNode create(MemoryComm transport, SimulatedProcess inputs) {
+  private GossipNode create(MemoryComm transport, SimulatedProcess inputs, KeylessCrypto keyless) {
     Randomness randomness = simulation.randomness(name + "/" + starts);
-    KeylessCrypto keyless = new KeylessCrypto(simulation.authority(), identity(), trusted);
-    crypto = keyless;
     NodeEnvironment environment =
         new NodeEnvironment(
             new SimulatedOffload<>(
@@ -243,20 +241,17 @@ public final class SimulatedNode {
   /** Kills the process immediately, without notifying other nodes. */
   public void kill() {
     stopping = false;
-    MemoryComm transport = comm;
-    node = null;
-    comm = null;
-    crypto = null;
-    process = null;
-    if (transport != null) {
-      transport.close();
+    Running killed = running;
+    running = null;
+    if (killed != null) {
+      killed.comm().close();
       simulation.listeners().forEach(listener -> listener.stopped(this));
     }
   }
 
   /** Returns whether the process is running and the node has not been stopped. */
   public boolean isRunning() {
-    return node != null && !stopping;
+    return running != null && !stopping;
   }
 
   /** Returns the number of times that the node has been started. */
@@ -270,18 +265,14 @@ public final class SimulatedNode {
    * @throws IllegalStateException if the node is not running
    */
   public MessageCryptoService crypto() {
-    return required(crypto);
+    return running().crypto();
   }
 
-  private GossipNode running() {
-    return required(node);
-  }
-
-  private <T> T required(@Nullable T part) {
-    if (part == null) {
+  private Running running() {
+    if (running == null) {
       throw new IllegalStateException(name + " is not running");
     }
-    return part;
+    return running;
   }
 
   // ---- commands
@@ -293,7 +284,7 @@ public final class SimulatedNode {
    * @throws IllegalStateException if the node is not running
    */
   public long command(Input.Command command) {
-    SimulatedProcess inputs = required(process);
+    SimulatedProcess inputs = running().process();
     if (command instanceof Input.Command.JoinChannel(ChannelConfig config)) {
       configurations.put(config.channel(), config);
     }
@@ -335,7 +326,7 @@ public final class SimulatedNode {
    * @throws IllegalStateException if the node is not running
    */
   public NodeView view() {
-    GossipNode current = running();
+    GossipNode current = running().node();
     current.show();
     return current.view();
   }
@@ -346,7 +337,7 @@ public final class SimulatedNode {
    * @throws IllegalStateException if the node is not running
    */
   public List<ResourceUsage> usages() {
-    return running().usages();
+    return running().node().usages();
   }
 
   /**
@@ -382,8 +373,7 @@ public final class SimulatedNode {
 
   /** Returns the number of inputs that are queued because the process is paused or slow. */
   public int waitingInputs() {
-    SimulatedProcess inputs = process;
-    return inputs == null ? 0 : inputs.waiting();
+    return running == null ? 0 : running.process().waiting();
   }
 
   // ---- faults
@@ -401,19 +391,19 @@ public final class SimulatedNode {
    * @throws IllegalStateException if the node is not running
    */
   public Runnable pause() {
-    return required(process).pause();
+    return running().process().pause();
   }
 
   /** Runs an action on behalf of another thread of the running process, once no pause is active. */
   @InternalApi
   public void whenAwake(Runnable action) {
-    required(process).whenAwake(action);
+    running().process().whenAwake(action);
   }
 
   /** Returns whether the node would handle an input without queuing it behind others. */
   @InternalApi
   public boolean isResponsive() {
-    return isRunning() && !required(process).isPaused() && waitingInputs() == 0;
+    return isRunning() && !running().process().isPaused() && waitingInputs() == 0;
   }
 
   /**
@@ -448,7 +438,7 @@ public final class SimulatedNode {
    * @throws IllegalStateException if the node is not running
    */
   public void write(Envelope envelope) {
-    MemoryComm transport = required(comm);
+    MemoryComm transport = running().comm();
     transport.openLinks().forEach(link -> transport.write(link, envelope));
   }
 
@@ -470,10 +460,9 @@ public final class SimulatedNode {
    * identifies that process: it is the node's start count at the time when the process was started.
    */
   private void step(int run, Input input) {
-    GossipNode current = node;
-    if (current != null && run == starts) {
+    if (running != null && run == starts) {
       simulation.trace(name, input);
-      current.step(input, clock.now());
+      running.node().step(input, clock.now());
       steps++;
       simulation.listeners().forEach(listener -> listener.stepped(this, input));
     }
