@@ -162,11 +162,7 @@ final class MessageText {
   }
 
   private String nameOf(PkiId peer) {
-    return simulation.nodes().stream()
-        .filter(node -> node.pkiId().equals(peer))
-        .map(SimulatedNode::name)
-        .findFirst()
-        .orElse(peer.toString());
+    return simulation.ownerOf(peer).map(SimulatedNode::name).orElse(peer.toString());
   }
 
   private static String items(Content.Pull pull) {

@@ -4,7 +4,6 @@ package dev.hearsay.testkit.adversary;
 import dev.hearsay.domain.handshake.HandshakeMessages;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
-import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content.ConnEstablish;
 import dev.hearsay.domain.message.Decoded;
@@ -127,15 +126,10 @@ final class AdversaryLinks implements CommListener {
       receiver.accept(known, message);
     } else if (message.content() instanceof ConnEstablish handshake) {
       PkiId peer = handshake.pkiId();
-      orgOf(peer).ifPresent(org -> links.put(link, new PeerLink(link, peer, org)));
+      simulation
+          .ownerOf(peer)
+          .ifPresent(node -> links.put(link, new PeerLink(link, peer, node.org())));
     }
-  }
-
-  private Optional<OrgId> orgOf(PkiId peer) {
-    return simulation.nodes().stream()
-        .filter(node -> node.pkiId().equals(peer))
-        .map(SimulatedNode::org)
-        .findFirst();
   }
 
   @Override

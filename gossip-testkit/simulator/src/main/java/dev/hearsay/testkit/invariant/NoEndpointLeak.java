@@ -3,13 +3,10 @@ package dev.hearsay.testkit.invariant;
 
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.Decoded;
-import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.testkit.simulation.SentMessage;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -40,21 +37,13 @@ final class NoEndpointLeak extends Invariant {
     }
     return switch (message.content()) {
       case Content.AliveMessage alive -> leakIn(alive.membership());
-      case Content.MembershipRequest request -> leakIn(List.of(request.selfInformation()));
+      case Content.MembershipRequest request ->
+          leakIn(simulation.decode(request.selfInformation()));
       case Content.MembershipResponse response ->
-          leakIn(Stream.concat(response.alive().stream(), response.dead().stream()).toList());
+          Stream.concat(response.alive().stream(), response.dead().stream())
+              .flatMap(element -> leakIn(simulation.decode(element)).stream())
+              .findFirst();
       case Content ignored -> Optional.empty();
-    };
-  }
-
-  private Optional<String> leakIn(List<Envelope> elements) {
-    return elements.stream().flatMap(element -> leakIn(element).stream()).findFirst();
-  }
-
-  private Optional<String> leakIn(Envelope element) {
-    return switch (simulation.codec().decode(element)) {
-      case Decoded.Value<SignedMessage>(SignedMessage message) -> leakIn(message);
-      case Decoded.Failed<SignedMessage> ignored -> Optional.empty();
     };
   }
 

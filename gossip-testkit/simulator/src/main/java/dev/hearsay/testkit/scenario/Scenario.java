@@ -105,7 +105,7 @@ public final class Scenario {
     }
     addChannel(MAIN_CHANNEL, simulation.nodes());
     if (settings.size().insiders() > 0) {
-      addChannel(INSIDER_CHANNEL, nodes.insiders(settings.size().insiders()));
+      addChannel(INSIDER_CHANNEL, nodes.first(settings.size().insiders(), /* orgs= */ 1));
     }
     this.activeFaults = new ActiveFaults(simulation, schedule, Duration.ZERO);
 

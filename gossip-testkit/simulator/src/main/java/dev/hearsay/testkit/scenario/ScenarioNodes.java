@@ -89,11 +89,6 @@ final class ScenarioNodes {
     return new OrgId("Org" + number + "MSP");
   }
 
-  /** Returns the first {@code count} nodes of the first organization. */
-  List<SimulatedNode> insiders(int count) {
-    return organizations.values().iterator().next().stream().limit(count).toList();
-  }
-
   /** Returns the last {@code nodesOfEach} nodes of each organization. */
   List<SimulatedNode> last(int nodesOfEach) {
     return organizations.values().stream()

@@ -156,6 +156,12 @@ public final class Simulation {
     return Optional.ofNullable(nodes.get(name));
   }
 
+  /** Returns the node that currently has the given PKI-ID, or empty if there is none. */
+  @InternalApi
+  public Optional<SimulatedNode> ownerOf(PkiId pkiId) {
+    return nodes.values().stream().filter(node -> node.pkiId().equals(pkiId)).findFirst();
+  }
+
   // ---- adversaries
 
   /**
