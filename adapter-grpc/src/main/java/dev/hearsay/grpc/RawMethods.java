@@ -2,6 +2,7 @@
 
 package dev.hearsay.grpc;
 
+import dev.hearsay.domain.InternalApi;
 import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
@@ -11,11 +12,13 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 
 /** Descriptors of gRPC methods whose messages the caller encodes and decodes itself. */
-final class RawMethods {
+@InternalApi
+public final class RawMethods {
 
   private RawMethods() {}
 
-  static MethodDescriptor<byte[], byte[]> of(String fullName, MethodType type) {
+  /** Returns the descriptor of a method, given its name as {@code service/method}. */
+  public static MethodDescriptor<byte[], byte[]> of(String fullName, MethodType type) {
     return MethodDescriptor.newBuilder(RawMarshaller.INSTANCE, RawMarshaller.INSTANCE)
         .setType(type)
         .setFullMethodName(fullName)

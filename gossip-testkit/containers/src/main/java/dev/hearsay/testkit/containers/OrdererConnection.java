@@ -3,6 +3,7 @@
 package dev.hearsay.testkit.containers;
 
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.grpc.RawMethods;
 import dev.hearsay.wire.BoundedParser;
 import dev.hearsay.wire.orderer.BroadcastResponse;
 import io.grpc.CallOptions;
@@ -12,23 +13,16 @@ import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.stub.ClientCalls;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /** Sends transactions to an orderer. */
 final class OrdererConnection implements AutoCloseable {
   private static final int TIMEOUT_SECONDS = 30;
-  private static final MethodDescriptor<Bytes, Bytes> BROADCAST =
-      MethodDescriptor.<Bytes, Bytes>newBuilder()
-          .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
-          .setFullMethodName("orderer.AtomicBroadcast/Broadcast")
-          .setRequestMarshaller(new Serialized())
-          .setResponseMarshaller(new Serialized())
-          .build();
+  private static final MethodDescriptor<byte[], byte[]> BROADCAST =
+      RawMethods.of(
+          "orderer.AtomicBroadcast/Broadcast", MethodDescriptor.MethodType.BIDI_STREAMING);
 
   private final ManagedChannel channel;
 
@@ -57,8 +51,9 @@ final class OrdererConnection implements AutoCloseable {
     CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     try {
       // The orderer responds once to each transaction and ends the stream when the client does.
-      Bytes response = ClientCalls.blockingUnaryCall(channel, BROADCAST, options, transaction);
-      return BoundedParser.parseAlone(BroadcastResponse.getDefaultInstance(), response);
+      byte[] response =
+          ClientCalls.blockingUnaryCall(channel, BROADCAST, options, transaction.toArray());
+      return BoundedParser.parseAlone(BroadcastResponse.getDefaultInstance(), Bytes.wrap(response));
     } catch (StatusRuntimeException e) {
       throw new IOException("the orderer does not respond: " + e, e);
     }
@@ -67,21 +62,5 @@ final class OrdererConnection implements AutoCloseable {
   @Override
   public void close() {
     channel.shutdownNow();
-  }
-
-  private static final class Serialized implements MethodDescriptor.Marshaller<Bytes> {
-    @Override
-    public InputStream stream(Bytes message) {
-      return new ByteArrayInputStream(message.toArray());
-    }
-
-    @Override
-    public Bytes parse(InputStream stream) {
-      try {
-        return Bytes.wrap(stream.readAllBytes());
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
   }
 }
