@@ -12,11 +12,14 @@ import dev.hearsay.application.base.SetupException;
  * @param raw the value: a string, number, boolean or list
  */
 record ConfigEntry(String source, String name, Object raw) {
+  /** The source of values from environment variables. */
+  static final String ENVIRONMENT = "environment";
+
   private static final int MAX_SHOWN = 80;
 
   /** Returns whether the value comes from an environment variable. */
   boolean isVariable() {
-    return source.equals(EnvironmentVariables.SOURCE);
+    return source.equals(ENVIRONMENT);
   }
 
   /** Creates an exception that explains what is wrong with this value and how to fix it. */

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * The values in a configuration file, with environment variable overrides, looked up by {@link
- * Key}.
+ * Key}. For example, {@code CORE_PEER_GOSSIP_BOOTSTRAP} overrides {@code peer.gossip.bootstrap}. As
+ * in Fabric, an empty variable is treated as unset.
  */
 final class ConfigValues {
   /** Limits how much memory a value parser allocates, for example for a list of endpoints. */
@@ -23,24 +24,11 @@ final class ConfigValues {
 
   private final Path file;
   private final HomeDirectory home;
-  private final KeyCatalog catalog;
+  private final KeyCatalog catalog = KeyCatalog.ofFabric();
   private final Map<String, ConfigEntry> entries;
 
   /** The keys and environment variables that are not in the catalog. */
   private final List<String> ignored;
-
-  private ConfigValues(
-      Path file,
-      HomeDirectory home,
-      KeyCatalog catalog,
-      Map<String, ConfigEntry> entries,
-      List<String> ignored) {
-    this.file = file;
-    this.home = home;
-    this.catalog = catalog;
-    this.entries = entries;
-    this.ignored = ignored;
-  }
 
   /**
    * Reads {@code file} and applies the overrides in {@code environment}.
@@ -49,35 +37,41 @@ final class ConfigValues {
    *     each misspelled key with the most similar known key
    */
   static ConfigValues load(Path file, Map<String, String> environment) {
-    return of(file, YamlFile.read(file), environment);
+    return new ConfigValues(file, YamlFile.read(file), environment);
   }
 
   /**
    * Creates an instance like {@link #load} does, but from file entries that have already been read.
    */
-  static ConfigValues of(
-      Path file, Map<String, ConfigEntry> inFile, Map<String, String> environment) {
-    KeyCatalog catalog = KeyCatalog.ofFabric();
-    EnvironmentVariables variables = new EnvironmentVariables(environment, catalog);
-    Map<String, ConfigEntry> entries = new LinkedHashMap<>(inFile);
-    entries.putAll(variables.entries());
+  ConfigValues(Path file, Map<String, ConfigEntry> inFile, Map<String, String> environment) {
+    this.file = file;
+    this.home = new HomeDirectory(environment);
+    this.entries = new LinkedHashMap<>(inFile);
+    for (Key<?> key : catalog.all()) {
+      String value = environment.getOrDefault(key.variable(), "");
+      if (!value.isEmpty()) {
+        entries.put(key.folded(), new ConfigEntry(ConfigEntry.ENVIRONMENT, key.variable(), value));
+      }
+    }
+
     List<KeyCatalog.Unknown> unknownKeys =
-        entries.values().stream()
-            .filter(entry -> !entry.isVariable())
-            .flatMap(entry -> catalog.unknown(entry.name()).stream())
+        inFile.values().stream().flatMap(entry -> catalog.unknown(entry.name()).stream()).toList();
+    List<KeyCatalog.Unknown> unknownVariables =
+        environment.keySet().stream()
+            .filter(name -> name.startsWith(Key.PREFIX))
+            .sorted()
+            .flatMap(name -> catalog.unknownVariable(name).stream())
             .toList();
-    List<KeyCatalog.Unknown> unknownVariables = variables.unknown();
     List<String> errors = new ArrayList<>();
     errors.addAll(misspelled(file + ": unknown key", unknownKeys));
-    errors.addAll(misspelled(EnvironmentVariables.SOURCE + ": unknown variable", unknownVariables));
+    errors.addAll(misspelled(ConfigEntry.ENVIRONMENT + ": unknown variable", unknownVariables));
     if (!errors.isEmpty()) {
       throw new SetupException(String.join("; ", errors));
     }
-    List<String> ignored =
+    this.ignored =
         Stream.concat(unknownKeys.stream(), unknownVariables.stream())
             .map(KeyCatalog.Unknown::name)
             .toList();
-    return new ConfigValues(file, new HomeDirectory(environment), catalog, entries, ignored);
   }
 
   private static List<String> misspelled(String what, List<KeyCatalog.Unknown> unknown) {

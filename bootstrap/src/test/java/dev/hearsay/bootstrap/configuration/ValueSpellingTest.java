@@ -110,12 +110,12 @@ final class ValueSpellingTest {
   private static void assertMeans(Key<?> key, String value, Object expected) {
     Map<String, String> environment = Map.of(key.variable(), value.toUpperCase(Locale.ROOT));
     Object fromFile = inFile(key, value).get(key);
-    Object fromEnvironment = ConfigValues.of(FILE, Map.of(), environment).get(key);
+    Object fromEnvironment = new ConfigValues(FILE, Map.of(), environment).get(key);
     assertThat(List.of(fromFile, fromEnvironment)).as(key.path()).containsOnly(expected);
   }
 
   private static ConfigValues inFile(Key<?> key, String value) {
     String yaml = key.path().replaceFirst("\\.", ":\n  ") + ": " + value;
-    return ConfigValues.of(FILE, YamlFile.read(FILE, yaml.getBytes(UTF_8)), Map.of());
+    return new ConfigValues(FILE, YamlFile.read(FILE, yaml.getBytes(UTF_8)), Map.of());
   }
 }

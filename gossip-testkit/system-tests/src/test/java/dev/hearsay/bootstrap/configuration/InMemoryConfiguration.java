@@ -18,7 +18,7 @@ public final class InMemoryConfiguration {
   /** Returns the error message, or empty if the configuration is valid. */
   public static Optional<String> problem(byte[] content) {
     try {
-      read(ConfigValues.of(FILE, YamlFile.read(FILE, content), Map.of()));
+      read(new ConfigValues(FILE, YamlFile.read(FILE, content), Map.of()));
       return Optional.empty();
     } catch (SetupException | IllegalArgumentException rejected) {
       // PeerSettingsReader turns the latter into the former
