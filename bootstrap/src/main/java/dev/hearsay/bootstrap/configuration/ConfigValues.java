@@ -134,11 +134,20 @@ final class ConfigValues {
   }
 
   /**
-   * Checks that the file specified by {@code key} is readable, and returns its path.
+   * Returns the PEM file that {@code key} specifies, or empty if the key does not specify one.
    *
    * @throws SetupException if the file does not exist or cannot be read
    */
-  Path readable(Key<?> key, Path path) {
+  Optional<Path> pemFile(Key<String> key) {
+    return path(key).map(path -> readable(key, path));
+  }
+
+  /** Works like {@link #pemFile}, but for a list of files. */
+  List<Path> pemFiles(Key<List<String>> key) {
+    return get(key).stream().map(name -> readable(key, resolve(name))).toList();
+  }
+
+  private Path readable(Key<?> key, Path path) {
     if (!Files.isRegularFile(path)) {
       throw invalid(
           key,

@@ -9,7 +9,6 @@ import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.http.operations.OperationsSettings;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -127,20 +126,16 @@ final class OperationsSection {
   }
 
   private HttpSecurity tls(Key<Boolean> cause, boolean clientAuthRequired) {
-    Key<List<String>> roots = PeerKeys.OPERATIONS_TLS_CLIENT_ROOTS;
     return new HttpSecurity.Tls(
         required(PeerKeys.OPERATIONS_TLS_CERT, cause),
         required(PeerKeys.OPERATIONS_TLS_KEY, cause),
         clientAuthRequired,
-        values.get(roots).stream()
-            .map(file -> values.readable(roots, values.resolve(file)))
-            .toList());
+        values.pemFiles(PeerKeys.OPERATIONS_TLS_CLIENT_ROOTS));
   }
 
   private Path required(Key<String> key, Key<Boolean> cause) {
     return values
-        .path(key)
-        .map(path -> values.readable(key, path))
+        .pemFile(key)
         .orElseThrow(() ->
             values.invalid(
                 key,

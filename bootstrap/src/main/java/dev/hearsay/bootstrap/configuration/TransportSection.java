@@ -85,29 +85,13 @@ final class TransportSection {
     return new TransportSecurity.MutualTls(
         server,
         clientFiles(server),
-        roots(),
+        // As in Fabric, the root CA is optional, because joining a channel supplies the CAs of its
+        // organizations. The client root CAs need to exist only if they are used.
+        values.pemFile(PeerKeys.TLS_ROOT_CERT).stream().toList(),
         values.get(PeerKeys.TLS_CLIENT_AUTH)
-            ? new ClientAuth.Required(clientRoots())
+            ? new ClientAuth.Required(values.pemFiles(PeerKeys.TLS_CLIENT_ROOTS))
             : new ClientAuth.HashOnly(),
         List.of(TlsVersion.values()));
-  }
-
-  /**
-   * Returns the root CA files. As in Fabric, they are optional, because joining a channel supplies
-   * the CAs of its organizations.
-   */
-  private List<Path> roots() {
-    return optional(PeerKeys.TLS_ROOT_CERT).stream().toList();
-  }
-
-  /**
-   * Returns the client root CA files. They need to exist only if client authentication is required.
-   */
-  private List<Path> clientRoots() {
-    return values.get(PeerKeys.TLS_CLIENT_ROOTS).stream()
-        .map(values::resolve)
-        .map(path -> values.readable(PeerKeys.TLS_CLIENT_ROOTS, path))
-        .toList();
   }
 
   /** Returns the client certificate and key, or the server's if neither is configured. */
@@ -118,7 +102,7 @@ final class TransportSection {
   }
 
   private Optional<Path> clientFile(Key<String> key, Key<String> other) {
-    Optional<Path> path = optional(key);
+    Optional<Path> path = values.pemFile(key);
     if (path.isPresent() && values.path(other).isEmpty()) {
       throw values.invalid(key, other.path() + " is not set", "set both or neither");
     }
@@ -126,15 +110,12 @@ final class TransportSection {
   }
 
   private Path required(Key<String> key) {
-    return optional(key)
+    return values
+        .pemFile(key)
         .orElseThrow(() ->
             values.invalid(
                 key,
                 "it is required when TLS is enabled",
                 "specify a PEM file, or set peer.tls.enabled: false"));
-  }
-
-  private Optional<Path> optional(Key<String> key) {
-    return values.path(key).map(path -> values.readable(key, path));
   }
 }
