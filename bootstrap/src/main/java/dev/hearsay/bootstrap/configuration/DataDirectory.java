@@ -97,24 +97,24 @@ public final class DataDirectory {
   }
 
   private static List<Path> blockLogs(Path folder) {
-    try (Stream<Path> files = Files.list(ledgers(folder))) {
-      return files
-          .filter(file -> file.getFileName().toString().endsWith(BlockLogDirectory.SUFFIX))
-          .toList();
-    } catch (IOException | UncheckedIOException none) {
-      return List.of();
-    }
+    return list(ledgers(folder))
+        .filter(file -> file.getFileName().toString().endsWith(BlockLogDirectory.SUFFIX))
+        .toList();
   }
 
   private static List<Path> foldersIn(Path shared) {
-    try (Stream<Path> files = Files.list(shared)) {
-      return files
-          .filter(file -> file.getFileName().toString().startsWith(PREFIX))
-          .filter(Files::isDirectory)
-          .sorted()
-          .toList();
+    return list(shared)
+        .filter(file -> file.getFileName().toString().startsWith(PREFIX))
+        .filter(Files::isDirectory)
+        .toList();
+  }
+
+  /** Returns a directory's entries in sorted order, or none if it cannot be read. */
+  private static Stream<Path> list(Path folder) {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.toList().stream().sorted();
     } catch (IOException | UncheckedIOException none) {
-      return List.of();
+      return Stream.empty();
     }
   }
 
@@ -138,20 +138,16 @@ public final class DataDirectory {
 
   /**
    * Returns the MSP ID and the name in the certificate. Neither changes when the certificate is
-   * renewed.
+   * renewed. Returns empty if the certificate is unreadable, in which case startup fails later and
+   * reports the reason.
    */
   private static Optional<String> nameOf(String mspId, Path msp) {
-    try (Stream<Path> files = Files.list(msp.resolve("signcerts"))) {
-      return files
-          .sorted()
-          .flatMap(file -> Certificate.parsePem(PemFile.read(file)).stream())
-          .map(Certificate::commonName)
-          .filter(name -> !name.isEmpty())
-          .findFirst()
-          .map(name -> mspId + " " + name);
-    } catch (IOException | UncheckedIOException unreadable) {
-      return Optional.empty(); // Startup will fail later and report the reason.
-    }
+    return list(msp.resolve("signcerts"))
+        .flatMap(file -> Certificate.parsePem(PemFile.read(file)).stream())
+        .map(Certificate::commonName)
+        .filter(name -> !name.isEmpty())
+        .findFirst()
+        .map(name -> mspId + " " + name);
   }
 
   /**
