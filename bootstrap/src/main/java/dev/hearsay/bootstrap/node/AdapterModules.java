@@ -55,9 +55,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +74,10 @@ final class AdapterModules {
   private final PeerSettings settings;
   private final NodeOptions options;
   private final GrpcTransports transports;
-  private final IntFunction<Module> transport;
+
+  /** The transport plugin, or null if the transport is gRPC. */
+  private final @Nullable TransportProvider transportPlugin;
+
   private final Chosen<Module> crypto;
   private final StrategyProvider strategies;
 
@@ -104,7 +107,7 @@ final class AdapterModules {
     this.options = options;
     this.transports = transports;
     AdapterNames names = settings.adapters();
-    this.transport = findTransport(names.transport()).create();
+    this.transportPlugin = findTransportPlugin(names.transport()).orElse(null);
     this.crypto = findCrypto(names.crypto());
     Chosen<TransientStore> store = findTransientStore(names.transientStore());
     this.strategies = BlockStrategies.find("hearsay.dissemination", names.dissemination());
@@ -133,7 +136,7 @@ final class AdapterModules {
     List<Module> modules = new ArrayList<>(shared);
     modules.add(new ListenerModule(metrics.get()));
     modules.add(crypto.create());
-    modules.add(transport.apply(port));
+    modules.add(transport(settings.listen().host(), port));
     return modules;
   }
 
@@ -182,36 +185,27 @@ final class AdapterModules {
 
   // ---- Transport
 
-  private Chosen<IntFunction<Module>> findTransport(String name) {
-    return AdapterCatalog.of(TransportProvider.class, this::transportOf)
-        .or(AdapterNames.DEFAULTS.transport(), () -> this::grpcTransport)
-        .find("hearsay.transport", name);
+  private static Optional<TransportProvider> findTransportPlugin(String name) {
+    return AdapterCatalog.of(TransportProvider.class, Optional::of)
+        .or(AdapterNames.DEFAULTS.transport(), Optional::empty)
+        .find("hearsay.transport", name)
+        .create();
+  }
+
+  private Module transport(String host, int port) {
+    return transportPlugin == null
+        ? new GrpcTransportModule(grpc(new Listen.OwnServer(host, port)), transports)
+        : new TransportAdapterModule(Plugins.create(transportPlugin, node(host, port)));
   }
 
   /**
-   * Returns a source of transports that only dial, for {@code hearsay doctor}. A plugin's transport
-   * has to listen somewhere, so it gets a free port on the loopback interface.
+   * Creates a transport that only dials, for {@code hearsay doctor}. A plugin's transport has to
+   * listen somewhere, so it gets a free port on the loopback interface.
    */
-  Supplier<TransportAdapter> dialers() {
-    return AdapterCatalog.of(
-                TransportProvider.class, plugin -> Plugins.create(plugin, node("127.0.0.1", 0)))
-            .or(
-                AdapterNames.DEFAULTS.transport(),
-                () ->
-                    TransportAdapter.of(
-                        new GrpcComm(grpc(new Listen.EmbeddersServer()), transports), () -> 0))
-            .find("hearsay.transport", settings.adapters().transport())
-        ::create;
-  }
-
-  private IntFunction<Module> transportOf(TransportProvider plugin) {
-    return port ->
-        new TransportAdapterModule(Plugins.create(plugin, node(settings.listen().host(), port)));
-  }
-
-  private Module grpcTransport(int port) {
-    return new GrpcTransportModule(
-        grpc(new Listen.OwnServer(settings.listen().host(), port)), transports);
+  TransportAdapter newDialer() {
+    return transportPlugin == null
+        ? TransportAdapter.of(new GrpcComm(grpc(new Listen.EmbeddersServer()), transports), () -> 0)
+        : Plugins.create(transportPlugin, node("127.0.0.1", 0));
   }
 
   private GrpcSettings grpc(Listen listen) {

@@ -146,7 +146,7 @@ public final class CoreYamlLauncher implements NodeLauncher {
             unusable,
             ports.crypto(),
             List.copyOf(tlsRoots),
-            new PreviewedAdapters(node, adapters.dialers(), settings.msp().folder(), closer));
+            new PreviewedAdapters(node, adapters::newDialer, settings.msp().folder(), closer));
       } catch (RuntimeException e) {
         closer.close();
         throw e;
