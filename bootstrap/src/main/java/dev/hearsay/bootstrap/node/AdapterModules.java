@@ -37,7 +37,6 @@ import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.TransientStore;
 import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.domain.provider.CryptoProvider;
-import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.domain.provider.TransientStoreProvider;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.domain.provider.TransportProvider;
@@ -46,8 +45,6 @@ import dev.hearsay.grpc.GrpcComm;
 import dev.hearsay.grpc.GrpcSettings;
 import dev.hearsay.grpc.GrpcTransports;
 import dev.hearsay.grpc.Listen;
-import dev.hearsay.grpc.TransportSecurity;
-import dev.hearsay.grpc.TransportSecurity.ClientAuth;
 import dev.hearsay.ledger.NumberedFile;
 import dev.hearsay.mvstore.MvTransientStore;
 import java.io.UncheckedIOException;
@@ -59,7 +56,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -152,27 +148,10 @@ final class AdapterModules {
         settings.msp().keystore(),
         host,
         port,
-        credentials(),
+        new CredentialFiles(settings).tls(),
         largestMessage(),
         privateData.folder(),
         privateData.maxBytes());
-  }
-
-  private @Nullable TlsCredentials credentials() {
-    return settings.transport().security() instanceof TransportSecurity.MutualTls tls
-        ? new TlsCredentials(
-            tls.server().certificate(),
-            tls.server().key(),
-            tls.client().certificate(),
-            tls.client().key(),
-            roots(tls))
-        : null;
-  }
-
-  private static List<Path> roots(TransportSecurity.MutualTls tls) {
-    return tls.clientAuth() instanceof ClientAuth.Required(List<Path> clientRoots)
-        ? Stream.concat(tls.roots().stream(), clientRoots.stream()).distinct().toList()
-        : tls.roots();
   }
 
   /**

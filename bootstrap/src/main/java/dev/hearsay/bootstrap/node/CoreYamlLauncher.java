@@ -23,7 +23,6 @@ import dev.hearsay.cli.node.NodeProfile;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
-import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.grpc.GrpcSettings;
 import dev.hearsay.grpc.GrpcTransports;
 import dev.hearsay.grpc.TransportSecurity;
@@ -92,14 +91,7 @@ public final class CoreYamlLauncher implements NodeLauncher {
           new CredentialFiles(settings).ownCertificates(),
           settings.listen(),
           settings.endpoints(),
-          tls == null
-              ? null
-              : new TlsCredentials(
-                  tls.server().certificate(),
-                  tls.server().key(),
-                  tls.client().certificate(),
-                  tls.client().key(),
-                  tls.roots()),
+          tls == null ? null : CredentialFiles.credentials(tls, tls.roots()),
           tls != null && tls.clientAuth() instanceof TransportSecurity.ClientAuth.Required,
           transport.timeouts().dial(),
           transport.limits().sizes().receive(),

@@ -9,6 +9,7 @@ import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.msp.MspFolder;
 import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.grpc.TransportSecurity;
 import dev.hearsay.grpc.TransportSecurity.ClientAuth;
 import dev.hearsay.grpc.TransportSecurity.MutualTls;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files from which a node reads its keys and certificates: the MSP directory, the keystore, and
@@ -43,7 +45,7 @@ final class CredentialFiles {
    */
   Bytes fingerprint() {
     TreeSet<Bytes> digests = new TreeSet<>();
-    Stream.concat(mspFiles().stream(), tlsFiles().stream())
+    Stream.concat(mspFiles().stream(), tlsFiles())
         .distinct()
         .limit(MAX_FILES)
         .forEach(file -> {
@@ -63,21 +65,34 @@ final class CredentialFiles {
     }
   }
 
-  private List<Path> tlsFiles() {
-    List<Path> files = new ArrayList<>();
-    if (security instanceof MutualTls tls) {
-      files.addAll(
-          List.of(
-              tls.server().certificate(),
-              tls.server().key(),
-              tls.client().certificate(),
-              tls.client().key()));
-      files.addAll(tls.roots());
-      if (tls.clientAuth() instanceof ClientAuth.Required(List<Path> roots)) {
-        files.addAll(roots);
-      }
-    }
-    return files;
+  private Stream<Path> tlsFiles() {
+    TlsCredentials tls = tls();
+    return tls == null
+        ? Stream.empty()
+        : Stream.concat(
+            Stream.of(tls.certificate(), tls.key(), tls.clientCertificate(), tls.clientKey()),
+            tls.roots().stream());
+  }
+
+  /** Returns the TLS files, including the root CAs for clients, or null if TLS is off. */
+  @Nullable TlsCredentials tls() {
+    return security instanceof MutualTls tls ? credentials(tls, allRoots(tls)) : null;
+  }
+
+  private static List<Path> allRoots(MutualTls tls) {
+    return tls.clientAuth() instanceof ClientAuth.Required(List<Path> clientRoots)
+        ? Stream.concat(tls.roots().stream(), clientRoots.stream()).distinct().toList()
+        : tls.roots();
+  }
+
+  /** Returns the certificates and keys in {@code tls} with the given root CAs. */
+  static TlsCredentials credentials(MutualTls tls, List<Path> roots) {
+    return new TlsCredentials(
+        tls.server().certificate(),
+        tls.server().key(),
+        tls.client().certificate(),
+        tls.client().key(),
+        roots);
   }
 
   /** Returns the node's certificates, omitting any that cannot be read. */
