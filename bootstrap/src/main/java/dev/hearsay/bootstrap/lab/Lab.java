@@ -12,26 +12,51 @@ import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.domain.election.ElectionTimer.Kind;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.provider.ConfiguredNode;
+import dev.hearsay.domain.provider.CryptoProvider;
 import dev.hearsay.domain.provider.TlsCredentials;
+import dev.hearsay.domain.provider.TransportProvider;
 import dev.hearsay.domain.routing.StrategyProvider;
+import dev.hearsay.testkit.lab.network.FreePorts;
 import dev.hearsay.testkit.lab.network.LabHost;
 import dev.hearsay.testkit.lab.network.NodeSlot;
 import dev.hearsay.testkit.lab.network.NodeWiring;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
 /** Supplies the lab commands with the built-in adapters and plugin adapters. */
 public final class Lab implements LabHost {
   private static final int MAX_MESSAGE_BYTES = 100 << 20;
+  private static final String MAIN_CLASS = "dev.hearsay.bootstrap.Main";
+
+  /**
+   * The debugger option. It is not passed to a new process, because two processes cannot listen for
+   * a debugger on the same port.
+   */
+  private static final String DEBUGGER = "-agentlib:jdwp";
 
   private static AdapterCatalog<?, ?> choice(Kind kind) {
     return switch (kind) {
-      case TRANSPORT -> LinkSources.choice();
-      case CRYPTO -> CryptoSources.choice();
+      case TRANSPORT -> transports();
+      case CRYPTO -> cryptoAdapters();
       case STRATEGY -> BlockStrategies.choice();
       case METRICS -> PluginMetrics.choice();
     };
+  }
+
+  private static AdapterCatalog<TransportProvider, LinkSource> transports() {
+    return AdapterCatalog.<TransportProvider, LinkSource>of(
+            TransportProvider.class,
+            plugin -> new PluginLinks(plugin, new FreePorts(NodeSlot.LOOPBACK)))
+        .or(GRPC, GrpcLinks::new)
+        .or(MEMORY, MemoryLinks::new);
+  }
+
+  private static AdapterCatalog<CryptoProvider, CryptoSource> cryptoAdapters() {
+    return AdapterCatalog.<CryptoProvider, CryptoSource>of(CryptoProvider.class, PluginCrypto::new)
+        .or(BC, BcCryptoSource::new);
   }
 
   private static String option(Kind kind) {
@@ -50,9 +75,9 @@ public final class Lab implements LabHost {
 
   @Override
   public NodeWiring wiring(String transport, String crypto) {
-    CryptoSource identities = CryptoSources.choice().find(option(Kind.CRYPTO), crypto).create();
+    CryptoSource identities = cryptoAdapters().find(option(Kind.CRYPTO), crypto).create();
     return new LocalWiring(
-        LinkSources.choice().find(option(Kind.TRANSPORT), transport).create(), identities);
+        transports().find(option(Kind.TRANSPORT), transport).create(), identities);
   }
 
   @Override
@@ -70,9 +95,17 @@ public final class Lab implements LabHost {
     return PluginMetrics.open(option(Kind.METRICS), name, configured(node), closer);
   }
 
+  /** Returns a command line with this process's Java executable, JVM options and class path. */
   @Override
   public List<String> command(List<String> arguments) {
-    return SelfInvocation.command(arguments);
+    List<String> words = new ArrayList<>();
+    words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(option -> !option.startsWith(DEBUGGER))
+        .forEach(words::add);
+    words.addAll(List.of("-cp", System.getProperty("java.class.path"), MAIN_CLASS));
+    words.addAll(arguments);
+    return words;
   }
 
   @Override
