@@ -7,6 +7,7 @@ import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
 import io.prometheus.metrics.core.metrics.Gauge;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts members by state. It tracks each member's state, because the event for a forgotten member
@@ -44,25 +45,19 @@ final class MemberGauge {
   }
 
   private void set(PkiId peer, GaugeDataPoint state) {
-    boolean full = states.size() >= MAX_MEMBERS;
-    states.compute(
-        peer,
-        (known, before) -> {
-          if (before == null && full) {
-            return null;
-          }
-          if (before != null) {
-            before.dec();
-          }
-          state.inc();
-          return state;
-        });
+    if (states.size() < MAX_MEMBERS || states.containsKey(peer)) {
+      state.inc();
+      uncount(states.put(peer, state));
+    }
   }
 
   void remove(PkiId peer) {
-    GaugeDataPoint before = states.remove(peer);
-    if (before != null) {
-      before.dec();
+    uncount(states.remove(peer));
+  }
+
+  private static void uncount(@Nullable GaugeDataPoint state) {
+    if (state != null) {
+      state.dec();
     }
   }
 
