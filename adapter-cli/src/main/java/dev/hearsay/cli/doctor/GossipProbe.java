@@ -98,7 +98,7 @@ final class GossipProbe implements AutoCloseable {
   /** Creates a probe that uses a node's identity, transport adapter and trusted CAs. */
   GossipProbe(NodePreview node, InstantSource clock, Endpoint endpoint) {
     this.crypto = node.crypto();
-    this.codec = node.adapters().codec();
+    this.codec = node.codec();
     this.clock = clock;
     this.endpoint = endpoint;
     this.transport = node.adapters().newTransport();

@@ -22,6 +22,8 @@ import java.util.Optional;
  * @param channels the channels that the node would join
  * @param unusableBlocks one line for each stored or discovered join block that the node would skip
  * @param crypto the node's identity and its view of other identities
+ * @param codec the codec for gossip messages
+ * @param blockFormat the parser for blocks
  * @param tlsRoots the PEM-encoded CAs whose TLS certificates the node accepts
  * @param adapters the node's other adapters, which are closed along with this preview
  */
@@ -30,6 +32,8 @@ public record NodePreview(
     List<JoinBlock> channels,
     List<String> unusableBlocks,
     MessageCryptoService crypto,
+    MessageCodec codec,
+    BlockFormat blockFormat,
     List<Bytes> tlsRoots,
     Adapters adapters)
     implements AutoCloseable {
@@ -39,12 +43,6 @@ public record NodePreview(
 
   /** The adapters that the node's configuration selects. Thread-safe. */
   public interface Adapters extends AutoCloseable {
-    /** Returns the codec for gossip messages. */
-    MessageCodec codec();
-
-    /** Returns the parser for blocks. */
-    BlockFormat blockFormat();
-
     /**
      * Creates a transport for contacting peers, which the caller starts and closes. The transport
      * does not listen on the node's address.
@@ -66,7 +64,7 @@ public record NodePreview(
 
   /** Returns the unsigned number of a channel's join block. */
   public long numberOf(JoinBlock channel) {
-    return adapters.blockFormat().summarize(channel.block()).orElseThrow().number();
+    return blockFormat.summarize(channel.block()).orElseThrow().number();
   }
 
   @Override

@@ -35,7 +35,8 @@ public sealed interface OutputTarget {
    */
   record File(String option, Path path) implements OutputTarget {
 
-    private void requireWritable() {
+    @Override
+    public void check() {
       Path folder = path.toAbsolutePath().getParent();
       if (Files.isDirectory(path)) {
         throw error("this is a directory; specify a file");
@@ -141,11 +142,7 @@ public sealed interface OutputTarget {
    *
    * @throws SetupException if the file is not writable
    */
-  default void check() {
-    if (this instanceof File file) {
-      file.requireWritable();
-    }
-  }
+  default void check() {}
 
   /**
    * Writes the supplied text. If there is no destination, the supplier is not called.

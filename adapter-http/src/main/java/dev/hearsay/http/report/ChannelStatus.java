@@ -6,7 +6,6 @@ import dev.hearsay.application.history.BackfillStatus;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
-import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param leader the peer that fetches blocks for the node's organization, or {@link PkiId#NONE} if
  *     no peer claims to be the leader
- * @param fetched the status of delivery from orderers, or null if this node does not fetch blocks
+ * @param delivery the status of delivery from orderers, or null if this node does not fetch blocks
  * @param firstBlock the number of the first stored block, or empty if no blocks are stored
  * @param lastConfig the number of the newest configuration block
  * @param stopped the reason why the ledger has stopped accepting blocks, or empty if it has not
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public record ChannelStatus(
     ChannelId channel,
     PkiId leader,
-    @Nullable DeliveryView fetched,
+    @Nullable DeliveryView delivery,
     OptionalLong firstBlock,
     long lastConfig,
     String stopped,
@@ -41,9 +40,4 @@ public record ChannelStatus(
    * @param configuration the sequence number of the configuration
    */
   public record Outside(long height, long configuration) {}
-
-  /** Returns the status of delivery from orderers, or empty if this node does not fetch blocks. */
-  Optional<DeliveryView> delivery() {
-    return Optional.ofNullable(fetched);
-  }
 }

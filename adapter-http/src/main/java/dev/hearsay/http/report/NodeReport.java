@@ -211,7 +211,7 @@ public final class NodeReport {
     if (!status.leader().isNone()) {
       json.put("leader", peer(status.leader()));
     }
-    Optional<DeliveryView> delivery = status.delivery();
+    Optional<DeliveryView> delivery = Optional.ofNullable(status.delivery());
     json.put(
         "orderer",
         delivery.filter(DeliveryView::isConnected).map(view -> view.orderer().text()).orElse(""));

@@ -23,6 +23,7 @@ import dev.hearsay.cli.node.NodeProfile;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.grpc.GrpcSettings;
 import dev.hearsay.grpc.GrpcTransports;
 import dev.hearsay.grpc.TransportSecurity;
@@ -137,6 +138,8 @@ public final class CoreYamlLauncher implements NodeLauncher {
             joined.files(),
             unusable,
             ports.crypto(),
+            ports.codec(),
+            node.getInstance(BlockFormat.class),
             List.copyOf(tlsRoots),
             new PreviewedAdapters(node, adapters::newDialer, settings.msp().folder(), closer));
       } catch (RuntimeException e) {

@@ -10,8 +10,6 @@ import dev.hearsay.crypto.msp.ParsedIdentity;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
-import dev.hearsay.domain.port.BlockFormat;
-import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.provider.TransportAdapter;
@@ -29,16 +27,6 @@ import java.util.function.Supplier;
 record PreviewedAdapters(
     Injector node, Supplier<TransportAdapter> transports, Path mspFolder, Closer closer)
     implements NodePreview.Adapters {
-  @Override
-  public MessageCodec codec() {
-    return node.getInstance(MessageCodec.class);
-  }
-
-  @Override
-  public BlockFormat blockFormat() {
-    return node.getInstance(BlockFormat.class);
-  }
-
   /** Creates one transport at a time, because a plugin's provider may not be thread-safe. */
   @Override
   public synchronized TransportAdapter newTransport() {
