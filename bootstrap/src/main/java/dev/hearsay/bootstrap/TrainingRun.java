@@ -48,12 +48,7 @@ public final class TrainingRun {
           rootcert: {file: peerOrganizations/org1/peers/peer0.org1/tls/ca.crt}
       """;
 
-  private final PrintWriter terminal = new PrintWriter(System.out, true, System.out.charset());
-  private final Path folder;
-
-  private TrainingRun(Path folder) {
-    this.folder = folder;
-  }
+  private TrainingRun() {}
 
   /**
    * Runs the training workload. Throws an exception if any command other than {@code node} fails.
@@ -64,28 +59,28 @@ public final class TrainingRun {
         .execute(() -> Runtime.getRuntime().halt(ExitCodes.GOAL_MISSED));
     HeapGrowth.limit();
     try (TemporaryDirectory folder = TemporaryDirectory.create()) {
-      new TrainingRun(folder.path()).run();
+      train(folder.path());
     }
     System.exit(ExitCodes.GOAL_MET);
   }
 
-  private void run() throws IOException, InterruptedException {
-    run(List.of("crypto", "generate", "--out", folder.toString(), "--org", "Org1MSP:1"));
+  private static void train(Path folder) throws IOException, InterruptedException {
+    run("crypto", "generate", "--out", folder.toString(), "--org", "Org1MSP:1");
     Path file = Files.writeString(folder.resolve("core.yaml"), CONFIGURATION);
-    Thread node =
-        Thread.ofPlatform().start(() -> run(List.of("node", "--config", file.toString())));
+    Thread node = Thread.ofPlatform().start(() -> run("node", "--config", file.toString()));
     try {
-      NETWORKS.forEach(network -> run(List.of(network.split(" "))));
+      NETWORKS.forEach(network -> run(network.split(" ")));
     } finally {
       node.interrupt();
       node.join();
     }
   }
 
-  private void run(List<String> command) {
-    int exitCode = Main.run(command.toArray(String[]::new), terminal, terminal);
+  private static void run(String... command) {
+    PrintWriter terminal = new PrintWriter(System.out, true, System.out.charset());
+    int exitCode = Main.run(command, terminal, terminal);
     if (exitCode != ExitCodes.GOAL_MET) {
-      throw new IllegalStateException(command + " exited with " + exitCode);
+      throw new IllegalStateException(List.of(command) + " exited with " + exitCode);
     }
   }
 }
