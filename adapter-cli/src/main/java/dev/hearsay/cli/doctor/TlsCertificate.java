@@ -9,6 +9,7 @@ import dev.hearsay.wire.HashFunction;
 import dev.hearsay.wire.der.PemFile;
 import dev.hearsay.wire.tls.FabricTrustManager;
 import dev.hearsay.wire.tls.TlsFileReader;
+import dev.hearsay.wire.tls.UnderscoreHostName;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -196,28 +197,22 @@ record TlsCertificate(List<X509Certificate> chain) {
    * Returns whether this certificate is valid for {@code host}. As in Go, the subject is ignored.
    */
   boolean isFor(String host) {
-    return alternativeNames().stream()
-        .anyMatch(name ->
-            switch ((Integer) name.get(0)) {
-              case DNS_NAME -> isDnsName(String.valueOf(name.get(1)), host);
-              case IP_ADDRESS -> isAddress(String.valueOf(name.get(1)), host);
-              default -> false;
-            });
-  }
-
-  private static boolean isDnsName(String name, String host) {
-    int dot = host.indexOf('.');
-    return !looksLikeAddress(host)
-        && (name.equalsIgnoreCase(host)
-            || (name.startsWith("*.")
-                && dot > 0
-                && name.substring(1).equalsIgnoreCase(host.substring(dot))));
+    if (looksLikeAddress(host)) {
+      return alternativeNames().stream()
+          .filter(name -> name.get(0).equals(IP_ADDRESS))
+          .anyMatch(name -> isAddress(String.valueOf(name.get(1)), host));
+    }
+    try {
+      UnderscoreHostName.verify(host, leaf()); // Its rules hold for any DNS name.
+      return true;
+    } catch (CertificateException mismatch) {
+      return false;
+    }
   }
 
   private static boolean isAddress(String address, String host) {
     try {
-      return looksLikeAddress(host)
-          && InetAddress.getByName(address).equals(InetAddress.getByName(host));
+      return InetAddress.getByName(address).equals(InetAddress.getByName(host));
     } catch (UnknownHostException e) {
       return false;
     }
