@@ -39,7 +39,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -179,21 +179,23 @@ public final class AdminClient implements AutoCloseable {
    * @throws AdminException if the node does not respond or has not joined the channel
    */
   public LedgerInfo ledger(ChannelId channel) throws InterruptedException {
-    return interpret(
-        get("/channels/" + channel),
-        json ->
-            new LedgerInfo(
-                json.required("height", Number.class).longValue(),
-                Bytes.wrap(HexFormat.of().parseHex(json.required("hash", String.class))),
-                json.required("lastConfig", Number.class).longValue(),
-                json.required("peersHeight", Number.class).longValue()));
+    JsonObject json = new JsonObject(get("/channels/" + channel));
+    return interpret(() ->
+        new LedgerInfo(
+            json.required("height", Number.class).longValue(),
+            Bytes.wrap(HexFormat.of().parseHex(json.required("hash", String.class))),
+            json.required("lastConfig", Number.class).longValue(),
+            json.required("peersHeight", Number.class).longValue()));
   }
 
-  private <T> T interpret(Map<String, Object> response, Function<JsonObject, T> reader) {
+  /** Reads a value from a response, and reports a malformed response to the operator. */
+  private <T> T interpret(Supplier<T> reader) {
     try {
-      return reader.apply(new JsonObject(response));
+      return reader.get();
     } catch (IllegalArgumentException e) {
-      throw malformed(e);
+      String reason = PrintableText.of(String.valueOf(e.getMessage()));
+      throw new AdminException(
+          node + " sent a malformed response (" + reason + ")" + CHECK_ADDRESS, e);
     }
   }
 
@@ -238,7 +240,7 @@ public final class AdminClient implements AutoCloseable {
   }
 
   private boolean flag(Map<String, Object> response, String name) {
-    return interpret(response, json -> json.required(name, Boolean.class));
+    return interpret(() -> new JsonObject(response).required(name, Boolean.class));
   }
 
   /**
@@ -319,18 +321,8 @@ public final class AdminClient implements AutoCloseable {
         node + " is not a node: it responded with " + cause.getMessage() + CHECK_ADDRESS, cause);
   }
 
-  private AdminException malformed(IllegalArgumentException cause) {
-    String reason = PrintableText.of(String.valueOf(cause.getMessage()));
-    return new AdminException(
-        node + " sent a malformed response (" + reason + ")" + CHECK_ADDRESS, cause);
-  }
-
   private Map<String, Object> parse(String json) {
-    try {
-      return JsonObject.parse(json).fields();
-    } catch (IllegalArgumentException e) {
-      throw malformed(e);
-    }
+    return interpret(() -> JsonObject.parse(json).fields());
   }
 
   private Map<String, Object> send(HttpRequest request) throws InterruptedException {
