@@ -5,41 +5,26 @@ package dev.hearsay.bootstrap.wiring;
 import dev.hearsay.application.node.BuiltInMaker;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
-import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.application.service.LoopPorts;
-import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.discovery.SelfDescription;
-import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.provider.CryptoAdapter;
+import java.util.function.Function;
 
 /**
  * A gossip node together with its adapters. The node can be started only once and does not commit
  * blocks.
  */
 public final class AssembledNode {
-  private final NodeSettings settings;
   private final SelfDescription self;
   private final NodePorts ports;
-  private final NodeRuntime runtime;
-  private final LoopPorts loop;
-  private final Compressor compressor;
+  private final Function<NodeMaker, RunningNode> starter;
 
-  AssembledNode(
-      NodeSettings settings,
-      SelfDescription self,
-      NodePorts ports,
-      NodeRuntime runtime,
-      LoopPorts loop,
-      Compressor compressor) {
-    this.settings = settings;
+  AssembledNode(SelfDescription self, NodePorts ports, Function<NodeMaker, RunningNode> starter) {
     this.self = self;
     this.ports = ports;
-    this.runtime = runtime;
-    this.loop = loop;
-    this.compressor = compressor;
+    this.starter = starter;
   }
 
   /** Returns the node's description of itself. */
@@ -78,9 +63,8 @@ public final class AssembledNode {
   }
 
   RunningNode run(NodeMaker maker) {
-    NodeMaker nodes = maker instanceof BuiltInMaker own ? own.with(compressor) : maker;
     try {
-      return RunningNode.start(settings, self, ports, runtime, nodes, loop);
+      return starter.apply(maker);
     } catch (RuntimeException e) {
       ports.comm().close();
       throw e;

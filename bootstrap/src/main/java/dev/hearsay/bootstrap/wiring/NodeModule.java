@@ -8,9 +8,12 @@ import com.google.inject.Singleton;
 import com.google.inject.multibindings.Multibinder;
 import com.google.inject.multibindings.OptionalBinder;
 import dev.hearsay.application.base.Deflate;
+import dev.hearsay.application.node.BuiltInMaker;
+import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.service.LoopPorts;
 import dev.hearsay.application.service.NodeRuntime;
+import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.ChannelConfigurations;
@@ -91,12 +94,13 @@ public final class NodeModule extends AbstractModule {
   @Singleton
   AssembledNode node(
       NodePorts ports, SelfDescription self, Optional<LoopPorts> loop, Compressor compressor) {
+    LoopPorts loopPorts = loop.orElseGet(() -> LoopPorts.defaults(runtime));
     return new AssembledNode(
-        plan.settings(),
         self,
         ports,
-        runtime,
-        loop.orElseGet(() -> LoopPorts.defaults(runtime)),
-        compressor);
+        maker -> {
+          NodeMaker nodes = maker instanceof BuiltInMaker own ? own.with(compressor) : maker;
+          return RunningNode.start(plan.settings(), self, ports, runtime, nodes, loopPorts);
+        });
   }
 }
