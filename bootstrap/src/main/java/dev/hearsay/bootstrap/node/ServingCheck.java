@@ -9,7 +9,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * The container image's health check. It tests whether the node accepts connections. That is
@@ -17,8 +16,8 @@ import java.util.Objects;
  *
  * <p>The check runs twice a minute, so it is a separate program that loads as few classes as
  * possible. It reads the address from {@code CORE_PEER_LISTENADDRESS}, not from a file. If that
- * variable is not set, the check tries port 7051 on the loopback address and on the container's
- * host name.
+ * variable is empty or not set, the check tries port 7051 on the loopback address and on the
+ * container's host name.
  */
 public final class ServingCheck {
   private static final String ADDRESS = "CORE_PEER_LISTENADDRESS";
@@ -33,7 +32,7 @@ public final class ServingCheck {
   }
 
   static boolean serves(Map<String, String> environment) {
-    String address = Objects.requireNonNullElse(environment.get(ADDRESS), DEFAULT_ADDRESS);
+    String address = addressIn(environment);
     int colon = address.lastIndexOf(':');
     int port = Integer.parseInt(address.substring(colon + 1));
     try {
@@ -45,6 +44,11 @@ public final class ServingCheck {
     } catch (UnknownHostException e) {
       return false;
     }
+  }
+
+  static String addressIn(Map<String, String> environment) {
+    String address = environment.getOrDefault(ADDRESS, "");
+    return address.isEmpty() ? DEFAULT_ADDRESS : address;
   }
 
   private static boolean accepts(InetAddress host, int port) {

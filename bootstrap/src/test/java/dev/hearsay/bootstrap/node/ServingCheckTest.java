@@ -36,4 +36,10 @@ final class ServingCheckTest {
       assertThat(ServingCheck.serves(Map.of("CORE_PEER_LISTENADDRESS", address))).isTrue();
     }
   }
+
+  @Test
+  void emptyVariableIsTreatedAsUnset() {
+    assertThat(ServingCheck.addressIn(Map.of("CORE_PEER_LISTENADDRESS", "")))
+        .isEqualTo("0.0.0.0:7051");
+  }
 }
