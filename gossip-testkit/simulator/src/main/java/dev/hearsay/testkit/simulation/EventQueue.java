@@ -2,14 +2,12 @@
 package dev.hearsay.testkit.simulation;
 
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
  * The source of virtual time. It runs scheduled actions in time order, and breaks ties by the order
@@ -54,11 +52,6 @@ public final class EventQueue {
   void planNanos(long delay, Runnable action) {
     long bounded = Math.clamp(delay, 0, Long.MAX_VALUE - nowNanos);
     events.add(new Event(nowNanos + bounded, planned++, action));
-  }
-
-  /** Returns a scheduler that passes its timers to {@code sink} exactly when they are due. */
-  public <T> Scheduler<T> into(Consumer<? super T> sink) {
-    return (delay, timer) -> plan(delay, () -> sink.accept(timer));
   }
 
   /** Returns the current virtual time. */

@@ -68,7 +68,8 @@ public final class NodeClock {
   <T> Scheduler<T> into(Consumer<? super T> sink) {
     return (delay, timer) -> {
       Duration bounded = delay.compareTo(LONGEST_TIMER) < 0 ? delay : LONGEST_TIMER;
-      planFor(elapsedNanos() + bounded.toNanos(), () -> sink.accept(timer));
+      long nanos = bounded.isNegative() ? 0 : bounded.toNanos();
+      planFor(elapsedNanos() + nanos, () -> sink.accept(timer));
     };
   }
 

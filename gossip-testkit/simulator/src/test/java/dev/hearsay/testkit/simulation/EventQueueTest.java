@@ -19,7 +19,7 @@ final class EventQueueTest extends SchedulerContract {
 
   @Override
   protected Scheduler<String> scheduler(Consumer<? super String> sink) {
-    return queue.into(sink);
+    return new NodeClock(queue).into(sink);
   }
 
   @Override
