@@ -224,7 +224,7 @@ public final class CatchUpCommand extends BaseCommand {
     }
 
     private double rate(Run run) {
-      return options.blocks * 1_000 / run.millis();
+      return options.blocks * 1_000.0 / run.millis();
     }
 
     @Override
