@@ -80,7 +80,9 @@ final class Pipe {
     } catch (IOException | InterruptedException e) {
       Relay.close(from);
       Relay.close(to);
-      chunks.clear(); // Unblock the other thread so that it fails too.
+      // Wake the other thread, whether it is waiting for room or for a chunk, so that it fails too.
+      chunks.clear();
+      var ignored = chunks.offer(new Chunk(new byte[0], System.nanoTime()));
     }
   }
 
