@@ -557,6 +557,17 @@
               <arg>-J-Xms512m</arg>
             </compilerArgs>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-compile</id>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <!-- Finds the errors that would otherwise only fail the release profile's Javadoc. -->
+                  <arg>-Xdoclint:all/protected,-missing</arg>
+                </compilerArgs>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

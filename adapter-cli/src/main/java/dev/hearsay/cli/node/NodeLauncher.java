@@ -50,7 +50,7 @@ public interface NodeLauncher {
      * Starts the node. When this method returns, the node is serving and has joined its channels.
      *
      * @throws SetupException if an adapter, a channel, a block log or a recording cannot be used
-     * @throws dev.hearsay.crypto.base.CryptoConfigurationException if the MSP cannot be used
+     * @throws RuntimeException from the crypto adapter if the MSP cannot be used
      * @throws dev.hearsay.domain.port.CommException if the TLS files or the address cannot be used
      */
     Launched start(NodeOptions options);
