@@ -39,6 +39,10 @@
       <artifactId>adapter-crypto-bc</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-testkit-simulator</artifactId>
+    </dependency>
+    <dependency>
       <!-- The signature library that nodes use when it is available -->
       <groupId>software.amazon.cryptools</groupId>
       <artifactId>AmazonCorrettoCryptoProvider</artifactId>

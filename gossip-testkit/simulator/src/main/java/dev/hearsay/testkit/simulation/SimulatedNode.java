@@ -268,6 +268,12 @@ public final class SimulatedNode {
     return running().crypto();
   }
 
+  /** Returns the running node, so that a benchmark can time its steps without the simulator. */
+  @InternalApi
+  public GossipNode gossipNode() {
+    return running().node();
+  }
+
   private Running running() {
     if (running == null) {
       throw new IllegalStateException(name + " is not running");
