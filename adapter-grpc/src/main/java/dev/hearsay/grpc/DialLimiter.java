@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
+import dev.hearsay.domain.limit.Require;
 import io.grpc.SynchronizationContext;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -41,8 +42,8 @@ final class DialLimiter {
   }
 
   DialLimiter(int maxRunning, int maxWaiting) {
-    Checks.positive("number of concurrent dials", maxRunning);
-    Checks.positive("number of waiting dials", maxWaiting);
+    Require.positive("number of concurrent dials", maxRunning);
+    Require.positive("number of waiting dials", maxWaiting);
     this.maxRunning = maxRunning;
     this.maxWaiting = maxWaiting;
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
+import dev.hearsay.domain.limit.Require;
 import java.time.Duration;
 
 /**
@@ -35,11 +36,11 @@ public record GrpcKeepalive(
 
   /** Checks that all durations are positive. */
   public GrpcKeepalive {
-    Checks.positive("client keepalive interval", clientInterval);
-    Checks.positive("client keepalive timeout", clientTimeout);
-    Checks.positive("server keepalive interval", serverInterval);
-    Checks.positive("server keepalive timeout", serverTimeout);
-    Checks.positive("minimum keepalive interval", minInterval);
+    Require.positive("client keepalive interval", clientInterval);
+    Require.positive("client keepalive timeout", clientTimeout);
+    Require.positive("server keepalive interval", serverInterval);
+    Require.positive("server keepalive timeout", serverTimeout);
+    Require.positive("minimum keepalive interval", minInterval);
   }
 
   /**

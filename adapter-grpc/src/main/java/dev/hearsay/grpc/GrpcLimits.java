@@ -2,6 +2,7 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.domain.id.PeerIdentity;
+import dev.hearsay.domain.limit.Require;
 import java.util.function.IntUnaryOperator;
 
 /**
@@ -56,10 +57,10 @@ public record GrpcLimits(Sizes sizes, Counts counts) {
 
     /** Checks that all limits are positive. */
     public Sizes {
-      Checks.positive("maximum receive size", receive);
-      Checks.positive("maximum send size", send);
-      Checks.positive("maximum size of a first message", first);
-      Checks.positive("window", window);
+      Require.positive("maximum receive size", receive);
+      Require.positive("maximum send size", send);
+      Require.positive("maximum size of a first message", first);
+      Require.positive("window", window);
     }
   }
 
@@ -85,10 +86,10 @@ public record GrpcLimits(Sizes sizes, Counts counts) {
 
     /** Checks that all limits are positive. */
     public Counts {
-      Checks.positive("maximum number of connections", connections);
-      Checks.positive("maximum number of connections per address", connectionsPerAddress);
-      Checks.positive("maximum number of streams", streams);
-      Checks.positive("maximum number of streams per connection", streamsPerConnection);
+      Require.positive("maximum number of connections", connections);
+      Require.positive("maximum number of connections per address", connectionsPerAddress);
+      Require.positive("maximum number of streams", streams);
+      Require.positive("maximum number of streams per connection", streamsPerConnection);
     }
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
+import dev.hearsay.domain.limit.Require;
 import java.time.Duration;
 
 /**
@@ -22,9 +23,9 @@ public record GrpcOrdererSettings(
 
   /** Checks that all durations are positive. */
   public GrpcOrdererSettings {
-    Checks.positive("connection timeout for orderers", connectTimeout);
-    Checks.positive("keepalive interval for orderers", keepaliveInterval);
-    Checks.positive("keepalive timeout for orderers", keepaliveTimeout);
+    Require.positive("connection timeout for orderers", connectTimeout);
+    Require.positive("keepalive interval for orderers", keepaliveInterval);
+    Require.positive("keepalive timeout for orderers", keepaliveTimeout);
   }
 
   /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
+import dev.hearsay.domain.limit.Require;
 import java.time.Duration;
 
 /**
@@ -33,10 +34,10 @@ public record GrpcTimeouts(
 
   /** Checks that all timeouts are positive. */
   public GrpcTimeouts {
-    Checks.positive("dial timeout", dial);
-    Checks.positive("ping timeout", ping);
-    Checks.positive("establishment timeout", establishment);
-    Checks.positive("idle timeout", idle);
-    Checks.positive("finish timeout", finish);
+    Require.positive("dial timeout", dial);
+    Require.positive("ping timeout", ping);
+    Require.positive("establishment timeout", establishment);
+    Require.positive("idle timeout", idle);
+    Require.positive("finish timeout", finish);
   }
 }

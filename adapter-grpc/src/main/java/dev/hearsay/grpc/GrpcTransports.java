@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
+import dev.hearsay.domain.limit.Require;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
@@ -104,7 +105,7 @@ public final class GrpcTransports implements AutoCloseable {
 
   /** Creates the resources with a custom host name lookup and custom receive window limits. */
   GrpcTransports(int threads, int dials, EndpointResolver.Hosts hosts, ReceiveWindowTuner windows) {
-    Checks.positive("number of transport threads", threads);
+    Require.positive("number of transport threads", threads);
     this.dials = new DialLimiter(dials, MAX_WAITING_DIALS);
     this.hosts = hosts;
     this.windows = windows;
