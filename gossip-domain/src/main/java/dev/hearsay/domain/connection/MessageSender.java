@@ -16,6 +16,7 @@ import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.Tag;
+import dev.hearsay.domain.port.BlockMessages;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
@@ -35,7 +36,6 @@ final class MessageSender {
   private final Dialer dialer;
   private final PendingAcks acks;
   private final EnvelopeFilter filter;
-  private final CarriedBlocks carried;
   private final Randomness nonces;
 
   MessageSender(ConnectionContext context, Dialer dialer, PendingAcks acks) {
@@ -43,7 +43,6 @@ final class MessageSender {
     this.dialer = dialer;
     this.acks = acks;
     this.filter = new EnvelopeFilter(context);
-    this.carried = new CarriedBlocks(context.ports().codec());
     this.nonces = context.ports().randomness().fork("ack-nonces");
   }
 
@@ -146,7 +145,7 @@ final class MessageSender {
 
   private List<BlockId> blocksIn(QueuedMessage message) {
     return message.lane() == Lane.BLOCKS && message.blocks().isEmpty()
-        ? carried.in(message.envelope())
+        ? BlockMessages.blocksIn(context.ports().codec(), message.envelope())
         : message.blocks();
   }
 
