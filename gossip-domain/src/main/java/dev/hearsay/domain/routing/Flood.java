@@ -11,28 +11,19 @@ import java.util.List;
  * A strategy in which each peer immediately sends each new block to all other peers. It is the
  * fastest strategy and also the most expensive: with n peers, each block is sent about n² times. It
  * serves as a baseline for other strategies.
+ *
+ * @param batching the regular emitter settings, which provide the limits; if these settings disable
+ *     pushing, this strategy does not push either
  */
 @InternalApi
-public final class Flood implements DisseminationStrategy {
+public record Flood(EmitterSettings batching) implements DisseminationStrategy {
 
   /** The name of this strategy. */
   public static final String NAME = "flood";
 
-  private final EmitterSettings batching;
-
-  /**
-   * Creates the strategy.
-   *
-   * @param usual the regular emitter settings, which provide the limits; if these settings disable
-   *     pushing, this strategy does not push either
-   */
-  public Flood(EmitterSettings usual) {
-    this.batching = usual.unbatched();
-  }
-
-  @Override
-  public EmitterSettings batching() {
-    return batching;
+  /** Turns batching off. */
+  public Flood {
+    batching = batching.unbatched();
   }
 
   @Override
