@@ -149,7 +149,7 @@ final class Samples {
   private VerifiedMessage verified(SignedMessage message, Signer signer) {
     MessageCheck request = new MessageCheck(message, AUTHOR, signer);
     return switch (new MessageVerifier(new TypeAdapters.AcceptAllCrypto(), codec)
-        .verify(request, Instant.EPOCH)) {
+        .verify(request, Instant.EPOCH, false)) {
       case VerificationResult.Passed(VerifiedMessage yes) -> yes;
       case VerificationResult.Failed<?> no -> throw new AssertionError(no);
     };

@@ -180,11 +180,6 @@ public final class ChannelState implements ChannelAudience.Lookup {
         });
   }
 
-  /** Sets the height of the application's ledger when the hash of its last block is unknown. */
-  public boolean updateLedgerHeight(ChannelId channel, long height, Now now) {
-    return updateLedgerHeight(channel, height, Bytes.EMPTY, height, now);
-  }
-
   /**
    * Sets the unsigned height of the application's ledger.
    *

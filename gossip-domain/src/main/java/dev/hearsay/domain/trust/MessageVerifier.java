@@ -38,15 +38,6 @@ public final class MessageVerifier {
    * Verifies a message's author, its signature, and its secret if it has one.
    *
    * @param wall the wall-clock time at which the author's certificate must be valid
-   */
-  public VerificationResult<VerifiedMessage> verify(MessageCheck request, Instant wall) {
-    return verify(request, wall, false);
-  }
-
-  /**
-   * Verifies a message's author, its signature, and its secret if it has one.
-   *
-   * @param wall the wall-clock time at which the author's certificate must be valid
    * @param secretVerified whether the same secret has already been verified
    */
   public VerificationResult<VerifiedMessage> verify(

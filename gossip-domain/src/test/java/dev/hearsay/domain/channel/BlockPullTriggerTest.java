@@ -30,7 +30,7 @@ final class BlockPullTriggerTest {
 
   @Test
   void heightThatTheLedgerHasReachedStartsNoPull() {
-    fixture.state.updateLedgerHeight(ChannelFixture.CHANNEL, 5, fixture.time.now());
+    fixture.updateLedgerHeight(5);
     fixture.receiveStateInfo(peer0, 1, 5);
     fixture.advance(SOON);
 

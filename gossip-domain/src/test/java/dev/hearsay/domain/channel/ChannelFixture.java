@@ -360,7 +360,7 @@ final class ChannelFixture extends PartialMessenger
     }
     checks++;
     VerificationResult<VerifiedMessage> result =
-        new MessageVerifier(crypto, codec).verify(request, now.wall());
+        new MessageVerifier(crypto, codec).verify(request, now.wall(), false);
     answer(callback, result);
   }
 
@@ -443,5 +443,9 @@ final class ChannelFixture extends PartialMessenger
   void configureBothOrgs(int sequence) {
     state.configure(
         ChannelMessages.config(sequence, TestIdentities.ORG1, TestIdentities.ORG2), time.now());
+  }
+
+  boolean updateLedgerHeight(long height) {
+    return state.updateLedgerHeight(CHANNEL, height, Bytes.EMPTY, height, time.now());
   }
 }

@@ -195,7 +195,7 @@ final class ChannelStateTest {
   void heightOfAFreshLedgerIsReported() {
     fixture.joined();
 
-    fixture.state.updateLedgerHeight(CHANNEL, 1, fixture.time.now());
+    fixture.updateLedgerHeight(1);
 
     assertThat(fixture.events(GossipEvent.LedgerHeight.class))
         .containsExactly(new GossipEvent.LedgerHeight(CHANNEL, 1));
@@ -204,11 +204,11 @@ final class ChannelStateTest {
   @Test
   void heightAndChaincodesAreFixedAfterLeaving() {
     fixture.joined();
-    fixture.state.updateLedgerHeight(CHANNEL, 7, fixture.time.now());
+    fixture.updateLedgerHeight(7);
     leave();
 
     assertThat(fixture.published().getLast().properties().ledgerHeight()).isEqualTo(7);
-    assertThat(fixture.state.updateLedgerHeight(CHANNEL, 8, fixture.time.now())).isFalse();
+    assertThat(fixture.updateLedgerHeight(8)).isFalse();
     assertThat(fixture.state.updateChaincodes(CHANNEL, List.of(), fixture.time.now())).isFalse();
   }
 
@@ -235,7 +235,7 @@ final class ChannelStateTest {
   @Test
   void rejoiningStartsWithAGreaterIncarnationAndNoStateInfos() {
     fixture.joined();
-    fixture.state.updateLedgerHeight(CHANNEL, 7, fixture.time.now());
+    fixture.updateLedgerHeight(7);
     fixture.receiveStateInfo(peer0, 1, 5);
     leave();
     StateInfo last = fixture.published().getLast();
@@ -306,7 +306,7 @@ final class ChannelStateTest {
     assertThat(pending).isPositive();
     assertThat(fixture.state.validate(config(9, TestIdentities.ORG1)).orElseThrow())
         .contains("stopped");
-    assertThat(fixture.state.updateLedgerHeight(CHANNEL, 9, fixture.time.now())).isFalse();
+    assertThat(fixture.updateLedgerHeight(9)).isFalse();
   }
 
   private void configure(ChannelConfig config) {

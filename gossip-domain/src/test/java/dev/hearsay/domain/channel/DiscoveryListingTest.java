@@ -64,7 +64,7 @@ class DiscoveryListingTest {
   void nodeStaysHiddenEvenIfAFabricPeerIsStuckBehindIt() {
     joinHidden();
     announce(0, 5);
-    fixture.state.updateLedgerHeight(CHANNEL, 50, fixture.time.now());
+    fixture.updateLedgerHeight(50);
 
     pass(100);
 

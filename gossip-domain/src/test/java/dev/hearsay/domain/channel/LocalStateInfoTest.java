@@ -214,8 +214,7 @@ final class LocalStateInfoTest {
   }
 
   private void grow(long height) {
-    assertThat(fixture.state.updateLedgerHeight(ChannelFixture.CHANNEL, height, fixture.time.now()))
-        .isTrue();
+    assertThat(fixture.updateLedgerHeight(height)).isTrue();
   }
 
   private void update(List<Content.Chaincode> chaincodes) {

@@ -121,7 +121,7 @@ final class StateInfoPublisherTest {
   }
 
   private void grow(long height) {
-    fixture.state.updateLedgerHeight(ChannelFixture.CHANNEL, height, fixture.time.now());
+    fixture.updateLedgerHeight(height);
   }
 
   private List<Long> heightsAfter(Duration duration) {

@@ -35,7 +35,7 @@ final class StoredBlocksTest {
 
   @Test
   void blockThatContradictsOneFromTheLedgerIsRejected() {
-    fixture.state.updateLedgerHeight(CHANNEL, 10, fixture.time.now());
+    fixture.updateLedgerHeight(10);
 
     assertThat(publish(CHANNEL, 5, "a")).isEmpty();
     assertThat(publish(CHANNEL, 5, "b")).contains("another block with this number is known");

@@ -191,7 +191,7 @@ final class DiscoveryFixture extends PartialMessenger implements IdentityStore, 
   /** Runs one verification and reports its result. */
   void check(Check check) {
     MessageVerifier verifier = new MessageVerifier(self.crypto(), codec);
-    check.callback().accept(verifier.verify(check.request(), now().wall()), now());
+    check.callback().accept(verifier.verify(check.request(), now().wall(), false), now());
   }
 
   /** Completes all verifications and signatures. */

@@ -97,7 +97,7 @@ final class TestNode extends PartialMessenger implements IdentityStore, Discover
       BiConsumer<VerificationResult<VerifiedMessage>, Now> callback) {
     network.later(() ->
         callback.accept(
-            new MessageVerifier(crypto, network.codec).verify(request, now.wall()), now()));
+            new MessageVerifier(crypto, network.codec).verify(request, now.wall(), false), now()));
   }
 
   private void sign(

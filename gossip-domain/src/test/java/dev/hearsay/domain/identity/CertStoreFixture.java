@@ -173,7 +173,8 @@ final class CertStoreFixture {
                       CertStoreFixture.this.identityMessage(peer),
                       peer.pkiId(),
                       new MessageCheck.Signer.Carried(peer.identity())),
-                  time.now().wall());
+                  time.now().wall(),
+                  false);
       store.verified(peer.pkiId(), peer.pkiId(), result, time.now());
       return this;
     }
@@ -212,7 +213,7 @@ final class CertStoreFixture {
           Duration.ofMillis(1),
           later ->
               callback.accept(
-                  new MessageVerifier(crypto, codec).verify(request, now.wall()), later));
+                  new MessageVerifier(crypto, codec).verify(request, now.wall(), false), later));
     }
 
     @Override

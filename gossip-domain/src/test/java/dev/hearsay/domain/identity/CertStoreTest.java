@@ -287,7 +287,7 @@ class CertStoreTest {
     MessageCheck check =
         new MessageCheck(
             fixture.identityMessage(old), old.pkiId(), new MessageCheck.Signer.Known(old));
-    var passed = new MessageVerifier(node.crypto, fixture.codec).verify(check, SOON);
+    var passed = new MessageVerifier(node.crypto, fixture.codec).verify(check, SOON, false);
     fixture.time.jumpWall(Duration.ofHours(1));
 
     node.store.verified(old.pkiId(), pki("other"), passed, fixture.time.now());

@@ -271,7 +271,8 @@ final class PartsFixture {
           new MessageVerifier(new FakeCrypto(identity, TestIdentities.ORG1), messages)
               .verify(
                   new MessageCheck(message, author, new MessageCheck.Signer.Known(signer)),
-                  now.wall());
+                  now.wall(),
+                  false);
       time.after(STEP, later -> callback.accept(result, later));
     }
 
