@@ -62,7 +62,7 @@ final class ChannelOrderer {
       String name,
       Path folder,
       GeneratedNetwork keys,
-      List<RelayedNode> anchors,
+      List<NodeAddresses> anchors,
       SignatureAlgorithm algorithm) {
     this.name = name;
     this.folder = folder;
@@ -76,10 +76,11 @@ final class ChannelOrderer {
       append(genesisBlock(keys, anchors, signatures.hash()));
     }
     Path member = Objects.requireNonNull(orderer.mspFolder().getParent());
-    blocks = BlockMaker.open(RelayedNode.ORDERER.mspId(), member, file(height - 1), signatures);
+    blocks = BlockMaker.open(NodeAddresses.ORDERER.mspId(), member, file(height - 1), signatures);
   }
 
-  private Bytes genesisBlock(GeneratedNetwork keys, List<RelayedNode> anchors, HashFunction hash) {
+  private Bytes genesisBlock(
+      GeneratedNetwork keys, List<NodeAddresses> anchors, HashFunction hash) {
     Organization orderers = keys.ordererOrganizations().getFirst();
     Bytes certificate = read(orderer.tlsFolder().resolve("server.crt"));
     NewChannel channel =
@@ -90,18 +91,18 @@ final class ChannelOrderer {
             List.of(
                 new Ordering(
                     inChannel(orderers, List.of()),
-                    List.of(new Orderer(RelayedNode.ORDERER.externalEndpoint(), certificate)))));
+                    List.of(new Orderer(NodeAddresses.ORDERER.externalEndpoint(), certificate)))));
     return GenesisBlocks.write(
         channel, BLOCK_PER_TRANSACTION, Instant.now(), randomBytes(NONCE_BYTES), hash);
   }
 
   private static ChannelConfig.Organization inChannel(
-      Organization organization, List<RelayedNode> nodes) {
+      Organization organization, List<NodeAddresses> nodes) {
     String mspId = organization.plan().mspId();
     List<Endpoint> anchors =
         nodes.stream()
             .filter(node -> node.mspId().equals(mspId))
-            .map(RelayedNode::externalEndpoint)
+            .map(NodeAddresses::externalEndpoint)
             .toList();
     return ChannelOrganizations.read(organization.mspFolder(), mspId, anchors);
   }

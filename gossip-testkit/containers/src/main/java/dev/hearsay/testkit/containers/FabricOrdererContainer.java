@@ -46,7 +46,7 @@ public final class FabricOrdererContainer extends NodeContainer<FabricOrdererCon
 
   /** Creates an orderer from the given image, without starting it. */
   public FabricOrdererContainer(DockerImageName image) {
-    super(image, SERVING, RelayedNode.ORDERER.ownPort(), ADMIN_PORT);
+    super(image, SERVING, NodeAddresses.ORDERER.ownPort(), ADMIN_PORT);
     withEnv("ORDERER_GENERAL_LISTENADDRESS", "0.0.0.0");
     withEnv("ORDERER_ADMIN_LISTENADDRESS", "0.0.0.0:" + ADMIN_PORT);
     withEnv("ORDERER_ADMIN_TLS_ENABLED", "false");
@@ -114,7 +114,7 @@ public final class FabricOrdererContainer extends NodeContainer<FabricOrdererCon
    */
   long order(String channel, Bytes transaction) throws IOException {
     long before = height(channel);
-    int port = currentPort(RelayedNode.ORDERER.ownPort());
+    int port = currentPort(NodeAddresses.ORDERER.ownPort());
     try (OrdererConnection connection = new OrdererConnection(getHost(), port, authority)) {
       BroadcastResponse response =
           Awaitility.await("the orderer becomes the leader")

@@ -489,7 +489,7 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   /** Returns the names of all members, plus the name that stands for the Fabric peers' clients. */
   private List<String> allNames() {
     return Stream.concat(
-            running().names().all().stream().map(RelayedNode::name),
+            running().names().all().stream().map(NodeAddresses::name),
             Stream.of(ClientTunnel.CLIENTS))
         .toList();
   }

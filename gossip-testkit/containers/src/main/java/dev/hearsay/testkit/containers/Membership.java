@@ -26,7 +26,7 @@ import org.testcontainers.utility.MountableFile;
  * @param aliveInterval the heartbeat interval of the network's nodes
  */
 record Membership(
-    RelayedNode node,
+    NodeAddresses node,
     Member keys,
     Member admin,
     List<Endpoint> bootstrap,
@@ -113,7 +113,7 @@ record Membership(
     container.addEnv("CORE_PEER_TLS_ROOTCERT_FILE", FOLDER + "tls/ca.crt");
     if (ordered) {
       copy(container, channel.tlsAuthority(), FOLDER + "orderer-ca.crt");
-      container.addEnv("ORDERER_ADDRESS", RelayedNode.ORDERER.externalEndpoint().text());
+      container.addEnv("ORDERER_ADDRESS", NodeAddresses.ORDERER.externalEndpoint().text());
       container.addEnv("ORDERER_TLS_ROOTCERT_FILE", FOLDER + "orderer-ca.crt");
     }
   }

@@ -31,7 +31,7 @@ import org.bouncycastle.jce.provider.BouncyCastleProvider;
  */
 record NetworkKeys(GeneratedNetwork all) {
   private static final OrganizationPlan ORDERERS =
-      new OrganizationPlan(RelayedNode.ORDERER.mspId(), "orderer", 1);
+      new OrganizationPlan(NodeAddresses.ORDERER.mspId(), "orderer", 1);
 
   /**
    * Generates the keys, or loads them if the directory already contains them.
@@ -42,7 +42,7 @@ record NetworkKeys(GeneratedNetwork all) {
       Path folder, NodeNames names, SignatureAlgorithm algorithm, String engineHost) {
     List<String> hosts =
         Stream.concat(
-                names.organizations().stream().map(RelayedNode::internalNames),
+                names.organizations().stream().map(NodeAddresses::internalNames),
                 Stream.of(engineHost))
             .toList();
     GeneratorSettings settings =
@@ -79,7 +79,7 @@ record NetworkKeys(GeneratedNetwork all) {
             organization.authorities());
   }
 
-  Member of(RelayedNode node) {
+  Member of(NodeAddresses node) {
     return organizationOf(node).nodes().stream()
         .filter(member -> member.name().equals(node.name()))
         .findFirst()
@@ -93,7 +93,7 @@ record NetworkKeys(GeneratedNetwork all) {
    * Returns a client of the node's organization, and enrolls the client on first use. The client
    * has a P-256 key, which every Fabric SDK supports.
    */
-  Client clientOf(RelayedNode node) throws IOException {
+  Client clientOf(NodeAddresses node) throws IOException {
     Organization organization = organizationOf(node);
     String name = "User1@" + organization.plan().domain();
     Path folder = all.folder().resolveSibling("clients").resolve(name);
@@ -116,7 +116,7 @@ record NetworkKeys(GeneratedNetwork all) {
     return client;
   }
 
-  Organization organizationOf(RelayedNode node) {
+  Organization organizationOf(NodeAddresses node) {
     return Stream.concat(all.peerOrganizations().stream(), all.ordererOrganizations().stream())
         .filter(organization -> organization.plan().mspId().equals(node.mspId()))
         .findFirst()

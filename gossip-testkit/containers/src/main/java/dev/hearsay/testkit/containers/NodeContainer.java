@@ -66,7 +66,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   }
 
   /** Sets the node's name and organization within a network. */
-  final S named(RelayedNode node) {
+  final S named(NodeAddresses node) {
     name = node.name();
     mspId = node.mspId();
     return self();

@@ -26,9 +26,9 @@ final class NodeNames {
   private static final int FIRST_PORT = 7051;
 
   private final List<OrganizationPlan> organizations = new ArrayList<>();
-  private final List<RelayedNode> planned = new ArrayList<>();
-  private final List<RelayedNode> all = new ArrayList<>();
-  private final Map<String, Deque<RelayedNode>> spare = new LinkedHashMap<>();
+  private final List<NodeAddresses> planned = new ArrayList<>();
+  private final List<NodeAddresses> all = new ArrayList<>();
+  private final Map<String, Deque<NodeAddresses>> spare = new LinkedHashMap<>();
 
   /**
    * Assigns names to a network's nodes.
@@ -39,19 +39,19 @@ final class NodeNames {
   NodeNames(Iterable<String> mspIds, List<String> nodes) {
     nodes.forEach(mspId -> planned.add(add(mspId)));
     for (String mspId : mspIds) {
-      Deque<RelayedNode> names = new ArrayDeque<>();
+      Deque<NodeAddresses> names = new ArrayDeque<>();
       while (names.size() < SPARE) {
         names.add(add(mspId));
       }
       spare.put(mspId, names);
       organizations.add(OrganizationPlan.of(mspId, count(mspId)));
     }
-    all.add(RelayedNode.ORDERER);
+    all.add(NodeAddresses.ORDERER);
   }
 
-  private RelayedNode add(String mspId) {
+  private NodeAddresses add(String mspId) {
     String name = "peer%s.%s".formatted(count(mspId), OrganizationPlan.of(mspId, 1).domain());
-    all.add(new RelayedNode(name, mspId, FIRST_PORT + all.size(), HearsayContainer.PEER_PORT));
+    all.add(new NodeAddresses(name, mspId, FIRST_PORT + all.size(), HearsayContainer.PEER_PORT));
     return all.getLast();
   }
 
@@ -60,12 +60,12 @@ final class NodeNames {
   }
 
   /** Returns the nodes that start with the network, in the order in which they were added. */
-  List<RelayedNode> planned() {
+  List<NodeAddresses> planned() {
     return planned;
   }
 
   /** Returns the planned nodes, the spare names and the orderer. */
-  List<RelayedNode> all() {
+  List<NodeAddresses> all() {
     return all;
   }
 
@@ -85,9 +85,9 @@ final class NodeNames {
         .filter(node ->
             List.of(node.name(), node.internalEndpoint().text(), node.externalEndpoint().text())
                 .contains(text))
-        .map(RelayedNode::name)
+        .map(NodeAddresses::name)
         .findFirst()
-        .orElseThrow(() -> unknown(text, planned.stream().map(RelayedNode::name).toList()));
+        .orElseThrow(() -> unknown(text, planned.stream().map(NodeAddresses::name).toList()));
   }
 
   /** Creates the exception for an unknown node name. */
@@ -103,9 +103,9 @@ final class NodeNames {
    * @throws IllegalArgumentException if there is no such organization
    * @throws IllegalStateException if all of the organization's spare names are in use
    */
-  RelayedNode next(String mspId, Predicate<RelayedNode> isInUse) {
-    Deque<RelayedNode> names = spareNames(mspId);
-    RelayedNode free =
+  NodeAddresses next(String mspId, Predicate<NodeAddresses> isInUse) {
+    Deque<NodeAddresses> names = spareNames(mspId);
+    NodeAddresses free =
         names.stream()
             .filter(isInUse.negate())
             .findFirst()
@@ -127,8 +127,8 @@ final class NodeNames {
     var ignored = spareNames(mspId);
   }
 
-  private Deque<RelayedNode> spareNames(String mspId) {
-    Deque<RelayedNode> names = spare.get(mspId);
+  private Deque<NodeAddresses> spareNames(String mspId) {
+    Deque<NodeAddresses> names = spare.get(mspId);
     if (names == null) {
       throw new IllegalArgumentException(
           "there is no organization " + mspId + "; the organizations are " + spare.keySet());

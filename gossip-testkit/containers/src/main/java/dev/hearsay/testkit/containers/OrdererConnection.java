@@ -38,7 +38,7 @@ final class OrdererConnection implements AutoCloseable {
                 port,
                 TlsChannelCredentials.newBuilder().trustManager(authority.toFile()).build())
             .proxyDetector(address -> null)
-            .overrideAuthority(RelayedNode.ORDERER.name())
+            .overrideAuthority(NodeAddresses.ORDERER.name())
             .build();
   }
 

@@ -26,7 +26,7 @@ final class RelayContainer extends GenericContainer<RelayContainer> {
    *
    * @param nodes the nodes whose connections go through the relay
    */
-  RelayContainer(DockerImageName image, Collection<RelayedNode> nodes) {
+  RelayContainer(DockerImageName image, Collection<NodeAddresses> nodes) {
     super(image);
     List<String> command = new ArrayList<>();
     command.addAll(List.of("/opt/hearsay/runtime/bin/java", "-Xmx64m", "-XX:+UseSerialGC"));
@@ -37,7 +37,7 @@ final class RelayContainer extends GenericContainer<RelayContainer> {
     });
     withCreateContainerCmdModifier(create -> create.withEntrypoint(command));
     withCopyFileToContainer(MountableFile.forHostPath(classesOfThisModule()), CLASSES);
-    withExposedPorts(Relay.OUTER_PORT, RelayedNode.ORDERER.port());
+    withExposedPorts(Relay.OUTER_PORT, NodeAddresses.ORDERER.port());
     waitingFor(new LogLineWaitStrategy(Relay.READY).withStartupTimeout(NodeWait.TIMEOUT));
   }
 
@@ -57,6 +57,6 @@ final class RelayContainer extends GenericContainer<RelayContainer> {
 
   /** Returns the address at which this process can reach the orderer. */
   String ordererAddress() {
-    return Endpoint.of(getHost(), getMappedPort(RelayedNode.ORDERER.port())).text();
+    return Endpoint.of(getHost(), getMappedPort(NodeAddresses.ORDERER.port())).text();
   }
 }

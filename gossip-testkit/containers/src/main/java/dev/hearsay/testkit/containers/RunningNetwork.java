@@ -47,10 +47,10 @@ final class RunningNetwork implements AutoCloseable {
   private RelayControl control;
 
   /** The containers of peers and applications, including stopped ones. */
-  private final Map<RelayedNode, GenericContainer<?>> containers = new LinkedHashMap<>();
+  private final Map<NodeAddresses, GenericContainer<?>> containers = new LinkedHashMap<>();
 
   /** The members that run on the test host. */
-  private final Map<RelayedNode, MemberSettings> outside = new HashMap<>();
+  private final Map<NodeAddresses, MemberSettings> outside = new HashMap<>();
 
   /** The names of the Fabric peers, keyed by the address at which clients reach each peer. */
   private final Map<String, String> clientAddresses = new HashMap<>();
@@ -133,9 +133,9 @@ final class RunningNetwork implements AutoCloseable {
 
   private void startContainers() {
     List<GenericContainer<?>> planned = new ArrayList<>();
-    orderer().ifPresent(orderer -> planned.add(prepare(RelayedNode.ORDERER, orderer)));
+    orderer().ifPresent(orderer -> planned.add(prepare(NodeAddresses.ORDERER, orderer)));
     for (int i = 0; i < settings.peers.size(); i++) {
-      RelayedNode node = names.planned().get(i);
+      NodeAddresses node = names.planned().get(i);
       GenericContainer<?> given = settings.peers.get(i).container();
       planned.add(given == null ? newNode(node) : add(node, given));
     }
@@ -215,14 +215,14 @@ final class RunningNetwork implements AutoCloseable {
   // ---- joining
 
   /** Assigns a name to a node that is about to join. */
-  RelayedNode nextName(String mspId) {
-    RelayedNode name = names.next(mspId, this::isInUse);
+  NodeAddresses nextName(String mspId) {
+    NodeAddresses name = names.next(mspId, this::isInUse);
     containers.remove(name);
     Optional.ofNullable(outside.remove(name)).ifPresent(MemberSettings::close);
     return name;
   }
 
-  private boolean isInUse(RelayedNode name) {
+  private boolean isInUse(NodeAddresses name) {
     GenericContainer<?> container = containers.get(name);
     MemberSettings member = outside.get(name);
     return (container != null && container.getContainerId() != null)
@@ -230,7 +230,7 @@ final class RunningNetwork implements AutoCloseable {
   }
 
   /** Adds a Hearsay node without starting it. */
-  HearsayContainer newNode(RelayedNode node) {
+  HearsayContainer newNode(NodeAddresses node) {
     HearsayContainer container = add(node, new HearsayContainer(image));
     if (hasCustomAlgorithm()) {
       container.withEnv("CORE_HEARSAY_CRYPTO", settings.algorithm.name());
@@ -246,7 +246,7 @@ final class RunningNetwork implements AutoCloseable {
   }
 
   /** Adds a container of any kind without starting it. */
-  <C extends GenericContainer<?>> C add(RelayedNode node, C container) {
+  <C extends GenericContainer<?>> C add(NodeAddresses node, C container) {
     containers.put(node, container);
     membershipOf(node).setVariables(container);
     if (container instanceof FabricPeerContainer peer) {
@@ -255,7 +255,7 @@ final class RunningNetwork implements AutoCloseable {
     return prepare(node, container);
   }
 
-  private ClientAccess openToClients(RelayedNode node) {
+  private ClientAccess openToClients(NodeAddresses node) {
     try {
       InetSocketAddress local =
           closer.register(ClientTunnel.open(control.address(), node.name())).address();
@@ -268,7 +268,7 @@ final class RunningNetwork implements AutoCloseable {
     }
   }
 
-  private <C extends GenericContainer<?>> C prepare(RelayedNode node, C container) {
+  private <C extends GenericContainer<?>> C prepare(NodeAddresses node, C container) {
     control.place(node.name(), node.containerName(), node.ownPort());
     container.setNetwork(network());
     container.withNetworkAliases(node.containerName());
@@ -289,20 +289,20 @@ final class RunningNetwork implements AutoCloseable {
   }
 
   /** Adds a member that runs on the test host. */
-  MemberSettings newMember(RelayedNode node) {
+  MemberSettings newMember(NodeAddresses node) {
     MemberSettings member = new MemberSettings(membershipOf(node), control.address());
     outside.put(node, member);
     return member;
   }
 
-  private Membership membershipOf(RelayedNode node) {
+  private Membership membershipOf(NodeAddresses node) {
     return new Membership(
         node,
         keys.of(node),
         keys.organizationOf(node).admin(),
         names.planned().stream()
             .filter(other -> other.mspId().equals(node.mspId()) && !other.equals(node))
-            .map(RelayedNode::internalEndpoint)
+            .map(NodeAddresses::internalEndpoint)
             .toList(),
         channel,
         settings.orderer != null,

@@ -18,14 +18,14 @@ final class NodeNamesTest {
     assertThat(names.planned())
         .map(node -> node.externalEndpoint().text())
         .containsExactly("peer0.org1:7051", "peer0.org2:7052", "peer1.org1:7053");
-    assertThat(names.all()).map(RelayedNode::port).doesNotHaveDuplicates();
+    assertThat(names.all()).map(NodeAddresses::port).doesNotHaveDuplicates();
   }
 
   @Test
   void anyNumberOfNodesJoinOneAfterTheOtherBesideOneThatStays() {
-    RelayedNode staying = names.next("Org2MSP", node -> false);
+    NodeAddresses staying = names.next("Org2MSP", node -> false);
 
-    List<RelayedNode> later =
+    List<NodeAddresses> later =
         Stream.generate(() -> names.next("Org2MSP", staying::equals)).limit(50).toList();
 
     assertThat(staying.name()).isEqualTo("peer1.org2");

@@ -101,7 +101,7 @@ public final class SimulatedCommitter {
   private final List<Slowdown> slowConsumers = new ArrayList<>();
   private final Map<CommitEvent, Long> counts = new EnumMap<>(CommitEvent.class);
   private OrderedChain.Join joinBlock;
-  private @Nullable NodeProcess process;
+  private @Nullable Incarnation process;
 
   /**
    * Creates a committer for a node that has not started yet.
@@ -153,7 +153,7 @@ public final class SimulatedCommitter {
     count(CommitEvent.JOINED_AHEAD, joinBlock.number() >= disk.height() ? 1 : 0);
     disk.setPower(true);
     host.prepareProcess();
-    NodeProcess started = new NodeProcess(newLoop("commits", MAX_STEP_MICROS));
+    Incarnation started = new Incarnation(newLoop("commits", MAX_STEP_MICROS));
     process = started;
     observer.opened(this, joinBlock.number());
     started.attach();
@@ -347,7 +347,7 @@ public final class SimulatedCommitter {
 
   /** Runs any breakpoints at this step, until one of them kills the node. */
   private void at(Step step) {
-    NodeProcess current = process;
+    Incarnation current = process;
     for (Breakpoint breakpoint : List.copyOf(breakpoints)) {
       if (breakpoint.step() == step && current != null && current.loop.isAlive()) {
         breakpoints.remove(breakpoint);
@@ -357,7 +357,7 @@ public final class SimulatedCommitter {
   }
 
   /** One process of the node. It watches the calls that the channel makes to its ports. */
-  private final class NodeProcess extends SimulatedGossip implements CommitListener, LedgerStore {
+  private final class Incarnation extends SimulatedGossip implements CommitListener, LedgerStore {
     private final SimulatedLoop loop;
     private final WatchedOrdererClient client;
     private final SharedOrdererClient clients;
@@ -367,7 +367,7 @@ public final class SimulatedCommitter {
     private HandedBlocks delivered = new HandedBlocks();
     private boolean hasStarted;
 
-    NodeProcess(SimulatedLoop loop) {
+    Incarnation(SimulatedLoop loop) {
       super(simulation, node, chain.channel(), loop);
       this.loop = loop;
       this.client = new WatchedOrdererClient(orderers.newClient(), loop, this::received);

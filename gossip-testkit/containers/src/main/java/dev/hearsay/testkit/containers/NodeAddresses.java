@@ -15,12 +15,13 @@ import dev.hearsay.domain.id.Endpoint;
  * @param port the port on which the relay accepts connections for this node
  * @param ownPort the port on which the node itself listens
  */
-record RelayedNode(String name, String mspId, int port, int ownPort) {
+record NodeAddresses(String name, String mspId, int port, int ownPort) {
   /**
    * The orderer that the genesis block lists. It is listed even if the network has no orderer
    * container.
    */
-  static final RelayedNode ORDERER = new RelayedNode("orderer0.orderer", "OrdererMSP", 7050, 7050);
+  static final NodeAddresses ORDERER =
+      new NodeAddresses("orderer0.orderer", "OrdererMSP", 7050, 7050);
 
   private static final String INTERNAL = ".inside";
 
