@@ -18,21 +18,10 @@ import java.util.function.Predicate;
  * member has no external endpoint, that member is skipped and no replacement is selected. A
  * heartbeat is not sent at all if the identity of its author is unknown. A heartbeat is never sent
  * back to the peer that it came from.
+ *
+ * @param peers the number of members to select for each heartbeat
  */
-final class AliveRouting implements RoutingRule {
-
-  private final int peers;
-  private final Randomness randomness;
-
-  /**
-   * Creates the rule.
-   *
-   * @param peers the number of members to select for each heartbeat
-   */
-  AliveRouting(int peers, Randomness randomness) {
-    this.peers = peers;
-    this.randomness = randomness;
-  }
+record AliveRouting(int peers, Randomness randomness) implements RoutingRule {
 
   @Override
   public boolean handles(OutgoingMessage message, RoutingView view) {

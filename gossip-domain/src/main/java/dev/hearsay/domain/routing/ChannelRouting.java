@@ -29,24 +29,12 @@ import java.util.function.Predicate;
  * </ul>
  *
  * <p>A message is never sent back to the peer that it came from.
+ *
+ * @param strategy the strategy that selects the targets for blocks
+ * @param peers the number of members to select for each StateInfo
  */
-final class ChannelRouting implements RoutingRule {
-
-  private final DisseminationStrategy strategy;
-  private final int peers;
-  private final Randomness randomness;
-
-  /**
-   * Creates the rule.
-   *
-   * @param strategy the strategy that selects the targets for blocks
-   * @param peers the number of members to select for each StateInfo
-   */
-  ChannelRouting(DisseminationStrategy strategy, int peers, Randomness randomness) {
-    this.strategy = strategy;
-    this.peers = peers;
-    this.randomness = randomness;
-  }
+record ChannelRouting(DisseminationStrategy strategy, int peers, Randomness randomness)
+    implements RoutingRule {
 
   @Override
   public boolean handles(OutgoingMessage message, RoutingView view) {

@@ -15,21 +15,10 @@ import java.util.List;
  * <p>Within a batch, all of this node's own messages go to one set of peers, and all relayed
  * messages go to a second set. If the peer that sent a message is in the selected set, that peer is
  * skipped, so the message may go to fewer peers than configured.
+ *
+ * @param peers the number of members to select
  */
-final class OrgRouting implements RoutingRule {
-
-  private final int peers;
-  private final Randomness randomness;
-
-  /**
-   * Creates the rule.
-   *
-   * @param peers the number of members to select
-   */
-  OrgRouting(int peers, Randomness randomness) {
-    this.peers = peers;
-    this.randomness = randomness;
-  }
+record OrgRouting(int peers, Randomness randomness) implements RoutingRule {
 
   @Override
   public boolean handles(OutgoingMessage message, RoutingView view) {
