@@ -155,6 +155,7 @@ public abstract class ChannelConfigurationsContract {
   }
 
   @Test
+  @DisplayName("orderer organizations are trusted, but are not readers of the channel")
   public void ordererOrganizationsAreTrustedButDoNotRead() {
     World world = world();
 

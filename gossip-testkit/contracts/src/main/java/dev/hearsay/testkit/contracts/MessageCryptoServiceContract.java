@@ -179,12 +179,14 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
+  @DisplayName("a revoked identity is rejected as REVOKED_IDENTITY")
   public void aRevokedIdentityIsRefusedAsRevoked() {
     World world = world();
     assertThat(rejection(world.own(), world.revoked())).isEqualTo(Rejection.REVOKED_IDENTITY);
   }
 
   @Test
+  @DisplayName("a forged identity is rejected")
   public void anIdentityThatItsOrganizationDidNotIssueIsRefused() {
     World world = world();
     assertThat(rejection(world.own(), world.forged()))
@@ -359,6 +361,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
+  @DisplayName("a corrupt block is rejected")
   public void aDamagedBlockIsRefused() {
     World world = world();
     MessageCryptoService own = world.own();
