@@ -215,11 +215,11 @@ public abstract class ChannelConfigurationsContract {
 
     accepted.forEach(CompletableFuture::join);
 
-    assertThat(channels).allMatch(world::reads);
+    channels.forEach(channel -> assertThatMemberReads(world, channel).isTrue());
   }
 
   private static AbstractBooleanAssert<?> assertThatMemberReads(World world, ChannelId channel) {
-    return assertThat(world.reads(channel)).as("whether the member can read channel %s", channel);
+    return assertThat(world.reads(channel)).as("verifyByChannel() for channel '%s'", channel);
   }
 
   private static void assertTrusted(World world) {

@@ -145,8 +145,8 @@ public abstract class MessageCryptoServiceContract {
   @DisplayName("untrusted and revoked identities have PKI-IDs")
   public void aPkiIdNeedsNoTrust() {
     World world = world();
-    assertThat(world.own().pkiIdOf(world.strange())).map(PkiId::isWellFormed).contains(true);
-    assertThat(world.own().pkiIdOf(world.revoked())).map(PkiId::isWellFormed).contains(true);
+    assertThat(world.own().pkiIdOf(world.strange())).get().matches(PkiId::isWellFormed, "32 bytes");
+    assertThat(world.own().pkiIdOf(world.revoked())).get().matches(PkiId::isWellFormed, "32 bytes");
   }
 
   @Test
@@ -215,6 +215,7 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
+  @DisplayName("an empty message can be signed and verified")
   public void anEmptyMessageCanBeSigned() {
     MessageCryptoService own = world().own();
     assertThat(own.verify(own.self(), own.sign(Bytes.EMPTY), Bytes.EMPTY)).isTrue();
@@ -247,7 +248,7 @@ public abstract class MessageCryptoServiceContract {
     MessageCryptoService own = world().own();
     for (Bytes damaged : damaged(own.sign(MESSAGE))) {
       assertThat(own.verify(own.self(), damaged, MESSAGE))
-          .as("whether signature %s is valid", damaged.toHex())
+          .as("verify() for signature '%s'", damaged.toHex())
           .isFalse();
     }
   }
