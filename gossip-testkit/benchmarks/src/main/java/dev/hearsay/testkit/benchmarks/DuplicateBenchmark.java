@@ -29,7 +29,7 @@ import org.openjdk.jmh.annotations.TearDown;
 
 /**
  * Measures the step in which a node rejects a duplicate. The simulator forms a channel, and then
- * stands still while one node receives the same message over and over.
+ * pauses while one node receives the same message repeatedly.
  */
 public abstract class DuplicateBenchmark extends Microbenchmark {
 
