@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.platform;
+
+import java.time.Duration;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Creates all of Hearsay's threads, which {@code docs/architecture.md} lists. Each is a daemon
+ * platform thread whose name is {@code hearsay-} followed by its role.
+ *
+ * <p>Virtual threads and the common pool are shared with the host application, and may have a
+ * single platform thread. One hung write or long computation would then stop everything else.
+ */
+public final class Threads {
+
+  /**
+   * The limit of a pool that needs a thread for each task that is blocked, such as the write of a
+   * channel or a callback of the application.
+   */
+  public static final int MAX_BLOCKED = 4_096;
+
+  /** Longer than the heartbeat interval, so that an idle node does not keep starting threads. */
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
+
+  private Threads() {}
+
+  /** Returns a pool that starts threads on demand, and ends them when they are idle. */
+  public static ThreadPool pool(String role, int maxThreads) {
+    return new ThreadPool(factory(role), maxThreads, IDLE_TIMEOUT);
+  }
+
+  /** Returns a timer with one thread, which ends when nothing is scheduled. */
+  public static ScheduledThreadPoolExecutor timer(String role) {
+    ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, factory(role));
+    timer.setKeepAliveTime(IDLE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+    timer.allowCoreThreadTimeOut(true);
+    timer.setRemoveOnCancelPolicy(true);
+    return timer;
+  }
+
+  /** Starts a thread that ends with its task. The caller must limit the number of such threads. */
+  public static Thread start(String role, Runnable task) {
+    Thread thread = unstarted(role, task);
+    thread.start();
+    return thread;
+  }
+
+  /** Creates a thread like {@link #start}, but does not start it. */
+  public static Thread unstarted(String role, Runnable task) {
+    return factory(role).newThread(task);
+  }
+
+  /** Changes the role of the calling thread, so that a thread dump shows what it is working on. */
+  public static void rename(String role) {
+    String name = nameOf(role);
+    if (!Thread.currentThread().getName().equals(name)) {
+      Thread.currentThread().setName(name);
+    }
+  }
+
+  /** The threads of a pool get the class loader of its creator, whichever thread starts them. */
+  private static ThreadFactory factory(String role) {
+    ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
+    return task -> {
+      Thread thread = Thread.ofPlatform().daemon().name(nameOf(role)).unstarted(task);
+      thread.setContextClassLoader(classLoader);
+      return thread;
+    };
+  }
+
+  private static String nameOf(String role) {
+    return "hearsay-" + role;
+  }
+}
