@@ -174,7 +174,7 @@
       dev.hearsay:gossip-pki, com.google.protobuf:protobuf-java:${protobuf.version}, io.grpc:grpc-stub:${grpc.version},
       io.grpc:grpc-protobuf:${grpc.version}
     </allowed.gossip-proto>
-    <allowed.adapter-net>dev.hearsay:gossip-pki</allowed.adapter-net>
+    <allowed.adapter-net>dev.hearsay:gossip-application, dev.hearsay:gossip-pki</allowed.adapter-net>
     <allowed.gossip-application>org.slf4j:slf4j-api</allowed.gossip-application>
     <allowed.adapter-crypto-bc>
       dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, org.bouncycastle:*, software.amazon.cryptools:*,
@@ -182,7 +182,8 @@
     </allowed.adapter-crypto-bc>
     <allowed.adapter-socket>dev.hearsay:gossip-pki, dev.hearsay:adapter-net</allowed.adapter-socket>
     <allowed.adapter-grpc>
-      dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, dev.hearsay:adapter-net, io.grpc:*, org.slf4j:slf4j-api
+      dev.hearsay:gossip-application, dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, dev.hearsay:adapter-net,
+      io.grpc:*, org.slf4j:slf4j-api
     </allowed.adapter-grpc>
     <allowed.adapter-websocket>
       dev.hearsay:gossip-pki, dev.hearsay:adapter-socket, io.netty:*
@@ -192,9 +193,9 @@
       dev.hearsay:adapter-crypto-bc, org.slf4j:slf4j-api
     </allowed.adapter-ledger>
     <allowed.adapter-metrics>dev.hearsay:adapter-net, io.prometheus:*, org.slf4j:slf4j-api</allowed.adapter-metrics>
-    <allowed.adapter-mvstore>com.h2database:h2-mvstore</allowed.adapter-mvstore>
+    <allowed.adapter-mvstore>dev.hearsay:gossip-application, com.h2database:h2-mvstore</allowed.adapter-mvstore>
     <allowed.adapter-pkcs11>
-      dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, net.java.dev.jna:jna
+      dev.hearsay:gossip-application, dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, net.java.dev.jna:jna
     </allowed.adapter-pkcs11>
     <allowed.hearsay-embed>dev.hearsay, org.slf4j:slf4j-api</allowed.hearsay-embed>
     <allowed.adapter-http>

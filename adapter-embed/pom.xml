@@ -73,6 +73,14 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- The child process fixture -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-pki</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-testkit-simulator</artifactId>
       <scope>test</scope>

@@ -25,6 +25,11 @@
       <artifactId>gossip-domain</artifactId>
     </dependency>
     <dependency>
+      <!-- Only for the platform package. -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-application</artifactId>
+    </dependency>
+    <dependency>
       <!-- Applications do not inherit this dependency, because the JAR contains a relocated copy. -->
       <groupId>com.h2database</groupId>
       <artifactId>h2-mvstore</artifactId>

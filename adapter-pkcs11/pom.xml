@@ -25,6 +25,11 @@
       <artifactId>gossip-domain</artifactId>
     </dependency>
     <dependency>
+      <!-- Only for the platform package. -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-application</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-proto</artifactId>
     </dependency>

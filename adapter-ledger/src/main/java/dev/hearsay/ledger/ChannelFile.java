@@ -5,8 +5,8 @@ package dev.hearsay.ledger;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.LoadedJoinBlock;
-import dev.hearsay.application.ledger.DurableFiles;
 import dev.hearsay.application.ledger.FileNames;
+import dev.hearsay.application.platform.DurableFiles;
 import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -108,7 +108,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
     } finally {
       Files.deleteIfExists(hidden);
     }
-    DurableFiles.forceName(file);
+    DurableFiles.forceDirectoryEntry(file);
   }
 
   /**

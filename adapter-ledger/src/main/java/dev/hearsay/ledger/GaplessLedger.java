@@ -3,9 +3,9 @@
 package dev.hearsay.ledger;
 
 import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.application.ledger.DurableFiles;
 import dev.hearsay.application.ledger.FileNames;
 import dev.hearsay.application.ledger.UnusableBlockLogException;
+import dev.hearsay.application.platform.DurableFiles;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BlockFormat;

@@ -4,9 +4,9 @@ package dev.hearsay.ledger;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.JoinBlock;
-import dev.hearsay.application.ledger.DurableFiles;
 import dev.hearsay.application.ledger.FileNames;
 import dev.hearsay.application.participation.ParticipationStore;
+import dev.hearsay.application.platform.DurableFiles;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -79,9 +79,9 @@ public final class ParticipationFiles implements ParticipationStore {
       Files.write(unfinished, content.toArray());
       DurableFiles.force(unfinished);
       Files.move(unfinished, next, StandardCopyOption.ATOMIC_MOVE);
-      DurableFiles.forceName(next);
+      DurableFiles.forceDirectoryEntry(next);
       Files.deleteIfExists(former);
-      DurableFiles.forceName(former);
+      DurableFiles.forceDirectoryEntry(former);
     } catch (IOException e) {
       throw new SetupException(
           "%s: cannot be written (%s: %s), so the change would not survive a restart; free some space, or set peer.fileSystemPath to a writable directory"

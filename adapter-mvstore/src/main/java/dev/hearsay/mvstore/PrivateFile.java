@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.mvstore;
 
+import dev.hearsay.application.platform.DurableFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Creates a file in a dedicated directory, so that the file is readable only by its owner from the
@@ -38,32 +36,18 @@ final class PrivateFile {
     if (folder == null || above == null) {
       throw new IOException("it is not in a directory of its own");
     }
-    Files.createDirectories(above);
+    DurableFiles.createFolders(above);
     try {
       Files.createDirectory(folder, attributes(posix, DIRECTORY_PERMISSIONS));
+      DurableFiles.forceOrDelete(folder);
     } catch (FileAlreadyExistsException exists) {
       restrict(posix, folder, DIRECTORY_PERMISSIONS);
     }
     try {
       Files.createFile(file, attributes(posix, FILE));
-      syncDirectories(folder);
+      DurableFiles.forceOrDelete(file);
     } catch (FileAlreadyExistsException exists) {
       restrict(posix, file, FILE);
-    }
-  }
-
-  /**
-   * Flushes a directory and its ancestors to disk. Otherwise, a new file and all its contents could
-   * be lost in a power failure.
-   */
-  static void syncDirectories(@Nullable Path folder) {
-    for (Path each = folder; each != null; each = each.getParent()) {
-      try (FileChannel names = FileChannel.open(each, StandardOpenOption.READ)) {
-        names.force(true);
-      } catch (IOException impossible) {
-        // Flushing a directory is not supported on some systems, such as Windows. It can also fail
-        // for a parent directory that another user created.
-      }
     }
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.mvstore;
 
+import dev.hearsay.application.platform.DurableFiles;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.TransientStore.Purge;
 import dev.hearsay.domain.port.TransientStore.WriteSets;
@@ -128,7 +129,7 @@ final class StoreFile {
     }
     store.close();
     Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
-    PrivateFile.syncDirectories(file.getParent());
+    DurableFiles.forceDirectoryEntry(file);
     return start(file, maxBytes);
   }
 

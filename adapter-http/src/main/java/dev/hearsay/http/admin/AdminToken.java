@@ -7,7 +7,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
-import dev.hearsay.application.ledger.DurableFiles;
+import dev.hearsay.application.platform.DurableFiles;
 import dev.hearsay.http.operations.JsonResponse;
 import dev.hearsay.wire.http.AdminProof;
 import java.io.IOException;

@@ -3,7 +3,7 @@
 package dev.hearsay.bootstrap.configuration;
 
 import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.application.ledger.DurableFiles;
+import dev.hearsay.application.platform.DurableFiles;
 import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.ledger.BlockLogDirectory;
 import dev.hearsay.ledger.NumberedFile;
@@ -177,7 +177,7 @@ public final class DataDirectory {
       Files.writeString(unfinished, node.get());
       DurableFiles.force(unfinished);
       Files.move(unfinished, folder.resolve(OWNER), StandardCopyOption.REPLACE_EXISTING);
-      DurableFiles.forceName(folder.resolve(OWNER));
+      DurableFiles.forceDirectoryEntry(folder.resolve(OWNER));
     } catch (IOException unwritable) {
       // Any component that writes to the directory will report the problem.
     }

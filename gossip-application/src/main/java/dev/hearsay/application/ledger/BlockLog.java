@@ -2,9 +2,11 @@
 package dev.hearsay.application.ledger;
 
 import dev.hearsay.application.ledger.BlockIndex.Entry;
+import dev.hearsay.application.platform.DurableFiles;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.Ledger;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
@@ -289,7 +291,7 @@ public final class BlockLog implements BlockSink, Ledger {
       Files.move(
           BlockIndex.fileOf(from), BlockIndex.fileOf(to), StandardCopyOption.REPLACE_EXISTING);
     }
-    DurableFiles.forceName(to);
+    DurableFiles.forceDirectoryEntry(to);
   }
 
   /**
@@ -435,9 +437,9 @@ public final class BlockLog implements BlockSink, Ledger {
   }
 
   /** Cleans up after a failure, without letting a second failure hide the first. */
-  private static void cleanUp(IOException reason, DurableFiles.Action step) {
+  private static void cleanUp(IOException reason, Closeable step) {
     try {
-      step.run();
+      step.close();
     } catch (IOException more) {
       reason.addSuppressed(more);
     }

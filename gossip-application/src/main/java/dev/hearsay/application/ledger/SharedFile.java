@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.ledger;
 
+import dev.hearsay.application.platform.DurableFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
@@ -53,6 +55,7 @@ final class SharedFile implements AutoCloseable {
 
   private final Path path;
   private final RandomAccessFile main;
+  private final AsynchronousFileChannel forcing;
   private final ConcurrentLinkedDeque<RandomAccessFile> idle = new ConcurrentLinkedDeque<>();
   private boolean locked;
   private volatile boolean closed;
@@ -61,9 +64,15 @@ final class SharedFile implements AutoCloseable {
   SharedFile(Path path) throws IOException {
     boolean isNew = Files.notExists(path);
     this.main = new RandomAccessFile(path.toFile(), "rw");
-    this.path = path.toRealPath();
-    if (isNew) {
-      DurableFiles.forceName(path);
+    try {
+      this.path = path.toRealPath();
+      if (isNew) {
+        DurableFiles.forceOrDelete(this.path);
+      }
+      this.forcing = DurableFiles.openForForcing(path);
+    } catch (IOException failure) {
+      main.close();
+      throw failure;
     }
   }
 
@@ -200,18 +209,18 @@ final class SharedFile implements AutoCloseable {
 
   /** Forces all written data to disk. */
   void force() throws IOException {
-    DurableFiles.force(main.getChannel());
+    forcing.force(true);
   }
 
   /** Closes the file. No other thread may still be using it. */
   @Override
   public void close() throws IOException {
     closed = true;
-    try {
+    try (main;
+        forcing) {
       for (RandomAccessFile disk = idle.poll(); disk != null; disk = idle.poll()) {
         disk.close();
       }
-      main.close();
     } finally {
       if (locked) {
         LOCKED.remove(path);

@@ -138,8 +138,8 @@ final class HexagonTest {
           // Exception: it implements LedgerStore, a port of the application, with BlockLog.
           .and(not(in("ledger..")))
           .should()
-          .dependOnClassesThat()
-          .resideInAPackage(APPLICATION)
+          // Exception: all modules create threads and force files in the same way.
+          .dependOnClassesThat(resideInAPackage(APPLICATION).and(not(in("application.platform"))))
           .because("their ports are in the domain");
 
   @ArchTest
@@ -162,7 +162,8 @@ final class HexagonTest {
           .and(
               not(
                   named(
-                      "application.ledger.(BlockLog|BlockLogRecord|BlockLogScan|BlockIndex|SharedFile|DurableFiles)")))
+                      "application.ledger.(BlockLog|BlockLogRecord|BlockLogScan|BlockIndex|SharedFile)")))
+          .and(not(named("application.platform.DurableFiles")))
           // Exception: likewise for Recorder and Replay, whose files this class reads and writes.
           .and(not(named("application.recording.RecordingFile")))
           .should()
