@@ -5,6 +5,7 @@ package dev.hearsay.application.commit;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.ledger.RefusedBlockException;
+import dev.hearsay.application.loop.LoopThreads;
 import dev.hearsay.application.loop.ThreadLoop;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -37,6 +38,7 @@ public final class ChannelManager implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
   private static final long LAST_BLOCK_SECONDS = 10;
 
+  private final LoopThreads threads = new LoopThreads();
   private final List<JoinBlock> joinBlocks;
   private final List<ChannelId> configured;
   private final CompletableFuture<Void> failure = new CompletableFuture<>();
@@ -122,15 +124,15 @@ public final class ChannelManager implements AutoCloseable {
     return new ChannelLifecycle(
         start,
         committer,
-        new ThreadLoop("hearsay-channel-" + start.channel()),
-        new ThreadLoop("hearsay-history-" + start.channel()),
+        new ThreadLoop("channel-" + start.channel(), threads),
+        new ThreadLoop("history-" + start.channel(), threads),
         this::fail);
   }
 
   /** Dependent stages may close this manager, which they could not do on a channel's loop. */
   private void fail(Throwable fatal) {
     try {
-      var ignored = Thread.startVirtualThread(() -> failure.completeExceptionally(fatal));
+      threads.execute(() -> failure.completeExceptionally(fatal));
     } catch (OutOfMemoryError noThread) {
       failure.completeExceptionally(fatal);
     }
@@ -270,6 +272,7 @@ public final class ChannelManager implements AutoCloseable {
   @Override
   public void close() {
     Closer steps = new Closer();
+    steps.register(threads::release);
     List<CompletableFuture<Void>> stopping = new ArrayList<>();
     for (ChannelLifecycle channel : all()) {
       CompletableFuture<Void> stopped = channel.detach().toCompletableFuture();

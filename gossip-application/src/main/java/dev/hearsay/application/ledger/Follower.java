@@ -230,8 +230,7 @@ public final class Follower {
   public CompletionStage<Void> publish(long number, Bytes block) {
     CompletableFuture<Reply> accepted = new CompletableFuture<>();
     CompletionStage<Void> stored =
-        accepted.thenComposeAsync(
-            reply -> request(() -> store(number, block)), Thread::startVirtualThread);
+        accepted.thenComposeAsync(reply -> request(() -> store(number, block)), loop::execute);
     return gossip
         .publish(number, block, accepted)
         .thenCompose(sent -> {

@@ -4,6 +4,7 @@ package dev.hearsay.application.ledger;
 
 import dev.hearsay.application.ledger.ReorderBuffer.Item;
 import dev.hearsay.application.loop.EventLoop;
+import dev.hearsay.application.loop.LoopThreads;
 import dev.hearsay.application.loop.ThreadLoop;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.domain.InternalApi;
@@ -44,6 +45,7 @@ public final class LedgerFollower implements AutoCloseable {
 
   private final ChannelId channel;
   private final BlockSink sink;
+  private final LoopThreads threads = new LoopThreads();
   private final EventLoop loop;
   private final Follower follower;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -72,7 +74,7 @@ public final class LedgerFollower implements AutoCloseable {
       }
     });
     // The caller's dependent stages may block, so they must not run on the loop.
-    return follower.request(() -> {}).handleAsync(ledger::orThrow, Thread::startVirtualThread);
+    return follower.request(() -> {}).handleAsync(ledger::orThrow, ledger.threads);
   }
 
   private LedgerFollower orThrow(@Nullable Void joined, @Nullable Throwable failure) {
@@ -86,13 +88,14 @@ public final class LedgerFollower implements AutoCloseable {
   private LedgerFollower(GossipService service, ChannelId channel, BlockSink sink) {
     this.channel = channel;
     this.sink = sink;
-    this.loop = new ThreadLoop("hearsay-channel-" + channel);
+    this.loop = new ThreadLoop("channel-" + channel, threads);
     this.follower =
         new Follower(new Target(sink), new ServiceGossip(service, channel), loop, this::stopped);
   }
 
   private void stopped(Optional<Throwable> cause) {
     loop.cancelTimers();
+    threads.release();
     Throwable failure = cause.orElse(null);
     try {
       sink.close();
@@ -128,7 +131,7 @@ public final class LedgerFollower implements AutoCloseable {
    *     like {@link #add} otherwise
    */
   public CompletionStage<Void> publish(long number, Bytes block) {
-    return follower.publish(number, block).thenRunAsync(() -> {}, Thread::startVirtualThread);
+    return follower.publish(number, block).whenCompleteAsync((stored, failure) -> {}, threads);
   }
 
   /**

@@ -15,7 +15,7 @@ import dev.hearsay.application.service.CommitService;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.service.MessageFilter;
-import dev.hearsay.application.service.Subscription;
+import dev.hearsay.application.service.Subscriptions;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.PeerAddress;
@@ -108,15 +108,16 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
   }
 
   /**
-   * {@inheritDoc} The reader never waits for the ledger, because the node closes a subscription
-   * that is not being read. The backlog is still bounded, because a block counts as unread until it
-   * is durable.
+   * {@inheritDoc} The node loop itself queues the events for the follower, because the node would
+   * close a subscription that waits for a slow ledger. The backlog is still bounded, because a
+   * block counts as unread until it is durable.
    */
   @Override
   public void subscribe(Follower follower) {
-    feed(
+    Subscriptions.feed(
         service.acceptChain(channel),
         follower.scope(),
+        Runnable::run,
         event -> follower.receive(() -> apply(event, follower)),
         () -> follower.receive(() -> follower.then(follower::close)));
   }
@@ -131,37 +132,17 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
   }
 
   /**
-   * {@inheritDoc} The reader waits for the loop, so any backlog stays in the bounded subscription.
+   * {@inheritDoc} The channel's loop reads the messages, so any backlog stays in the bounded
+   * subscription.
    */
   @Override
   public void subscribe(LoopScope scope, Consumer<LeadershipMessage> handler) {
-    feed(
+    Subscriptions.feed(
         service.accept(
             MessageFilter.<ChannelMessage>everything().in(channel).saying(LeadershipMessage.class)),
         scope,
+        scope::execute,
         message -> scope.call(() -> handler.accept((LeadershipMessage) message.content())),
         () -> scope.call(scope::close));
-  }
-
-  /**
-   * Reads a subscription on a new thread until the scope is closed.
-   *
-   * @param onEnd runs if the subscription ends because the node has stopped
-   */
-  private <T> void feed(
-      Subscription<T> messages, LoopScope scope, Consumer<T> handler, Runnable onEnd) {
-    scope.onClose(messages::close);
-    Runnable reader =
-        () -> {
-          try {
-            messages.forEach(handler);
-            onEnd.run();
-          } catch (RuntimeException | Error failure) {
-            scope.call(() -> {
-              throw failure;
-            });
-          }
-        };
-    var ignored = Thread.ofVirtual().name("hearsay-channel-" + channel).start(reader);
   }
 }

@@ -1,16 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.loop;
 
+import dev.hearsay.application.platform.ThreadPool;
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.domain.port.Offload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -28,25 +25,15 @@ public final class OffloadPool implements AutoCloseable {
 
   private static final int STRANDS_PER_THREAD = 32;
 
-  private final ExecutorService threads;
+  private final ThreadPool threads;
   private final List<Strand> strands;
 
   /** Runs the jobs that may block, which would otherwise hold up the verification of heartbeats. */
-  private final ExecutorService blocking =
-      new ThreadPoolExecutor(
-          0,
-          Integer.MAX_VALUE,
-          10,
-          TimeUnit.SECONDS,
-          new SynchronousQueue<>(),
-          Thread.ofPlatform().daemon().name("hearsay-read-", 0).factory(),
-          new ThreadPoolExecutor.DiscardPolicy());
+  private final ThreadPool blocking = Threads.pool("read", Threads.MAX_BLOCKED);
 
   /** Creates a pool that starts {@code threadCount} threads on demand. */
   public OffloadPool(int threadCount) {
-    threads =
-        Executors.newFixedThreadPool(
-            threadCount, Thread.ofPlatform().daemon().name("hearsay-offload-", 0).factory());
+    threads = Threads.pool("offload", threadCount);
     strands = new ArrayList<>();
     for (int i = 0; i < threadCount * STRANDS_PER_THREAD; i++) {
       strands.add(new Strand());
@@ -72,7 +59,7 @@ public final class OffloadPool implements AutoCloseable {
       @Override
       public void submit(Object lane, Supplier<? extends A> job) {
         if (lane instanceof BlockingLane) {
-          blocking.execute(() -> answer(job));
+          blocking.offer(() -> answer(job));
         } else {
           strandOf(node, lane).run(() -> answer(job));
         }
@@ -134,9 +121,7 @@ public final class OffloadPool implements AutoCloseable {
     }
 
     private void schedule() {
-      try {
-        threads.execute(this);
-      } catch (RejectedExecutionException closed) {
+      if (!threads.offer(this)) {
         jobs.clear();
       }
     }

@@ -2,37 +2,41 @@
 
 package dev.hearsay.application.loop;
 
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event loop in real time. The loop borrows virtual threads only while it has actions to run or
- * timers to wait for. Actions may block, for example to write to a disk.
+ * An event loop in real time. It runs on borrowed {@link LoopThreads}. Actions may block, for
+ * example to write to a disk.
  *
  * <p>The queue itself is unbounded, because each of its sources is bounded. Actions must not throw;
  * run them in a {@link LoopScope}.
  */
 public final class ThreadLoop implements EventLoop {
 
-  private final String name;
+  private final String role;
+  private final LoopThreads threads;
   private final Supplier<Now> clock = new SystemTime();
   private final Randomness randomness = new SecureRandomness();
   private final Queue<Runnable> actions = new ConcurrentLinkedQueue<>();
 
-  /** The JDK's shared timer thread would keep the class loader of its first caller in memory. */
-  private final ScheduledThreadPoolExecutor timers;
+  /** The timers that have not expired. Guards itself and the next field. */
+  private final Map<Object, Future<?>> timers = new HashMap<>();
+
+  private boolean areTimersCanceled;
 
   /** The number of actions that are queued or running. */
   private final AtomicInteger unfinished = new AtomicInteger();
@@ -42,14 +46,10 @@ public final class ThreadLoop implements EventLoop {
 
   private volatile long beganNanos;
 
-  /** Creates an idle loop whose threads have the given name. */
-  public ThreadLoop(String name) {
-    this.name = name;
-    this.timers =
-        new ScheduledThreadPoolExecutor(
-            1, Thread.ofVirtual().name(name).factory(), new ThreadPoolExecutor.DiscardPolicy());
-    timers.setKeepAliveTime(1, TimeUnit.MINUTES);
-    timers.allowCoreThreadTimeOut(true);
+  /** Creates an idle loop that names its threads after the given role. */
+  public ThreadLoop(String role, LoopThreads threads) {
+    this.role = role;
+    this.threads = threads;
   }
 
   @Override
@@ -65,14 +65,29 @@ public final class ThreadLoop implements EventLoop {
   @Override
   public void after(Duration delay, Runnable action) {
     if (delay.isPositive()) {
-      long nanos = TimeUnit.NANOSECONDS.convert(delay);
-      var ignored = timers.schedule(() -> execute(action), nanos, TimeUnit.NANOSECONDS);
+      schedule(delay, action);
       return;
     }
     actions.add(action);
     if (unfinished.getAndIncrement() == 0) {
-      startThread();
+      borrowThread();
     }
+  }
+
+  private void schedule(Duration delay, Runnable action) {
+    Object key = new Object();
+    synchronized (timers) {
+      if (!areTimersCanceled) {
+        timers.put(key, threads.schedule(delay, () -> expire(key, action)));
+      }
+    }
+  }
+
+  private void expire(Object key, Runnable action) {
+    synchronized (timers) {
+      timers.remove(key);
+    }
+    execute(action);
   }
 
   @Override
@@ -87,15 +102,22 @@ public final class ThreadLoop implements EventLoop {
 
   @Override
   public void cancelTimers() {
-    timers.shutdownNow();
+    synchronized (timers) {
+      areTimersCanceled = true;
+      timers.values().forEach(timer -> timer.cancel(false));
+      timers.clear();
+    }
   }
 
-  /** {@inheritDoc} If the loop is idle, the action runs on the calling thread. */
+  /**
+   * {@inheritDoc} If the loop is idle, the action runs on the calling thread. A virtual thread
+   * never owns the loop, because the loop would then depend on its carrier.
+   */
   @Override
   public void call(Runnable action) {
     if (isCurrentThread()) {
       action.run();
-    } else if (unfinished.compareAndSet(0, 1)) {
+    } else if (!Thread.currentThread().isVirtual() && unfinished.compareAndSet(0, 1)) {
       runThenHandOver(() -> run(action));
     } else {
       join(CompletableFuture.runAsync(action, this::execute));
@@ -115,12 +137,13 @@ public final class ThreadLoop implements EventLoop {
     }
   }
 
-  private void startThread() {
-    var ignored = Thread.ofVirtual().name(name).start(() -> runThenHandOver(this::runQueued));
+  private void borrowThread() {
+    threads.execute(() -> runThenHandOver(this::runQueued));
   }
 
   /** Runs the queued actions. The last one is still counted as unfinished afterward. */
   private void runQueued() {
+    Threads.rename(role);
     run(actions.remove());
     while (unfinished.get() > 1) {
       unfinished.decrementAndGet();
@@ -134,14 +157,14 @@ public final class ThreadLoop implements EventLoop {
     action.run();
   }
 
-  /** Does some work, and then leaves any actions that were queued meanwhile to a new thread. */
+  /** Does some work, and then leaves any actions that were queued meanwhile to another thread. */
   private void runThenHandOver(Runnable work) {
     try {
       work.run();
     } finally {
       owner = null;
       if (unfinished.decrementAndGet() > 0) {
-        startThread();
+        borrowThread();
       }
     }
   }

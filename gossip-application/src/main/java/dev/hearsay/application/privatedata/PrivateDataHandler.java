@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.privatedata;
 
+import dev.hearsay.application.platform.ThreadPool;
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.application.privatedata.WaitingBlocks.WaitingBlock;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.HeapLimits;
@@ -65,11 +67,11 @@ public final class PrivateDataHandler implements AutoCloseable {
    */
   private static final int MAX_WAITING_KIB = 32 << 10;
 
-  /**
-   * The memory overhead of the thread that handles a message. It is counted in addition to the
-   * message's content.
-   */
+  /** The memory that a waiting message is assumed to need in addition to its content. */
   private static final int OVERHEAD_KIB = 16;
+
+  /** The maximum number of concurrent writes, which a store can save together. */
+  private static final int MAX_WRITERS = 256;
 
   /** The maximum size of a response. It is exceeded only if the first element alone is larger. */
   private static final long MAX_RESPONSE_BYTES = 4 << 20;
@@ -83,6 +85,8 @@ public final class PrivateDataHandler implements AutoCloseable {
   /** The maximum time that a ledger waits for the store. */
   private static final Duration STORE_TIMEOUT = Duration.ofSeconds(1);
 
+  private final ThreadPool writers = Threads.pool("private-data", MAX_WRITERS);
+  private final ThreadPool purger = Threads.pool("purge", 1);
   private final GossipService service;
   private final MessageCryptoService crypto;
   private final TransientStore store;
@@ -151,16 +155,13 @@ public final class PrivateDataHandler implements AutoCloseable {
       refuse(message, Rejection.OVERLOADED, "too much private data is waiting to be written");
       return;
     }
-    var ignored =
-        Thread.ofVirtual()
-            .name("hearsay-private-data")
-            .start(() -> {
-              try {
-                handle(message);
-              } finally {
-                free.release(needed);
-              }
-            });
+    writers.execute(() -> {
+      try {
+        handle(message);
+      } finally {
+        free.release(needed);
+      }
+    });
   }
 
   private void handle(IncomingMessage message) {
@@ -327,8 +328,7 @@ public final class PrivateDataHandler implements AutoCloseable {
       return;
     }
     CompletableFuture<Void> call =
-        CompletableFuture.runAsync(
-            () -> waiting.forEach(this::notifyStore), Thread::startVirtualThread);
+        CompletableFuture.runAsync(() -> waiting.forEach(this::notifyStore), purger);
     try {
       call.get(STORE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       storeHealthy = true;
@@ -364,5 +364,7 @@ public final class PrivateDataHandler implements AutoCloseable {
     storeHealthy = false;
     pushes.close();
     requests.close();
+    writers.release();
+    purger.release();
   }
 }

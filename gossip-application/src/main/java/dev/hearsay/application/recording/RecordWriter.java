@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.recording;
 
+import dev.hearsay.application.platform.Threads;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.BlockingQueue;
@@ -35,7 +36,7 @@ final class RecordWriter {
     this.out = out;
     this.maxQueuedBytes = maxQueuedBytes;
     this.onFailure = onFailure;
-    this.thread = Thread.ofPlatform().daemon().name("hearsay-recorder").unstarted(this::run);
+    this.thread = Threads.unstarted("recorder", this::run);
   }
 
   void start() {

@@ -5,13 +5,14 @@ package dev.hearsay.application.service;
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Reply;
+import dev.hearsay.application.platform.ThreadPool;
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.domain.InternalApi;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -25,12 +26,8 @@ import java.util.function.LongFunction;
 @InternalApi
 public final class CommandSender {
 
-  /**
-   * Runs dependent stages, which may block, on virtual threads. Using the common fork-join pool
-   * instead would require waking one of its threads.
-   */
-  private static final Executor DEPENDENTS =
-      task -> Thread.ofVirtual().name("hearsay-reply").start(task);
+  /** Runs the dependent stages, which may block. */
+  private final ThreadPool dependents = Threads.pool("reply", Threads.MAX_BLOCKED);
 
   private final Consumer<Input> inputs;
   private final BooleanSupplier ended;
@@ -94,7 +91,7 @@ public final class CommandSender {
   void replied(long ticket, Reply reply) {
     CompletableFuture<Reply> stage = waiting.remove(ticket);
     if (stage != null) {
-      var ignored = stage.completeAsync(() -> orThrow(reply), DEPENDENTS);
+      var ignored = stage.completeAsync(() -> orThrow(reply), dependents);
     }
   }
 
@@ -131,6 +128,7 @@ public final class CommandSender {
 
   /** Fails all pending commands because the node has stopped. */
   void failAll() {
+    dependents.release();
     List.copyOf(waiting.keySet()).forEach(this::fail);
   }
 

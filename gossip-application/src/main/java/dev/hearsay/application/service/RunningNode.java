@@ -14,6 +14,7 @@ import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.node.NodeView;
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Bytes;
@@ -165,8 +166,7 @@ public final class RunningNode extends NodeApi implements GossipService {
             subscriptions::route);
     this.node = maker.make(settings, self, ports, environment, clock.get());
     node.readBlocksFrom(ledgers::of);
-    this.thread =
-        Thread.ofPlatform().daemon().name("hearsay-node-" + inbox.node()).unstarted(this::run);
+    this.thread = Threads.unstarted("node-" + inbox.node(), this::run);
   }
 
   // ---- The node's thread

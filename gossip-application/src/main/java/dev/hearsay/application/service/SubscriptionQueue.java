@@ -4,9 +4,11 @@ package dev.hearsay.application.service;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Iterator;
+import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -25,11 +27,16 @@ final class SubscriptionQueue<T> implements Subscription<T> {
   private record Entry<T>(T message, Runnable taken) {}
 
   private final Predicate<? super T> predicate;
+  private final Executor consumers;
   private final Consumer<Throwable> onFailure;
   private final Runnable onClose;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final Queue<Entry<T>> entries = new ArrayDeque<>();
+
+  /** Resumes the readers that wait without a thread. */
+  private final Queue<Runnable> idleReaders = new ArrayDeque<>();
+
   private boolean ended;
   private boolean cutOff;
   private volatile boolean hasConsumer;
@@ -40,11 +47,16 @@ final class SubscriptionQueue<T> implements Subscription<T> {
   /**
    * Creates an empty queue. Both callbacks run on the reader's thread.
    *
+   * @param consumers runs the consumers, which may block
    * @param onFailure receives an exception that was thrown by the consumer or that ended reading
    * @param onClose called when the reader closes the subscription
    */
   SubscriptionQueue(
-      Predicate<? super T> predicate, Consumer<Throwable> onFailure, Runnable onClose) {
+      Predicate<? super T> predicate,
+      Executor consumers,
+      Consumer<Throwable> onFailure,
+      Runnable onClose) {
+    this.consumers = consumers;
     this.predicate = predicate;
     this.onFailure = onFailure;
     this.onClose = onClose;
@@ -60,11 +72,11 @@ final class SubscriptionQueue<T> implements Subscription<T> {
     try {
       if (!ended) {
         entries.add(new Entry<>(message, taken));
-        read |= lock.hasWaiters(changed);
+        read |= lock.hasWaiters(changed) || !idleReaders.isEmpty();
         changed.signal();
       }
     } finally {
-      lock.unlock();
+      unlockAndResumeReaders();
     }
   }
 
@@ -81,7 +93,7 @@ final class SubscriptionQueue<T> implements Subscription<T> {
       ended = true;
       changed.signalAll();
     } finally {
-      lock.unlock();
+      unlockAndResumeReaders();
     }
   }
 
@@ -193,23 +205,90 @@ final class SubscriptionQueue<T> implements Subscription<T> {
   @Override
   public void consume(Consumer<? super T> consumer) {
     hasConsumer = true;
-    var ignored = Thread.ofVirtual().name("hearsay-subscriber").start(() -> consumeAll(consumer));
+    feed(
+        consumers,
+        consumer,
+        () -> {},
+        thrown -> {
+          onFailure.accept(thrown);
+          return !(thrown instanceof SubscriptionCutOffException);
+        });
   }
 
-  private void consumeAll(Consumer<? super T> consumer) {
-    while (!hasEnded()) {
-      // Clear any interrupt. The subscription owns this thread, so only the consumer can have
-      // interrupted it.
+  /**
+   * Passes the messages to a handler one at a time, and uses no thread while the queue is empty.
+   *
+   * @param onEnd runs when there is nothing more to read
+   * @param recovers receives whatever reading or the handler throws, and returns whether to
+   *     continue
+   */
+  void feed(
+      Executor executor,
+      Consumer<? super T> handler,
+      Runnable onEnd,
+      Predicate<Throwable> recovers) {
+    Runnable turn =
+        () -> {
+          // Later messages wait for the next turn, so that a busy subscription cannot hog the
+          // executor.
+          for (int left = Math.max(1, size()); left > 0; left--) {
+            try {
+              passNext(handler);
+            } catch (Throwable thrown) {
+              if (!recovers.test(thrown)) {
+                return;
+              }
+            }
+          }
+          if (hasEnded()) {
+            onEnd.run();
+          } else {
+            feed(executor, handler, onEnd, recovers);
+          }
+        };
+    lock.lock();
+    try {
+      idleReaders.add(() -> executor.execute(turn));
+    } finally {
+      unlockAndResumeReaders();
+    }
+  }
+
+  private int size() {
+    lock.lock();
+    try {
+      return entries.size();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Passes on the next message, if any. Leaves the thread's interrupt flag as it was. */
+  private void passNext(Consumer<? super T> handler) {
+    boolean wasInterrupted = Thread.interrupted();
+    try {
+      poll(Duration.ZERO).ifPresent(handler);
+    } catch (InterruptedException interrupted) {
+      wasInterrupted = true;
+    } finally {
       Thread.interrupted();
-      try {
-        next().ifPresent(consumer);
-      } catch (SubscriptionCutOffException cutOff) {
-        onFailure.accept(cutOff);
-        return;
-      } catch (Throwable thrown) {
-        onFailure.accept(thrown);
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
       }
     }
+  }
+
+  private void unlockAndResumeReaders() {
+    List<Runnable> resumed = List.of();
+    try {
+      if (!idleReaders.isEmpty() && (ended || !entries.isEmpty())) {
+        resumed = List.copyOf(idleReaders);
+        idleReaders.clear();
+      }
+    } finally {
+      lock.unlock();
+    }
+    resumed.forEach(Runnable::run);
   }
 
   @Override
@@ -221,7 +300,7 @@ final class SubscriptionQueue<T> implements Subscription<T> {
       entries.clear();
       changed.signalAll();
     } finally {
-      lock.unlock();
+      unlockAndResumeReaders();
     }
     onClose.run();
   }

@@ -7,6 +7,8 @@ import dev.hearsay.application.node.Interest;
 import dev.hearsay.application.node.Output;
 import dev.hearsay.application.node.Reply;
 import dev.hearsay.application.node.ServiceSettings;
+import dev.hearsay.application.platform.ThreadPool;
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.event.GossipEvent;
@@ -26,6 +28,7 @@ final class SubscriptionQueues {
   private static final List<Class<? extends Content>> DELIVERED =
       List.of(Content.DataMessage.class, Content.StateInfo.class, Content.LeadershipMessage.class);
 
+  private final ThreadPool consumers = Threads.pool("subscriber", Threads.MAX_BLOCKED);
   private final ServiceSettings settings;
   private final GossipMetrics metrics;
   private final CommandSender commands;
@@ -132,6 +135,7 @@ final class SubscriptionQueues {
     SubscriptionQueue<T> queue =
         new SubscriptionQueue<>(
             filter.predicate(),
+            consumers,
             thrown -> metrics.on(new GossipEvent.SubscriberFailed(thrown.toString())),
             () -> unsubscribe(id));
     routes.put(id, new Route<>(feed, queue, receiptsOf(id)));
@@ -190,5 +194,6 @@ final class SubscriptionQueues {
   /** Ends all subscriptions because the node has stopped. */
   void endAll() {
     routes.values().forEach(route -> route.queue().end());
+    consumers.release();
   }
 }

@@ -207,8 +207,9 @@ class ChannelLifecycleTest extends ChannelFixture {
     gossip.network = new CompletableFuture<>();
 
     var published = join(CHAIN, 0).publish(1, CHAIN.block(1));
+    loop.advance(0);
 
-    assertThat(stored).succeedsWithin(Duration.ofSeconds(50)).isEqualTo(1L);
+    assertThat(stored).isCompletedWithValue(1L);
     assertThat(published).isNotDone();
   }
 

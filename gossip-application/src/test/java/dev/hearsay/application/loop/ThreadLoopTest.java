@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class ThreadLoopTest {
-  private final ThreadLoop loop = new ThreadLoop("test");
+  private final LoopThreads threads = new LoopThreads();
+  private final ThreadLoop loop = new ThreadLoop("test", threads);
   private final List<Integer> seen = new ArrayList<>();
 
   @Test
@@ -51,6 +52,29 @@ class ThreadLoopTest {
     CompletableFuture<String> thread = new CompletableFuture<>();
     loop.after(Duration.ofNanos(1), () -> thread.complete(Thread.currentThread().getName()));
 
-    assertThat(thread.join()).isEqualTo("test");
+    assertThat(thread.join()).isEqualTo("hearsay-test");
+  }
+
+  @Test
+  void virtualThreadNeverOwnsTheLoop() {
+    CompletableFuture<Thread> owner = new CompletableFuture<>();
+
+    Thread.startVirtualThread(() -> loop.call(() -> owner.complete(Thread.currentThread())));
+
+    assertThat(owner.join().isVirtual()).isFalse();
+  }
+
+  @Test
+  void blockedOrCanceledLoopDoesNotAffectTheTimersOfAnotherLoop() {
+    CompletableFuture<Void> fired = new CompletableFuture<>();
+    loop.execute(fired::join);
+    loop.cancelTimers();
+    loop.after(Duration.ofNanos(1), () -> seen.add(1));
+
+    new ThreadLoop("other", threads).after(Duration.ofNanos(1), () -> fired.complete(null));
+    fired.join();
+    loop.call(() -> seen.add(2));
+
+    assertThat(seen).containsExactly(2);
   }
 }

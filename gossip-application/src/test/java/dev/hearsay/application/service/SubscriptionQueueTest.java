@@ -4,6 +4,8 @@ package dev.hearsay.application.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.application.platform.ThreadPool;
+import dev.hearsay.application.platform.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -26,9 +28,11 @@ class SubscriptionQueueTest {
   private final CompletableFuture<Throwable> failed = new CompletableFuture<>();
   private final AtomicInteger closings = new AtomicInteger();
   private final AtomicInteger taken = new AtomicInteger();
+  private final ThreadPool consumers = Threads.pool("test", 2);
   private final SubscriptionQueue<String> queue =
       new SubscriptionQueue<>(
           text -> !text.startsWith("dull"),
+          consumers,
           thrown -> {
             failures.add(thrown);
             failed.complete(thrown);
@@ -119,16 +123,17 @@ class SubscriptionQueueTest {
   }
 
   @Test
-  void consumerEndsWithTheSubscription() throws Exception {
-    CompletableFuture<Thread> consumer = new CompletableFuture<>();
-    queue.consume(text -> consumer.complete(Thread.currentThread()));
+  void idleConsumerNeedsNoThread() throws InterruptedException {
+    LinkedBlockingQueue<Thread> threads = new LinkedBlockingQueue<>();
+    consumers.release();
+    queue.consume(text -> threads.add(Thread.currentThread()));
+
     put("a");
-    Thread thread = consumer.get(20, TimeUnit.SECONDS);
+    Thread first = threads.take();
+    first.join();
+    put("b");
 
-    queue.close();
-
-    assertThat(thread.join(LONG)).isTrue();
-    assertThat(thread.isVirtual()).isTrue();
+    assertThat(threads.take()).isNotSameAs(first);
   }
 
   @Test
