@@ -100,27 +100,29 @@ final class EndpointResolver extends NameResolver {
   @Override
   public void start(Listener2 listener) {
     try {
-      transports.blocking().execute(() -> listener.onResult(lookUp()));
+      var ignored =
+          transports
+              .lookUp(next.host())
+              .thenApplyAsync(this::resolved, transports.blocking())
+              .exceptionally(this::unresolved)
+              .thenApply(
+                  result -> ResolutionResult.newBuilder().setAddressesOrError(result).build())
+              .thenAccept(listener::onResult);
     } catch (RejectedExecutionException closed) {
       listener.onError(GrpcTransports.CLOSED);
     }
   }
 
-  private ResolutionResult lookUp() {
-    StatusOr<List<EquivalentAddressGroup>> result;
-    try {
-      InetAddress[] found = transports.hosts().lookUp(next.host());
-      addresses = found.length;
-      result =
-          StatusOr.fromValue(order.of(found, next.port()).stream().map(this::reachedAt).toList());
-    } catch (UnknownHostException e) {
-      result =
-          StatusOr.fromStatus(
-              Status.UNAVAILABLE
-                  .withDescription("Unable to resolve host " + next.host())
-                  .withCause(e));
-    }
-    return ResolutionResult.newBuilder().setAddressesOrError(result).build();
+  private StatusOr<List<EquivalentAddressGroup>> resolved(InetAddress[] found) {
+    addresses = found.length;
+    return StatusOr.fromValue(order.of(found, next.port()).stream().map(this::reachedAt).toList());
+  }
+
+  private StatusOr<List<EquivalentAddressGroup>> unresolved(Throwable failure) {
+    return StatusOr.fromStatus(
+        Status.UNAVAILABLE
+            .withDescription("Unable to resolve host " + next.host())
+            .withCause(failure.getCause()));
   }
 
   private EquivalentAddressGroup reachedAt(InetAddress address) {

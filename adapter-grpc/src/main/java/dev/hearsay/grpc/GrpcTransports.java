@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.domain.limit.Require;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
@@ -14,18 +15,24 @@ import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
 import io.grpc.netty.shaded.io.netty.util.concurrent.FastThreadLocal;
 import io.grpc.netty.shaded.io.netty.util.concurrent.FastThreadLocalThread;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The resources shared by all nodes in a process: event loops, virtual threads for name lookups,
- * and a limit on concurrent dials. Create one instance, and close it after closing the last node.
+ * The resources shared by all nodes in a process: event loops, threads for name lookups, and a
+ * limit on concurrent dials. Create one instance, and close it after closing the last node.
  *
  * <p>Creating an instance also stops gRPC from logging errors caused by remote nodes. These errors
  * are reported as closed links instead.
@@ -41,6 +48,7 @@ public final class GrpcTransports implements AutoCloseable {
   private static final int MAX_DEFAULT_THREADS = 4;
   private static final int DIALS_PER_PROCESSOR = 16;
   private static final int MAX_WAITING_DIALS = 20_000;
+  private static final int MAX_DIAL_THREADS = 256;
   private static final long SHUTDOWN_MILLIS = 2_000;
 
   /**
@@ -60,9 +68,10 @@ public final class GrpcTransports implements AutoCloseable {
       new WriteBufferWaterMark(128 * 1024, 256 * 1024);
 
   private final EventLoopGroup eventLoops;
-  private final ExecutorService blocking;
+  private final ExecutorService blocking = Threads.pool("dial", MAX_DIAL_THREADS);
   private final DialLimiter dials;
   private final EndpointResolver.Hosts hosts;
+  private final Map<String, CompletableFuture<InetAddress[]>> lookups = new ConcurrentHashMap<>();
   private final ReceiveWindowTuner windows;
 
   @SuppressWarnings("unused") // Holding this reference keeps the filter in effect.
@@ -112,9 +121,6 @@ public final class GrpcTransports implements AutoCloseable {
     eventLoops =
         new MultiThreadIoEventLoopGroup(
             threads, new DefaultThreadFactory("hearsay-grpc", true), NioIoHandler.newFactory());
-    blocking =
-        Executors.newThreadPerTaskExecutor(
-            Thread.ofVirtual().name("hearsay-grpc-lookup-", 0).factory());
   }
 
   EventLoopGroup eventLoops() {
@@ -126,8 +132,25 @@ public final class GrpcTransports implements AutoCloseable {
     return blocking;
   }
 
-  EndpointResolver.Hosts hosts() {
-    return hosts;
+  /**
+   * Looks up a host. Concurrent dials share a lookup, so a name that hangs occupies only one
+   * thread.
+   *
+   * @throws RejectedExecutionException if this object is closed
+   */
+  CompletionStage<InetAddress[]> lookUp(String host) {
+    return lookups.computeIfAbsent(
+        host, name -> CompletableFuture.supplyAsync(() -> resolve(name), blocking));
+  }
+
+  private InetAddress[] resolve(String host) {
+    try {
+      return hosts.lookUp(host);
+    } catch (UnknownHostException unknown) {
+      throw new CompletionException(unknown);
+    } finally {
+      lookups.remove(host);
+    }
   }
 
   DialLimiter dials() {

@@ -48,15 +48,18 @@ class GrpcTransportsTest {
   @Test
   void eventLoopsRunUntilTheBlockingTasksHaveFinished() {
     CompletableFuture<Boolean> loopsAreStopping = new CompletableFuture<>();
+    CompletableFuture<Void> started = new CompletableFuture<>();
     transports
         .blocking()
         .execute(() -> {
+          started.complete(null);
           try {
             new Semaphore(0).acquire();
           } catch (InterruptedException closing) {
             loopsAreStopping.complete(transports.eventLoops().isShuttingDown());
           }
         });
+    started.join();
 
     transports.close();
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.mvstore;
 
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.port.TransientStore;
@@ -14,7 +15,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -49,9 +49,7 @@ public final class MvTransientStore implements TransientStore {
   private final Path path;
   private final long maxBytes;
   private final BlockingQueue<Call<?>> waiting = new LinkedBlockingQueue<>();
-  private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(
-          Thread.ofPlatform().daemon().name("hearsay-transient-store").factory());
+  private final ExecutorService thread = Threads.pool("transient-store", 1);
 
   /**
    * The open file, or null after a failure. This field and the next four are confined to {@link

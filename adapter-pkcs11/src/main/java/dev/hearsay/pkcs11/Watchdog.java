@@ -3,12 +3,12 @@ package dev.hearsay.pkcs11;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import dev.hearsay.application.platform.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
@@ -32,8 +32,7 @@ final class Watchdog {
 
   private final String library;
   private final LongSupplier nanoTime;
-  private final ExecutorService threads =
-      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("hearsay-hsm-", 0).factory());
+  private final ExecutorService threads = Threads.pool("hsm", MAX_ABANDONED);
 
   /** Held while waiting for an operation. Guards the fields below. */
   private final Lock turn = new ReentrantLock(true);

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap;
 
+import dev.hearsay.application.platform.Threads;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.management.NotificationEmitter;
 
@@ -31,7 +31,7 @@ final class HeapGrowth {
    * that loading the management classes does not delay startup or short commands.
    */
   static void limitSoon() {
-    CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(HeapGrowth::limit);
+    var ignored = Threads.timer("startup").schedule(() -> limit(), 1, TimeUnit.SECONDS);
   }
 
   /** Limits the growth of this JVM's heap from now on. */

@@ -2,6 +2,7 @@
 
 package dev.hearsay.bootstrap;
 
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.TemporaryDirectory;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -55,8 +55,12 @@ public final class TrainingRun {
    */
   public static void main(String[] args) throws IOException, InterruptedException {
     // This process may run unattended, so make sure that it exits even if something hangs.
-    CompletableFuture.delayedExecutor(TIMEOUT_MINUTES, TimeUnit.MINUTES)
-        .execute(() -> Runtime.getRuntime().halt(ExitCodes.GOAL_MISSED));
+    var ignored =
+        Threads.timer("watchdog")
+            .schedule(
+                () -> Runtime.getRuntime().halt(ExitCodes.GOAL_MISSED),
+                TIMEOUT_MINUTES,
+                TimeUnit.MINUTES);
     HeapGrowth.limit();
     try (TemporaryDirectory folder = TemporaryDirectory.create()) {
       train(folder.path());
@@ -67,7 +71,7 @@ public final class TrainingRun {
   private static void train(Path folder) throws IOException, InterruptedException {
     run("crypto", "generate", "--out", folder.toString(), "--org", "Org1MSP:1");
     Path file = Files.writeString(folder.resolve("core.yaml"), CONFIGURATION);
-    Thread node = Thread.ofPlatform().start(() -> run("node", "--config", file.toString()));
+    Thread node = Threads.start("training", () -> run("node", "--config", file.toString()));
     try {
       NETWORKS.forEach(network -> run(network.split(" ")));
     } finally {

@@ -4,6 +4,7 @@ package dev.hearsay.cli.client;
 
 import dev.hearsay.application.admin.LedgerInfo;
 import dev.hearsay.application.base.Pacer;
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
@@ -13,7 +14,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
@@ -31,8 +31,7 @@ final class PublishTarget implements AutoCloseable {
   private final ChannelId channel;
   private final Duration timeout;
   private final PrintWriter notices;
-  private final ExecutorService sender =
-      Executors.newSingleThreadExecutor(Thread.ofVirtual().name("publisher").factory());
+  private final ExecutorService sender = Threads.pool("publisher", 1);
   private final Deque<Queued> queue = new ArrayDeque<>();
   private long queuedBytes;
 

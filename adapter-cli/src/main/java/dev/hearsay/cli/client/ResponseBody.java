@@ -2,6 +2,7 @@
 
 package dev.hearsay.cli.client;
 
+import dev.hearsay.application.platform.Threads;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -10,7 +11,8 @@ import java.net.ProtocolException;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -23,16 +25,15 @@ final class ResponseBody implements AutoCloseable {
   /** This limit is more than enough for the state of thousands of nodes. */
   private static final int MAX_BYTES = 16 << 20;
 
+  private static final ScheduledExecutorService TIMER = Threads.timer("http-timer");
+
   private final InputStream in;
-  private final CompletableFuture<Void> limit;
+  private final Future<?> limit;
   private volatile boolean timedOut;
 
   ResponseBody(InputStream in, Duration timeout) {
     this.in = new BufferedInputStream(in);
-    this.limit =
-        CompletableFuture.runAsync(
-            this::interrupt,
-            CompletableFuture.delayedExecutor(timeout.toMillis(), TimeUnit.MILLISECONDS));
+    this.limit = TIMER.schedule(this::interrupt, timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /** Aborts a read that is blocked in another thread. */

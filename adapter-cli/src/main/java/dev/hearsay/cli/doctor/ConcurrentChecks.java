@@ -2,13 +2,13 @@
 
 package dev.hearsay.cli.doctor;
 
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.cli.node.NodePreview;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
 
@@ -41,9 +41,7 @@ final class ConcurrentChecks {
   static <T, R> List<R> askUntil(Collection<T> all, Question<T, R> question, Predicate<R> isEnough)
       throws InterruptedException {
     List<R> answers = new ArrayList<>();
-    try (ExecutorService threads =
-        Executors.newFixedThreadPool(
-            MAX_CONCURRENT, Thread.ofVirtual().name("doctor-", 0).factory())) {
+    try (ExecutorService threads = Threads.pool("doctor", MAX_CONCURRENT)) {
       try {
         for (Future<R> next :
             all.stream().map(one -> threads.submit(() -> question.ask(one))).toList()) {

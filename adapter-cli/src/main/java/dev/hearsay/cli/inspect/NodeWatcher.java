@@ -2,13 +2,13 @@
 package dev.hearsay.cli.inspect;
 
 import dev.hearsay.application.base.Pacer;
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /**
@@ -20,8 +20,7 @@ final class NodeWatcher implements AutoCloseable {
   private static final Duration RETRY = Duration.ofSeconds(1);
 
   private final AdminClient client;
-  private final ExecutorService reader =
-      Executors.newSingleThreadExecutor(Thread.ofVirtual().name("remote-node").factory());
+  private final ExecutorService reader = Threads.pool("remote-node", 1);
 
   /** The last known state, which is empty until the first response. */
   private volatile Map<String, Object> network = Map.of();

@@ -2,6 +2,7 @@
 
 package dev.hearsay.cli.support;
 
+import dev.hearsay.application.platform.Threads;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -30,7 +31,7 @@ public final class Termination implements AutoCloseable {
   private final Runnable onSignal;
   private final Runnable flushLog;
   private final CompletableFuture<Integer> outcome = new CompletableFuture<>();
-  private final Thread hook = new Thread(this::shutDown, "hearsay-termination");
+  private final Thread hook = Threads.unstarted("shutdown", this::shutDown);
   private int exitCode = ExitCodes.GOAL_MISSED;
   private volatile boolean hasReturned;
 
@@ -99,10 +100,9 @@ public final class Termination implements AutoCloseable {
   }
 
   private void watch(BooleanSupplier hasFailed, int seconds, Runnable action) {
-    Thread.ofPlatform()
-        .daemon()
-        .name("hearsay-watchdog")
-        .start(() -> {
+    Threads.start(
+        "watchdog",
+        () -> {
           if (isStuck(hasFailed, seconds)) {
             action.run();
           }
@@ -155,9 +155,9 @@ public final class Termination implements AutoCloseable {
    */
   private void flush() {
     Thread flush =
-        Thread.ofPlatform()
-            .daemon()
-            .start(() -> {
+        Threads.start(
+            "output",
+            () -> {
               System.out.flush();
               flushLog.run();
               System.err.flush();

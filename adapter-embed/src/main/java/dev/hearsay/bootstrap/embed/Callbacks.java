@@ -4,6 +4,7 @@ package dev.hearsay.bootstrap.embed;
 import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.ledger.ClosingException;
 import dev.hearsay.application.loop.ThreadLoop;
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -18,7 +19,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,9 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the application's block consumers and listeners on threads that do nothing else, so that
- * blocking or interrupting those threads cannot affect the node. They are platform threads, because
- * a callback that computes or holds a monitor would occupy a carrier that the node's virtual
- * threads need.
+ * blocking or interrupting those threads cannot affect the node.
  *
  * <p>If the application also supplies a channel's ledger, the consumer runs on the ledger's thread,
  * because the two may share a transaction. Thread-safe.
@@ -45,9 +43,7 @@ final class Callbacks implements CommitListener, AutoCloseable {
   private final Set<ChannelId> withOwnLedger;
   private final List<ListenerQueue> listeners;
   private final Duration closeTimeout;
-  private final ExecutorService threads =
-      Executors.newCachedThreadPool(
-          Thread.ofPlatform().daemon().name("hearsay-callback-", 0).factory());
+  private final ExecutorService threads = Threads.pool("callback", Threads.MAX_BLOCKED);
   private final Set<Thread> listening = ConcurrentHashMap.newKeySet();
 
   /**

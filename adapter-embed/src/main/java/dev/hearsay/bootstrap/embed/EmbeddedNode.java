@@ -6,6 +6,7 @@ import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.LedgerPublisher;
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.UnknownChannelException;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +52,8 @@ import org.jspecify.annotations.Nullable;
  * class is thread-safe.
  */
 public final class EmbeddedNode implements AutoCloseable {
+  private static final Executor BACKGROUND = task -> Threads.start("shutdown", task);
+
   private final GossipService service;
   private final Endpoint endpoint;
   private final LedgerPublisher publisher;
@@ -96,7 +100,7 @@ public final class EmbeddedNode implements AutoCloseable {
 
   /** The application's dependent stages may block, so they must not run on the node's loops. */
   private void failWith(CompletionStage<Throwable> cause) {
-    var ignored = cause.thenAcceptAsync(ended::completeExceptionally, Thread::startVirtualThread);
+    var ignored = cause.thenAcceptAsync(ended::completeExceptionally, BACKGROUND);
   }
 
   /**
@@ -267,7 +271,7 @@ public final class EmbeddedNode implements AutoCloseable {
 
   private void closeInBackground() {
     if (callbacks.beginClosing()) {
-      var ignored = CompletableFuture.runAsync(this::release, Thread::startVirtualThread);
+      var ignored = CompletableFuture.runAsync(this::release, BACKGROUND);
     }
   }
 

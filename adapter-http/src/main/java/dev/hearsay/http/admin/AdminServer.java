@@ -19,6 +19,7 @@ import dev.hearsay.application.admin.LedgerInfo;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.participation.JoinOutcome;
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -37,7 +38,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
@@ -89,8 +89,7 @@ public final class AdminServer implements AutoCloseable {
   private static final int MIN_BYTES_PER_MILLI = 4 << 10;
   private static final int MAX_SMALL_BYTES = 64 << 10;
 
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().name("admin-timer").factory());
+  private final ScheduledExecutorService timer = Threads.timer("http-timer");
   private final Semaphore blockPermits = new Semaphore(MAX_CONCURRENT_BLOCKS);
   private final AdminToken token = new AdminToken();
   private final Backend backend;

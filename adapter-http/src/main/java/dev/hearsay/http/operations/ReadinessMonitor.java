@@ -3,13 +3,13 @@
 package dev.hearsay.http.operations;
 
 import dev.hearsay.application.loop.SystemTime;
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.startup.Readiness;
 import dev.hearsay.application.startup.StallDetector;
 import dev.hearsay.domain.delivery.Stall;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -20,8 +20,7 @@ import java.util.stream.Stream;
  * depend on how often clients ask for it. Thread-safe.
  */
 final class ReadinessMonitor implements AutoCloseable {
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().name("readiness").factory());
+  private final ScheduledExecutorService timer = Threads.timer("readiness");
   private final Readiness readiness = new Readiness();
   private final SystemTime time = new SystemTime();
   private final Supplier<Optional<GossipService>> node;

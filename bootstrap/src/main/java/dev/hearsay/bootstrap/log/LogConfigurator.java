@@ -11,6 +11,7 @@ import ch.qos.logback.classic.spi.ConfiguratorRank;
 import ch.qos.logback.classic.turbo.DynamicThresholdFilter;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import dev.hearsay.application.platform.Threads;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -150,7 +151,7 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
 
   private static void flushAtShutdown() {
     try {
-      Runtime.getRuntime().addShutdownHook(new Thread(LineQueue::flush, "log-flush"));
+      Runtime.getRuntime().addShutdownHook(Threads.unstarted("shutdown", LineQueue::flush));
     } catch (IllegalStateException shuttingDown) {
       // The JVM received a signal during startup and is already shutting down, so anything logged
       // from now on may be lost.

@@ -6,6 +6,7 @@ import com.google.inject.Module;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.node.NodeMaker;
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.application.privatedata.InMemoryTransientStore;
 import dev.hearsay.application.recording.Recorder;
 import dev.hearsay.application.service.HeapLimits;
@@ -254,7 +255,9 @@ final class AdapterModules {
         ProviderPreference.parse("hearsay.signatureProvider", settings.signatureProvider());
     CryptoSettings own = CryptoSettings.of(settings.msp().folder(), settings.msp().id());
     CompletableFuture<BcCrypto> opened =
-        CompletableFuture.supplyAsync(() -> open(own, SignatureProvider.select(preference)));
+        CompletableFuture.supplyAsync(
+            () -> open(own, SignatureProvider.select(preference)),
+            task -> Threads.start("startup", task));
     return () -> {
       try {
         CompletableFuture.anyOf(opened, options.stop()).join();

@@ -2,13 +2,13 @@
 
 package dev.hearsay.bootstrap.node;
 
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.bootstrap.node.CredentialRenewal.Loader;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -30,9 +30,7 @@ final class CredentialWatcher implements AutoCloseable {
   private final Consumer<Throwable> onFailure;
   private final CredentialRenewal renewal;
   private final CertificateExpiry expiry = new CertificateExpiry();
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("hearsay-credentials").factory());
+  private final ScheduledExecutorService thread = Threads.timer("credentials");
 
   /**
    * Records the current contents of the files. Create the watcher before the node reads the files.

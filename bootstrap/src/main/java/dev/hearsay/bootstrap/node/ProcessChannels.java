@@ -9,6 +9,7 @@ import dev.hearsay.application.commit.LoadedJoinBlock;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.participation.ChannelParticipation;
 import dev.hearsay.application.participation.JoinOutcome;
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.application.startup.FullNode;
 import dev.hearsay.bootstrap.configuration.DataDirectory;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
@@ -19,7 +20,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -91,9 +91,7 @@ final class ProcessChannels implements AutoCloseable {
    * for network volumes, or for a directory that does not exist yet.
    */
   AutoCloseable poll(NodeHolder current, Consumer<Throwable> onBug) {
-    ScheduledExecutorService thread =
-        Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("hearsay-channels").factory());
+    ScheduledExecutorService thread = Threads.timer("participation");
     Runnable poll =
         () -> {
           try {

@@ -2,13 +2,13 @@
 
 package dev.hearsay.bootstrap.node;
 
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.SigningException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -29,9 +29,7 @@ final class SigningHealth implements GossipMetrics, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
   private static final Bytes TEST_MESSAGE = Bytes.utf8("hearsay health check");
 
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("hearsay-signing-probe").factory());
+  private final ScheduledExecutorService thread = Threads.timer("signing-probe");
   private final Duration probeInterval;
   private final AtomicBoolean failing = new AtomicBoolean();
   private volatile UnaryOperator<Bytes> signer = UnaryOperator.identity();

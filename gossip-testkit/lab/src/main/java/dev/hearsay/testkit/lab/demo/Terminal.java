@@ -2,6 +2,7 @@
 
 package dev.hearsay.testkit.lab.demo;
 
+import dev.hearsay.application.platform.Threads;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.InputStreamReader;
@@ -57,7 +58,7 @@ final class Terminal {
    * end of the input, the thread passes {@link PromptCommand.Quit}.
    */
   static void readLines(Prompt prompt, Consumer<PromptCommand> commands) {
-    Thread.ofPlatform().daemon().name("hearsay-prompt").start(() -> read(prompt, commands));
+    Threads.start("prompt", () -> read(prompt, commands));
   }
 
   private static void read(Prompt prompt, Consumer<PromptCommand> commands) {

@@ -8,6 +8,7 @@ import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.application.startup.StartupPlan;
@@ -237,7 +238,8 @@ public final class LocalNetwork implements AutoCloseable {
       startWithBootstrap(node);
     }
     nodes.values().stream()
-        .map(node -> CompletableFuture.runAsync(node::joinChannel, Thread::startVirtualThread))
+        .map(node ->
+            CompletableFuture.runAsync(node::joinChannel, task -> Threads.start("startup", task)))
         .toList()
         .forEach(CompletableFuture::join);
     return lastStart;

@@ -5,6 +5,7 @@ package dev.hearsay.testkit.lab.simulate;
 import static dev.hearsay.testkit.lab.simulate.ReportFormat.count;
 import static dev.hearsay.testkit.lab.simulate.ReportFormat.time;
 
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.scenario.RandomScenarios;
 import dev.hearsay.testkit.scenario.Scenario;
@@ -21,7 +22,6 @@ import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
@@ -62,8 +62,7 @@ final class SeedSweep {
                     + (options.commit ? " and commits" : ""))
             : SettingsText.lines(settings, seeds));
     int processors = Runtime.getRuntime().availableProcessors();
-    ExecutorService pool =
-        Executors.newFixedThreadPool(processors, Thread.ofPlatform().daemon().factory());
+    ExecutorService pool = Threads.pool("simulation", processors);
     try {
       runAll(new ExecutorCompletionService<>(pool), 2L * processors);
     } finally {
