@@ -19,6 +19,7 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.conventions.SourceTree;
 import dev.hearsay.wire.BoundedParser;
 import dev.hearsay.wire.ZeroCopy;
@@ -103,6 +104,30 @@ final class CodingRulesTest {
                           && belongToAnyOf(Thread.class, TimeUnit.class)
                               .test(access.getTargetOwner())))
           .because("code that waits must wait for a condition");
+
+  @ArchTest
+  static final ArchRule THREADS_ARE_CREATED_IN_ONE_PLACE =
+      noClasses()
+          .that()
+          .doNotBelongToAnyOf(Threads.class)
+          // Exception: stream transports rely on the interruptible sockets of virtual threads.
+          .and(not(HexagonTest.in("socket..", "websocket..")))
+          // Exception: this code tests or measures nodes from the outside.
+          .and(not(HexagonTest.in("testkit.(containers|contracts|lab.bench|lab.load)..")))
+          .should()
+          .accessTargetWhere(
+              new ThreadCreation()
+                  // Exception: Netty's event loops need Netty's own subclass of Thread.
+                  .and(
+                      describe(
+                          "is not gRPC's event loop",
+                          access ->
+                              !(access.getOriginOwner().getSimpleName().equals("GrpcTransports")
+                                  && access
+                                      .getTargetOwner()
+                                      .getName()
+                                      .endsWith("EventLoopGroup")))))
+          .because("a node must make progress whatever else runs in its JVM");
 
   @ArchTest
   static void nodeLoopHasNoSynchronizedBlock(JavaClasses classes) {

@@ -73,6 +73,15 @@ class RulesCanFailTest {
             "Block.parseFrom",
             "Block.parser",
             "ZeroCopy.parse"),
+        row(
+            CodingRulesTest.THREADS_ARE_CREATED_IN_ONE_PLACE,
+            "Thread.<init>",
+            "startVirtualThread",
+            ".runAsync",
+            "orTimeout",
+            "newCachedThreadPool",
+            "ScheduledThreadPoolExecutor.<init>",
+            "parallelStream"),
         row(CodingRulesTest.STATIC_FIELDS_ARE_FINAL, "MetricsAdapter.nodes", "Handwritten.count"),
         row(CodingRulesTest.NO_FIELD_IS_OPTIONAL, "MetricsAdapter.leaky"),
         row(CodingRulesTest.NOTHING_SLEEPS, "MetricsAdapter.waitAWhile", "TimeUnit.sleep"));
