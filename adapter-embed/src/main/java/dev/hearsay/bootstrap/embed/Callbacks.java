@@ -17,10 +17,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -38,6 +40,9 @@ final class Callbacks implements CommitListener, AutoCloseable {
 
   /** How long closing waits for a callback, which may itself be waiting for the JVM to exit. */
   static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
+
+  /** How long the listeners may take for the events that closing causes. */
+  private static final Duration LAST_EVENTS_TIMEOUT = Duration.ofSeconds(5);
 
   private final Map<ChannelId, Consumer<LedgerBlock>> consumers;
   private final Set<ChannelId> withOwnLedger;
@@ -144,29 +149,52 @@ final class Callbacks implements CommitListener, AutoCloseable {
     return isClosing.get();
   }
 
-  /** Starts no more callbacks, and waits for the running ones. */
+  /**
+   * Starts no more consumers, and waits for the running callbacks while they can still use the
+   * node. The listeners receive events until {@link #closeListeners} is called.
+   */
   @Override
   public void close() {
     beginClosing();
-    listeners.forEach(ListenerQueue::flush);
-    listeners.forEach(ListenerQueue::close);
-    // Consumers on other threads keep the pool from terminating too.
-    consuming
-        .values()
-        .forEach(result -> threads.execute(() -> result.exceptionally(failed -> null).join()));
-    threads.shutdown();
-    try {
-      if (!threads.awaitTermination(closeTimeout.toNanos(), TimeUnit.NANOSECONDS)) {
-        LOG.warn(
-            "closing the node although a callback has not returned after {} s",
-            closeTimeout.toSeconds());
+    long begin = System.nanoTime();
+    consuming.forEach((thread, result) -> {
+      // An interrupted consumer may return normally, but its block must not count as consumed.
+      if (!returnsWithin(closeTimeout, begin, result)
+          && result.completeExceptionally(new ClosingException())) {
+        thread.interrupt();
       }
+    });
+    for (ListenerQueue listener : listeners) {
+      if (!returnsWithin(closeTimeout, begin, listener.dropBacklog())) {
+        listener.close();
+      }
+    }
+  }
+
+  private static boolean returnsWithin(
+      Duration timeout, long beginNanos, CompletableFuture<?> callback) {
+    try {
+      callback.get(beginNanos + timeout.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException thrown) {
+      // The channel reports this failure.
+    } catch (TimeoutException stuck) {
+      LOG.warn(
+          "closing the node although a callback has not returned after {} s", timeout.toSeconds());
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
-    // An interrupted consumer may return normally, but its block must not count as consumed.
-    consuming.values().forEach(result -> result.completeExceptionally(new ClosingException()));
-    consuming.keySet().forEach(Thread::interrupt);
+
+    return callback.isDone();
+  }
+
+  /** Delivers the events that stopping the node has caused, such as the end of its leadership. */
+  void closeListeners() {
+    long begin = System.nanoTime();
+    listeners.stream()
+        .map(ListenerQueue::closeWhenDelivered)
+        .toList()
+        .forEach(delivered -> returnsWithin(LAST_EVENTS_TIMEOUT, begin, delivered));
+    listeners.forEach(ListenerQueue::close);
     threads.shutdownNow();
   }
 }

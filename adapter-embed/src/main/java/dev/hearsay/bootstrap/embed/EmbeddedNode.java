@@ -245,15 +245,16 @@ public final class EmbeddedNode implements AutoCloseable {
    * number of times. No block consumer or listener is called after it has returned.
    *
    * <p>The method waits for the running callbacks, but interrupts and abandons them after 20
-   * seconds. If a callback itself calls this method, it returns immediately, and {@link
-   * #termination} reports when the node is closed.
+   * seconds. The listeners then have five seconds for the events that closing causes, such as the
+   * end of the node's leadership. If a callback itself calls this method, it returns immediately,
+   * and all of this holds for the completion of {@link #termination} instead.
    *
    * @throws IllegalStateException if a resource could not be closed; all others have been released
    */
   @Override
   public void close() {
     if (callbacks.isCurrentThread() || isLedgerThread()) {
-      callbacks.listeners().forEach(ListenerQueue::close);
+
       closeInBackground();
     } else if (callbacks.beginClosing()) {
       release();

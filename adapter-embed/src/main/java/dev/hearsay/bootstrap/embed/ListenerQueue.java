@@ -35,6 +35,7 @@ final class ListenerQueue extends ForwardingMetrics {
   private final GossipMetrics listener;
   private final BlockingQueue<Consumer<GossipMetrics>> reports = new LinkedBlockingQueue<>();
   private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+  private final CompletableFuture<Void> stopped = new CompletableFuture<>();
   private final AtomicLong dropped = new AtomicLong();
   private long exceptions;
 
@@ -94,12 +95,16 @@ final class ListenerQueue extends ForwardingMetrics {
    * @param awaitView waits until the node's queries reflect the queued events
    */
   void deliverUntilClosed(Runnable awaitView) {
-    while (!isClosed) {
-      try {
-        deliverBatch(reports.take(), awaitView);
-      } catch (InterruptedException ignored) {
-        // The listener left the interrupt flag set, or the queue has been closed.
+    try {
+      while (!isClosed) {
+        try {
+          deliverBatch(reports.take(), awaitView);
+        } catch (InterruptedException ignored) {
+          // The listener left the interrupt flag set, or the queue has been closed.
+        }
       }
+    } finally {
+      stopped.complete(null);
     }
   }
 
@@ -149,6 +154,37 @@ final class ListenerQueue extends ForwardingMetrics {
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /**
+   * Drops the events that the listener cannot handle within a moment, so that it gets to later
+   * ones.
+   *
+   * @return a future that completes when the listener is ready for the later events
+   */
+  CompletableFuture<?> dropBacklog() {
+    flush();
+    if (isClosed) {
+      return stopped;
+    }
+    if (keepsUp()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    CompletableFuture<Void> ready = new CompletableFuture<>();
+    reports.clear();
+    reports.add(ignored -> {
+      reports.clear();
+      ready.complete(null);
+    });
+    return CompletableFuture.anyOf(ready, stopped);
+  }
+
+  /**
+   * Closes the queue after the queued events, and returns a future that completes at that point.
+   */
+  CompletableFuture<?> closeWhenDelivered() {
+    add(ignored -> close());
+    return isClosed ? CompletableFuture.completedFuture(null) : stopped;
   }
 
   /** Returns a stage with the reason if membership events are lost. */

@@ -533,7 +533,11 @@ public final class NodeBuilder {
     NodeStartup startup =
         new NodeStartup(
             new StartupPlan(bootstrap, joined, delivery()),
-            nodes -> callbacks.listenTo(RunningNode.start(settings, self, ports, runtime, nodes)),
+            nodes -> {
+              RunningNode running = RunningNode.start(settings, self, ports, runtime, nodes);
+              closer.register(callbacks::closeListeners); // This runs after the node has stopped.
+              return callbacks.listenTo(running);
+            },
             new CommitPorts(own.service(), FORMAT, backfills ? store : store.withoutBackfill()),
             service -> ordererClient(own.service(), service.metrics()),
             (service, resources) -> List.of(callbacks));

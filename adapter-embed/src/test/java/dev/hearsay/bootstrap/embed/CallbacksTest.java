@@ -9,6 +9,7 @@ import dev.hearsay.application.ledger.ClosingException;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -38,11 +39,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an application may do in its callbacks, and when it closes a node. */
 @Timeout(300)
@@ -385,5 +389,58 @@ class CallbacksTest {
         assertThat(node.waiting(CHANNEL).orElseThrow()).contains("last_update is missing");
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void listenerLearnsThatClosingEndedTheLeadership(boolean listenerCloses) {
+    List<Boolean> leads = new CopyOnWriteArrayList<>();
+    Duration brief = Duration.ofMillis(50);
+    GossipMetrics listener =
+        event -> {
+          if (event instanceof GossipEvent.LeaderChanged changed) {
+            leads.add(changed.leader());
+            if (changed.leader() && listenerCloses) {
+              self.join().close();
+            }
+          }
+        };
+    EmbeddedNode node =
+        start(
+            network
+                .first()
+                .fetchFromOrderersIfElected(new ElectionSettings(brief, brief, TIMEOUT, brief))
+                .metrics(listener),
+            block -> {});
+    await().atMost(TIMEOUT).until(() -> leads.contains(true));
+
+    node.close();
+
+    assertThat(leads).containsExactly(false, true, false);
+  }
+
+  @Test
+  void slowListenerSkipsItsBacklogToGetTheLastEvents() {
+    CompletableFuture<Void> gate = new CompletableFuture<>();
+    BlockingQueue<GossipEvent> seen = new LinkedBlockingQueue<>();
+    ListenerQueue queue =
+        new ListenerQueue(event -> {
+          seen.add(event);
+          gate.join();
+        });
+    List<GossipEvent.BlocksWaiting> events =
+        IntStream.range(0, 3).mapToObj(i -> new GossipEvent.BlocksWaiting(CHANNEL, i)).toList();
+    queue.on(events.get(0));
+    queue.on(events.get(1));
+    Thread.startVirtualThread(() -> queue.deliverUntilClosed(() -> {}));
+    await().atMost(TIMEOUT).until(() -> !seen.isEmpty());
+
+    CompletableFuture<?> ready = queue.dropBacklog();
+    gate.complete(null);
+    ready.join();
+    queue.on(events.get(2));
+    queue.closeWhenDelivered().join();
+
+    assertThat(seen).containsExactly(events.get(0), events.get(2));
   }
 }
