@@ -6,6 +6,7 @@ import dev.hearsay.bootstrap.commands.BcCertificateFiles;
 import dev.hearsay.bootstrap.commands.FabricBlockFiles;
 import dev.hearsay.bootstrap.commands.HttpMapHost;
 import dev.hearsay.bootstrap.lab.Lab;
+import dev.hearsay.bootstrap.log.JdkLogBridge;
 import dev.hearsay.bootstrap.log.LogLibrary;
 import dev.hearsay.bootstrap.node.CoreYamlLauncher;
 import dev.hearsay.bootstrap.node.NodeProcess;
@@ -114,6 +115,9 @@ public final class Main extends CommandGroup {
       System.exit(ExitCodes.WRONG_USAGE);
     }
     HeapGrowth.limitSoon();
+    if (args.length > 0 && args[0].equals("node") && LogLibrary.hasLogback()) {
+      JdkLogBridge.install();
+    }
     PrintWriter out =
         ResultStream.writer(new FileOutputStream(FileDescriptor.out), System.out.charset());
     PrintWriter err = new PrintWriter(System.err, true, System.err.charset());

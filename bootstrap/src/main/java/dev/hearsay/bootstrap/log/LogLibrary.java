@@ -19,13 +19,19 @@ public final class LogLibrary {
    * anything is logged.
    */
   public static void select() {
+    if (!hasLogback() && LogLibrary.class.getClassLoader().getResource(PROVIDERS) == null) {
+      System.getProperties().putIfAbsent("slf4j.provider", PlainLogProvider.class.getName());
+      System.getProperties().putIfAbsent("slf4j.internal.verbosity", "WARN");
+    }
+  }
+
+  /** Returns whether Logback is on the class path, without initializing it. */
+  public static boolean hasLogback() {
     try {
       Class.forName(LOGBACK, false, LogLibrary.class.getClassLoader());
+      return true;
     } catch (ClassNotFoundException excluded) {
-      if (LogLibrary.class.getClassLoader().getResource(PROVIDERS) == null) {
-        System.getProperties().putIfAbsent("slf4j.provider", PlainLogProvider.class.getName());
-        System.getProperties().putIfAbsent("slf4j.internal.verbosity", "WARN");
-      }
+      return false;
     }
   }
 
