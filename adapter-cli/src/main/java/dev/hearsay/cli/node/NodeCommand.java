@@ -3,6 +3,7 @@
 package dev.hearsay.cli.node;
 
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.platform.Threads;
 import dev.hearsay.cli.node.NodeLauncher.Launched;
 import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.ExitCodes;
@@ -12,6 +13,7 @@ import dev.hearsay.cli.support.Termination;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +36,12 @@ import picocli.CommandLine.Option;
         "Runs a gossip node that is configured like a Fabric peer. Press Ctrl-C to stop it.")
 public final class NodeCommand extends BaseCommand {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+
+  /** How long a stopped node waits for the reader of {@code --tail}. */
+  private static final Duration TAIL_TIMEOUT = Duration.ofSeconds(5);
+
+  /** How long the command waits for the reader of any other line. */
+  private static final Duration PRINT_TIMEOUT = Duration.ofSeconds(1);
 
   private final NodeLauncher launcher;
   @Mixin private ConfigurationOptions configuration = new ConfigurationOptions();
@@ -73,22 +81,26 @@ public final class NodeCommand extends BaseCommand {
   public Integer call() {
     try (Termination termination =
         Termination.listen(() -> end.complete(null), launcher::flushLog)) {
-      return termination.exitWith(run(termination));
+      List<BlockTail> tails = tail ? List.of(new BlockTail(this::printBlock)) : List.of();
+      int code = termination.exitWith(run(termination, tails));
+      tails.forEach(output -> output.finish(TAIL_TIMEOUT));
+      return code;
     }
   }
 
   @SuppressWarnings("try") // The signal handler is declared only so that it is closed.
-  private int run(Termination termination) {
+  private int run(Termination termination, List<BlockTail> tails) {
     CompletableFuture<Launched> running = new CompletableFuture<>();
     Runnable renewal =
         () -> {
           var ignored = running.thenCompose(Launched::renew);
         };
     try (HangUpSignal ignored = new HangUpSignal(renewal);
-        Launched node = start()) {
+        Launched node = start(tails)) {
       termination.haltIfStuckAfter(node::hasFailed);
       running.complete(node);
-      print(stdout(), node.introduction());
+      tails.forEach(output -> output.readFrom(node));
+      printWithTimeout(stdout(), node.introduction());
       if (!node.hasChannels()) {
         LOG.info(
             "no channel joined: specify one with --channel, or run 'hearsay channel join', to"
@@ -120,9 +132,8 @@ public final class NodeCommand extends BaseCommand {
    * @throws CancellationException if a signal arrived while the configuration or the key was being
    *     read
    */
-  private Launched start() {
+  private Launched start(List<BlockTail> tails) {
     NodeLauncher.Definition node = configuration.read(launcher, this::printError);
-    List<BlockTail> tails = tail ? List.of(new BlockTail(this::printBlock)) : List.of();
     NodeOptions options =
         new NodeOptions(configuration.channels(launcher), blockLog, recording, tails, end);
     if (end.isDone()) {
@@ -150,7 +161,16 @@ public final class NodeCommand extends BaseCommand {
   }
 
   private void printError(String line) {
-    print(stderr(), line);
+    printWithTimeout(stderr(), line);
+  }
+
+  /** Prints a line. If the output is not being read, the node still starts and stops. */
+  private static void printWithTimeout(PrintWriter where, String line) {
+    try {
+      Threads.start("output", () -> print(where, line)).join(PRINT_TIMEOUT);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /**

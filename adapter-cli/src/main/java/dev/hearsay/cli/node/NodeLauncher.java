@@ -57,7 +57,7 @@ public interface NodeLauncher {
   }
 
   /** A node that has been started. */
-  interface Launched extends AutoCloseable {
+  interface Launched extends AutoCloseable, BlockTail.Replayer {
     /**
      * Returns one line with the node's address, PKI-ID and organization. Other programs parse this
      * line.

@@ -10,6 +10,7 @@ import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.NodeEndpoints;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.ChannelManager;
+import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.NodeRuntime;
@@ -24,6 +25,7 @@ import dev.hearsay.bootstrap.wiring.NodePlan;
 import dev.hearsay.cli.node.NodeLauncher;
 import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.domain.discovery.Seed;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.grpc.GrpcTransports;
 import java.time.Clock;
@@ -251,6 +253,15 @@ public final class NodeProcess implements NodeLauncher.Launched {
   @Override
   public boolean hasChannels() {
     return !channels.manager().isEmpty();
+  }
+
+  @Override
+  public boolean replay(ChannelId channel, long number, CommitListener listener) {
+    return channels
+        .manager()
+        .find(channel)
+        .map(joined -> joined.committer().replay(number, listener))
+        .orElse(false);
   }
 
   @Override

@@ -605,6 +605,14 @@ public final class Committer implements ChannelLedger, AutoCloseable {
     return ledger instanceof BackfillableLedger older ? Optional.of(older) : Optional.empty();
   }
 
+  /** Reports a block as committed again, or returns false if the block is not stored. */
+  public boolean replay(long number, CommitListener listener) {
+    Optional<Bytes> stored = verified.read(number);
+    stored.ifPresent(block ->
+        listener.committed(blocks.summary(block), crypto.linkOf(block).hash(), block.length()));
+    return stored.isPresent();
+  }
+
   /** Returns the stored blocks that may be served to other peers. */
   public VerifiedBlocks verified() {
     return verified;
