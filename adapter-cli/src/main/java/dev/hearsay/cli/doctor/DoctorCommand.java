@@ -93,7 +93,7 @@ public final class DoctorCommand extends BaseCommand {
     target.check();
     NodeLauncher.Definition definition = options.read(launcher, stderr()::println);
     Result result = examine(definition, options.channels(launcher));
-    Optional<String> jdkBugs = JdkBugs.describe(java);
+    Optional<String> jdkBugs = JdkBugs.describe(java, definition.usesGrpc());
     PrintWriter out = OutputTarget.report(commandLine(), target);
     print(result, definition.profile().delivery(), jdkBugs, out);
     target.writeJson(result.toJson(jdkBugs), stdout());

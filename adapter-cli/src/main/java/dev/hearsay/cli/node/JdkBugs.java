@@ -12,8 +12,12 @@ import java.util.stream.Stream;
  * Two known JDK bugs that can hang a node or make it misbehave. Both were introduced in Java 24.
  */
 public enum JdkBugs {
-  /** A thread waits for a lock that is already free. */
-  STUCK_THREAD("node threads can hang forever", "JDK-8373120", "25.0.4", "26.0.1"),
+  /**
+   * A virtual thread never returns from a timed {@link Object#wait}. Only transports other than
+   * gRPC use virtual threads.
+   */
+  STUCK_THREAD(
+      "the transport's virtual threads can hang forever", "JDK-8373120", "25.0.4", "26.0.1"),
 
   /** The remote side of a TLS connection cannot decrypt what this side has encrypted. */
   WRONG_ENCRYPTION(
@@ -53,10 +57,15 @@ public enum JdkBugs {
    * Describes the known bugs of a Java version in one line, including the update that fixes all of
    * them.
    *
+   * @param usesGrpc whether the node's transport is gRPC
    * @return the description, or empty if the version is not affected
    */
-  public static Optional<String> describe(Runtime.Version java) {
-    List<JdkBugs> bugs = Stream.of(values()).filter(bug -> bug.fixFor(java).isPresent()).toList();
+  public static Optional<String> describe(Runtime.Version java, boolean usesGrpc) {
+    List<JdkBugs> bugs =
+        Stream.of(values())
+            .filter(bug -> bug != STUCK_THREAD || !usesGrpc)
+            .filter(bug -> bug.fixFor(java).isPresent())
+            .toList();
     return bugs.stream()
         .flatMap(bug -> bug.fixFor(java).stream())
         .max(Comparator.naturalOrder())

@@ -139,7 +139,7 @@ public final class NodeCommand extends BaseCommand {
     if (end.isDone()) {
       throw new CancellationException("stopped during startup");
     }
-    JdkBugs.describe(Runtime.version())
+    JdkBugs.describe(Runtime.version(), node.usesGrpc())
         .ifPresent(bugs -> LOG.warn("this node needs a Java update: {}", bugs));
     return node.start(options);
   }

@@ -35,6 +35,9 @@ public interface NodeLauncher {
     /** Returns warnings about the configuration, one line each. */
     List<String> notices();
 
+    /** Returns whether the node's transport to its peers is gRPC. */
+    boolean usesGrpc();
+
     /** Returns the settings and certificates that {@code check} and {@code doctor} examine. */
     NodeProfile profile();
 

@@ -18,7 +18,7 @@ class JdkBugsTest {
     "26+35, 26.0.1"
   })
   void versionWithAFaultNeedsAnUpdate(String java, String update) {
-    assertThat(JdkBugs.describe(Runtime.Version.parse(java)))
+    assertThat(JdkBugs.describe(Runtime.Version.parse(java), false))
         .hasValueSatisfying(text ->
             assertThat(text)
                 .contains("Java " + java + " ", "fixed in " + update + ":", "JDK-8373120"));
@@ -28,13 +28,20 @@ class JdkBugsTest {
   @ValueSource(
       strings = {"21", "21.0.9+10-LTS", "23.0.2", "25.0.4+7-LTS", "25.0.5.1+4", "26.0.1+8", "27"})
   void otherVersionsNeedNone(String java) {
-    assertThat(JdkBugs.describe(Runtime.Version.parse(java))).isEmpty();
+    assertThat(JdkBugs.describe(Runtime.Version.parse(java), false)).isEmpty();
   }
 
   @ParameterizedTest
   @CsvSource({"25.0.2, true", "25.0.3, false", "26, false"})
   void onlyFaultsOfThatVersionAreNamed(String java, boolean hasWrongEncryption) {
-    assertThat(JdkBugs.describe(Runtime.Version.parse(java)).orElseThrow().contains("AES-GCM"))
+    assertThat(
+            JdkBugs.describe(Runtime.Version.parse(java), false).orElseThrow().contains("AES-GCM"))
         .isEqualTo(hasWrongEncryption);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"25.0.3", "26"})
+  void grpcNodeIsNotAffectedByTheBugInVirtualThreads(String java) {
+    assertThat(JdkBugs.describe(Runtime.Version.parse(java), true)).isEmpty();
   }
 }

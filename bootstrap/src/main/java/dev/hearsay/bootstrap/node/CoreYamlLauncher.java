@@ -77,15 +77,19 @@ public final class CoreYamlLauncher implements NodeLauncher {
     }
 
     @Override
+    public boolean usesGrpc() {
+      return settings
+          .adapters()
+          .transport()
+          .equalsIgnoreCase(PeerSettings.AdapterNames.DEFAULTS.transport());
+    }
+
+    @Override
     public NodeProfile profile() {
       GrpcSettings transport = settings.transport();
       MutualTls tls = transport.security() instanceof MutualTls files ? files : null;
       // Other transports ignore peer.keepalive.
-      boolean isGrpc =
-          settings
-              .adapters()
-              .transport()
-              .equalsIgnoreCase(PeerSettings.AdapterNames.DEFAULTS.transport());
+
       return new NodeProfile(
           new OrgId(settings.msp().id()),
           settings.msp().folder(),
@@ -97,7 +101,7 @@ public final class CoreYamlLauncher implements NodeLauncher {
           transport.timeouts().dial(),
           transport.limits().sizes().receive(),
           transport.keepalive().clientInterval(),
-          isGrpc ? transport.keepalive().minInterval() : Duration.ZERO,
+          usesGrpc() ? transport.keepalive().minInterval() : Duration.ZERO,
           settings.delivery(),
           settings.admin());
     }

@@ -237,7 +237,7 @@ class DoctorCommandTest {
             .execute("--config", configuration().write("core.yaml").toString());
 
     assertThat(out.toString())
-        .contains("no problems found", "update Java: Java 25.0.2 has", "fixed in 25.0.4");
+        .contains("no problems found", "update Java: Java 25.0.2 has", "fixed in 25.0.3");
     assertThat(exitCode).isZero();
   }
 
