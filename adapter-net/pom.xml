@@ -13,7 +13,7 @@
 
   <artifactId>adapter-net</artifactId>
   <name>Hearsay :: adapter-net</name>
-  <description>The HTTP server and the connection handling that adapters share, using only the JDK</description>
+  <description>The HTTP server and the connection handling that adapters share</description>
 
   <properties>
     <module.name>adapter.net</module.name>

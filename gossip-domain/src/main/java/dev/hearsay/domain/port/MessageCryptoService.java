@@ -9,7 +9,9 @@ import dev.hearsay.domain.message.Rejection;
 
 /**
  * The service that validates identities, verifies signatures and blocks, and signs on behalf of
- * this node. Implementations must be thread-safe, and are called outside the node loop.
+ * this node. Implementations must be thread-safe, and are mostly called outside the node loop.
+ * However, an idle node loop verifies blocks of up to 32 KiB itself, so {@link #verifyBlock} and
+ * {@link #linkOf} should not wait for a disk or the network.
  *
  * <p>An adapter implements this interface. Callers depend on the narrowest of the six role
  * interfaces that it extends.
