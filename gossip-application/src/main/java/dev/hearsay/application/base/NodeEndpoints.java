@@ -34,7 +34,8 @@ public record NodeEndpoints(
   /**
    * Returns whether the node may be the first of its organization to start, because it has no
    * bootstrap peers or is one of them. A part of the node's host name also counts, such as an
-   * unqualified name or the name of a headless Service.
+   * unqualified name or the name of a headless Service, which may not resolve until the node is
+   * ready. The node recognizes its other names only later, by reaching itself.
    */
   public boolean mayStartFirst() {
     List<Endpoint> own = new ArrayList<>(alternatives);

@@ -15,7 +15,10 @@ import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.delivery.Stall;
 import dev.hearsay.domain.delivery.Stall.Cause;
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.event.GossipEvent.SeedKind;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.GossipMetrics;
@@ -30,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,7 +66,11 @@ public final class StallDetector implements GossipMetrics {
   private final AtomicLong oversizedMessages = new AtomicLong();
   private final Map<ChannelLifecycle, Watch> watches = new HashMap<>();
   private final Duration connectTimeout;
-  private final boolean mayStartFirst;
+
+  /** The node that last answered at each bootstrap endpoint, which may be this node. */
+  private final Map<Endpoint, PkiId> bootstrapPeers = new ConcurrentHashMap<>();
+
+  private boolean mayStartFirst;
   private volatile List<Stall> stalls = List.of();
   private volatile List<String> awaitedSources = List.of("the node is starting");
 
@@ -70,7 +78,8 @@ public final class StallDetector implements GossipMetrics {
    * Creates a detector that has not observed anything yet.
    *
    * @param connectTimeout the time after which a delivery fails unless its orderer has responded
-   * @param mayStartFirst whether other nodes may be waiting for this node to become ready
+   * @param mayStartFirst whether other nodes may be waiting for this node to become ready. This
+   *     also becomes true when the node reaches itself at a bootstrap endpoint
    */
   public StallDetector(Duration connectTimeout, boolean mayStartFirst) {
     this.connectTimeout = connectTimeout;
@@ -82,6 +91,13 @@ public final class StallDetector implements GossipMetrics {
     if (event instanceof GossipEvent.Rejected rejected
         && rejected.reason() == Rejection.OVERSIZED_MESSAGE) {
       oversizedMessages.incrementAndGet();
+    }
+  }
+
+  @Override
+  public void seedReached(Endpoint seed, SeedKind kind, PkiId peer) {
+    if (kind == SeedKind.BOOTSTRAP) {
+      bootstrapPeers.put(seed, peer);
     }
   }
 
@@ -102,6 +118,7 @@ public final class StallDetector implements GossipMetrics {
    */
   public void observe(
       List<String> unusableBlocks, List<ChannelLifecycle> channels, NodeView node, Now now) {
+    mayStartFirst |= bootstrapPeers.containsValue(node.self().pkiId());
     Map<ChannelId, Heights> heights = new HashMap<>();
     node.channels().forEach(view -> heights.put(view.channel(), Heights.of(view)));
     watches.keySet().retainAll(Set.copyOf(channels));

@@ -13,7 +13,9 @@ import dev.hearsay.application.testing.ChannelFixture;
 import dev.hearsay.domain.delivery.Stall;
 import dev.hearsay.domain.delivery.Stall.Cause;
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.event.GossipEvent.SeedKind;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.DeliveryEnd;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.Test;
 /** Tests when a channel counts as stalled, and when it stops being stalled. */
 class StallDetectorTest extends ChannelFixture {
   private static final Chain CHAIN = Chain.of("C.......");
+  private static final PkiId PEER = new PkiId(Bytes.utf8("peer"));
   private static final long GRACE = StallDetector.GRACE_PERIOD.toSeconds();
 
   private StallDetector detector = new StallDetector(Duration.ofSeconds(3), true);
@@ -184,7 +187,7 @@ class StallDetectorTest extends ChannelFixture {
   void largeBlockThatIsStillArrivingIsNoStall() {
     gossip.peer("peer", 0, 7, CHAIN::block);
     gossip.isSilent = true;
-    gossip.responding.add(new PkiId(Bytes.utf8("peer")));
+    gossip.responding.add(PEER);
 
     assertThat(after(600, join(CHAIN, 0))).isEmpty();
   }
@@ -227,6 +230,22 @@ class StallDetectorTest extends ChannelFixture {
     assertThat(detector.awaitedSources()).singleElement().asString().contains("a peer");
 
     claim("peer", 1);
+    observe(channel);
+
+    assertThat(detector.awaitedSources()).isEmpty();
+  }
+
+  @Test
+  void followerNeedsNoPeerOnceItHasReachedItselfAtABootstrapEndpoint() {
+    detector = new StallDetector(Duration.ZERO, false);
+    ChannelLifecycle channel = join(CHAIN, 0);
+    PkiId self = gossip.view().self().pkiId();
+    detector.seedReached(Endpoint.of("anchor", 7051), SeedKind.ANCHOR, self);
+    detector.seedReached(Endpoint.of("peer", 7051), SeedKind.BOOTSTRAP, PEER);
+    observe(channel);
+    assertThat(detector.awaitedSources()).singleElement().asString().contains("a peer");
+
+    detector.seedReached(Endpoint.of("alias", 443), SeedKind.BOOTSTRAP, self);
     observe(channel);
 
     assertThat(detector.awaitedSources()).isEmpty();

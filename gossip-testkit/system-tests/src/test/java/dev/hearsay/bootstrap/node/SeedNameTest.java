@@ -8,7 +8,8 @@ import dev.hearsay.bootstrap.embed.EmbeddedNode;
 import dev.hearsay.bootstrap.embed.NodeBuilder;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
 import dev.hearsay.domain.event.GossipEvent;
-import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.fixtures.process.ChildProcess;
@@ -25,7 +26,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,12 +67,15 @@ class SeedNameTest {
     }
 
     private static void meet(String transport, String[] keys, int port) {
-      AtomicBoolean foundItself = new AtomicBoolean();
+      Set<PkiId> reached = ConcurrentHashMap.newKeySet();
       GossipMetrics listener =
-          event -> {
-            if (event instanceof GossipEvent.Rejected rejected
-                && rejected.reason() == Rejection.SELF_CONNECTION) {
-              foundItself.set(true);
+          new GossipMetrics() {
+            @Override
+            public void on(GossipEvent event) {}
+
+            @Override
+            public void seedReached(Endpoint seed, GossipEvent.SeedKind kind, PkiId peer) {
+              reached.add(peer);
             }
           };
       Duration limit = Duration.ofMinutes(2);
@@ -79,7 +84,8 @@ class SeedNameTest {
               .bootstrap("app.test:" + port)
               .metrics(listener)
               .start()) {
-        await(transport + " self").atMost(limit).until(foundItself::get);
+        PkiId self = node.service().view().self().pkiId();
+        await(transport + " self").atMost(limit).until(() -> reached.contains(self));
         try (EmbeddedNode _ = node(transport, keys[1], OTHER, port).start()) {
           await(transport + " member")
               .atMost(limit)
