@@ -266,6 +266,7 @@ public final class ChannelLifecycle {
     private final ChannelGossip gossip;
     private final Follower follower;
     private final CompletableFuture<Void> joined = new CompletableFuture<>();
+    private volatile @Nullable ChannelCandidate candidate;
     private volatile @Nullable ChannelDelivery delivery;
     private volatile @Nullable CatchUp catchUp;
     private volatile @Nullable Backfill backfill;
@@ -296,15 +297,18 @@ public final class ChannelLifecycle {
       switch (settings.leadership()) {
         case NONE -> {}
         case STATIC -> lead(/* isStatic= */ true, () -> {});
-        case ELECTED ->
-            new ChannelCandidate(
-                    follower,
-                    gossip,
-                    settings.election(),
-                    settings.gossipsBlocks(),
-                    gaveUp -> lead(/* isStatic= */ false, gaveUp),
-                    this::resign)
-                .start();
+        case ELECTED -> {
+          ChannelCandidate started =
+              new ChannelCandidate(
+                  follower,
+                  gossip,
+                  settings.election(),
+                  settings.gossipsBlocks(),
+                  gaveUp -> lead(/* isStatic= */ false, gaveUp),
+                  this::resign);
+          candidate = started;
+          started.start();
+        }
       }
       follower
           .scope()
@@ -459,6 +463,14 @@ public final class ChannelLifecycle {
   /** Returns the status of the delivery from orderers, or empty if this node is not the leader. */
   public Optional<DeliveryView> delivery() {
     return Optional.ofNullable(run).map(current -> current.delivery).map(ChannelDelivery::view);
+  }
+
+  /** Returns whether this node takes part in a leader election that no other peer has won. */
+  public boolean isCandidate() {
+    return Optional.ofNullable(run)
+        .map(current -> current.candidate)
+        .filter(candidate -> !candidate.isDefeated())
+        .isPresent();
   }
 
   /** Returns what the channel is waiting for and what to do about it, or an empty string. */

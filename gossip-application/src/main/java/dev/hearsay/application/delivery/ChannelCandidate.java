@@ -43,6 +43,7 @@ public final class ChannelCandidate {
   private final ElectionSettings settings;
   private final LoopScope scope;
   private final LeaderElection election;
+  private volatile boolean isDefeated;
 
   /**
    * Creates a candidate that does nothing until {@link #start} is called.
@@ -77,13 +78,18 @@ public final class ChannelCandidate {
   public void start() {
     gossip.metrics().on(new GossipEvent.LeaderChanged(gossip.channel(), false));
     scope.onClose(this::withdraw);
-    gossip.subscribe(scope, election::receive);
+    gossip.subscribe(scope, this::receive);
     scope.run(() -> election.start(scope.now()));
   }
 
   /** Withdraws from the election. Afterward, the leader adds no more blocks to the ledger. */
   public void stop() {
     scope.close();
+  }
+
+  /** Returns whether the latest election went to another peer. Any thread may call this method. */
+  public boolean isDefeated() {
+    return isDefeated;
   }
 
   private void withdraw() {
@@ -94,8 +100,14 @@ public final class ChannelCandidate {
     }
   }
 
+  private void receive(LeadershipMessage message) {
+    election.receive(message);
+    isDefeated = election.isDefeated();
+  }
+
   private void expired(ElectionTimer timer) {
     election.timer(timer, scope.now());
+    isDefeated = election.isDefeated();
   }
 
   private void suspend(RuntimeException failure) {
@@ -104,6 +116,7 @@ public final class ChannelCandidate {
           "channel '{}': leader election failed and is restarting", gossip.channel(), failure);
     }
     election.stop();
+    isDefeated = false;
     scope.after(settings.leaderAliveThreshold(), () -> election.start(scope.now()));
   }
 

@@ -204,8 +204,9 @@ public final class StallDetector implements GossipMetrics {
     }
 
     /**
-     * A leader depends on an orderer, and any other node on a peer. An orderer sends nothing on an
-     * idle channel, so a connection that has outlasted the connect timeout is enough.
+     * A leader depends on an orderer, and a follower on a peer. A candidate does not know its
+     * source yet. An orderer sends nothing on an idle channel, so a connection that has outlasted
+     * the connect timeout is enough.
      */
     Optional<String> awaitedSource(NodeView node, Now now) {
       ChannelId name = channel.joinBlock().channel();
@@ -214,6 +215,9 @@ public final class StallDetector implements GossipMetrics {
         return Optional.empty();
       }
       DeliveryView delivery = channel.delivery().orElse(null);
+      if (delivery == null && channel.isCandidate()) {
+        return Optional.of("channel '" + name + "' has not elected a leader yet");
+      }
       boolean hasHeard =
           delivery == null
               ? mayStartFirst

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.commit.LedgerStore;
 import dev.hearsay.application.commit.NoLedger;
+import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.testing.Chain;
 import dev.hearsay.application.testing.ChannelFixture;
@@ -16,7 +17,9 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.SeedKind;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Content.LeadershipMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.time.Now;
@@ -219,6 +222,59 @@ class StallDetectorTest extends ChannelFixture {
 
     orderer.isUnreachable = false;
     after(30, channel);
+    assertThat(detector.awaitedSources()).isEmpty();
+  }
+
+  @Test
+  void candidateThatWinsNeverHasASourceWithoutAnOrderer() {
+    leadership = Leadership.ELECTED;
+    orderer.isUnreachable = true;
+    claim("peer", 1);
+    ChannelLifecycle channel = join(CHAIN, 0);
+    Duration term = DeliveryClientSettings.defaults(leadership).patience().giveUpAfter();
+
+    for (long second = 0; second < term.toSeconds() + GRACE; second++) {
+      after(1, channel);
+      assertThat(detector.awaitedSources()).as("second %s", second).hasSize(1);
+    }
+    assertThat(orderer.requests).isNotEmpty();
+    assertThat(channel.delivery()).as("the node has given up leadership").isEmpty();
+  }
+
+  @Test
+  void onlyCandidateNeedsNoPeer() {
+    detector = new StallDetector(Duration.ofSeconds(3), false);
+    leadership = Leadership.ELECTED;
+
+    after(GRACE, join(CHAIN, 0));
+
+    assertThat(detector.awaitedSources()).isEmpty();
+  }
+
+  @Test
+  void candidateHasASourceAsSoonAsItHearsFromALeader() {
+    leadership = Leadership.ELECTED;
+    orderer.isUnreachable = true;
+    claim("peer", 1);
+    ChannelLifecycle channel = join(CHAIN, 0);
+    observe(channel);
+    assertThat(detector.awaitedSources()).singleElement().asString().contains("elected a leader");
+
+    gossip.candidate.accept(new LeadershipMessage(PEER, new PeerTime(1, 1), true));
+    observe(channel);
+
+    assertThat(detector.awaitedSources()).isEmpty();
+  }
+
+  @Test
+  void candidateThatReceivesABlockDoesNotAwaitTheElection() {
+    leadership = Leadership.ELECTED;
+    ChannelLifecycle channel = join(CHAIN, 0);
+    observe(channel);
+
+    deliver(CHAIN, 1);
+    observe(channel);
+
     assertThat(detector.awaitedSources()).isEmpty();
   }
 

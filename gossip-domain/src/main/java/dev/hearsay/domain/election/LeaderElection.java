@@ -90,6 +90,7 @@ public final class LeaderElection {
   private boolean leaderExists;
 
   private boolean leading;
+  private boolean defeated;
 
   /** Whether a peer with a lower PKI-ID has proposed itself since this node became a follower. */
   private boolean outbid;
@@ -131,6 +132,14 @@ public final class LeaderElection {
   }
 
   /**
+   * Returns whether the latest election went to another peer. This is false while the outcome is
+   * open, and after this node has given up leadership until another peer takes over.
+   */
+  public boolean isDefeated() {
+    return defeated;
+  }
+
+  /**
    * Handles a proposal or declaration from a peer. The message is ignored unless the peer is alive
    * and in the channel.
    */
@@ -163,6 +172,7 @@ public final class LeaderElection {
     if (precedes) {
       stopLeading();
     }
+    defeated = !leading;
     if (state == State.PROPOSED || state == State.LEADER) {
       continueAsDecided();
     }
@@ -218,12 +228,14 @@ public final class LeaderElection {
   }
 
   private void propose(Duration wait) {
+    defeated = false;
     silent.onProposal();
     gossip(false);
     enter(State.PROPOSED, wait);
   }
 
   private void conclude() {
+    defeated = outbid;
     if (!outbid) {
       leaderExists = true;
       leading = true;
@@ -274,6 +286,7 @@ public final class LeaderElection {
    */
   public void stop() {
     state = State.STOPPED;
+    defeated = false;
     stopLeading();
   }
 

@@ -91,6 +91,52 @@ final class LeaderElectionTest {
     return sent.stream().map(LeadershipMessage::declaration).toList();
   }
 
+  // ---- outcome
+
+  @Test
+  void outbidCandidateIsDefeatedUntilTheNextElection() {
+    startAndPropose();
+    propose(SMALLER);
+    assertThat(election.isDefeated()).isFalse();
+
+    time.advance(ELECTION);
+    assertThat(election.isDefeated()).isTrue();
+
+    time.advance(ALIVE);
+    assertThat(election.isDefeated()).isFalse();
+  }
+
+  @Test
+  void leaderIsDefeatedOnlyByALeaderThatPrecedesIt() {
+    becomeLeader();
+    declare(GREATER);
+    assertThat(election.isDefeated()).isFalse();
+
+    declare(SMALLER);
+    assertThat(election.isDefeated()).isTrue();
+  }
+
+  @Test
+  void leaderThatYieldsIsDefeatedOnlyWhenAPeerTakesOver() {
+    becomeLeader();
+    election.yieldLeadership();
+    time.advance(ALIVE);
+    assertThat(election.isDefeated()).isFalse();
+
+    declare(GREATER);
+    assertThat(election.isDefeated()).isTrue();
+  }
+
+  @Test
+  void stoppedCandidateForgetsItsDefeat() {
+    startAndPropose();
+    declare(GREATER);
+
+    election.stop();
+
+    assertThat(election.isDefeated()).isFalse();
+  }
+
   // ---- start
 
   @Test
