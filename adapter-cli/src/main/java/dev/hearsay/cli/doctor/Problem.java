@@ -79,14 +79,20 @@ enum Problem {
           + " organization.",
       "For `FORBIDDEN`, renew the node's certificate or add its organization to the channel. For"
           + " `BAD_REQUEST`, correct the machine's clock and make sure that no proxy terminates"
-          + " TLS. For `NOT_FOUND`, use orderers that serve this channel."),
+          + " TLS. For `NOT_FOUND`, use orderers that serve this channel. If the orderers have"
+          + " lost blocks that the node has, see \"Restored or re-created channels\" in the"
+          + " operations guide."),
   BLOCKS_REJECTED(
       "The node rejects every block from the orderers, so its ledger stalls.",
       "Start the node with the latest configuration block, which you can download by number with"
           + " `peer channel fetch`. If the node already has that block, the orderers are signing"
           + " with certificates that it does not list, so contact their operators. If the rejected"
-          + " block does not extend the ledger, the network was re-created. In that case, move the"
-          + " node's block log aside and start the node with the new genesis block."),
+          + " block does not extend the ledger, ask them whether the orderers were restored from a"
+          + " backup or the channel was re-created. If so, stop all nodes and Fabric peers that"
+          + " have the old blocks, in every organization, or they will spread those blocks again."
+          + " Move each node's block log aside, and roll back or rejoin each Fabric peer. Then"
+          + " start the nodes with a join block from the current orderers. See \"Restored or"
+          + " re-created channels\" in the operations guide."),
   JOIN_BLOCK_UNUSABLE(
       "The node does not use this block, so it may be missing a channel.",
       "Replace the file with the channel's genesis block or latest configuration block, or remove"

@@ -20,4 +20,14 @@ class ProblemTest {
         .containsExactlyInAnyOrderElementsOf(
             Stream.of(Problem.values()).map(Problem::key).toList());
   }
+
+  @Test
+  void adviceForAReplacedChainCoversEveryPeerAndRefersToTheManual() {
+    String section = "Restored or re-created channels";
+
+    assertThat(Problem.BLOCKS_REJECTED.remedy())
+        .containsSubsequence("backup", "stop all nodes and Fabric peers", "block log", section);
+    assertThat(Problem.ORDERERS_REFUSE.remedy()).contains(section);
+    assertThat(HowToPage.of("operate.md").text()).contains("\n### " + section + "\n");
+  }
 }
