@@ -45,8 +45,8 @@ public final class ChannelDelivery {
 
   private static final Logger LOG = LoggerFactory.getLogger(OrdererDelivery.class);
 
-  /** The minimum time between two forces, so that a burst of blocks shares their cost. */
-  private static final Duration FORCE_INTERVAL = Duration.ofMillis(50);
+  /** The minimum time between two status updates, so that a burst of blocks shares their cost. */
+  private static final Duration REPORT_INTERVAL = Duration.ofMillis(50);
 
   /**
    * What the deliveries of all of a node's channels have in common.
@@ -131,7 +131,7 @@ public final class ChannelDelivery {
   private final class Attempt implements OrdererListener, DeliveryOwner {
     private final LoopScope loop;
     private final LeaderPublisher publisher;
-    private final Consumer<Duration> forceAfter;
+    private final Consumer<Duration> reportAfter;
 
     /** The pending events. At most one of them holds a block from the current orderer. */
     private final Queue<Consumer<BlockStream>> events = new ArrayDeque<>();
@@ -139,14 +139,14 @@ public final class ChannelDelivery {
     private @Nullable BlockStream stream;
     private boolean isBusy;
     private boolean hasNewBlock;
-    private long nextForceNanos;
+    private long nextReportNanos;
 
     Attempt(LoopScope loop) {
       this.loop = loop;
-      this.forceAfter = loop.singleTimer(this::force);
+      this.reportAfter = loop.singleTimer(this::report);
       this.publisher =
           new LeaderPublisher(ledger, gossip, loop, () -> enqueue(to -> to.stored(loop.now())));
-      this.nextForceNanos = loop.now().elapsedNanos();
+      this.nextReportNanos = loop.now().elapsedNanos();
     }
 
     void start(boolean isStatic) {
@@ -164,7 +164,8 @@ public final class ChannelDelivery {
       stream = started;
       loop.onClose(() -> {
         started.stop();
-        force();
+        ledger.force();
+        report();
       });
     }
 
@@ -221,16 +222,15 @@ public final class ChannelDelivery {
       if (isBusy) {
         events.remove().accept(current);
         loop.execute(this::next);
-        forceAfter.accept(
-            Duration.ofNanos(Math.max(0, nextForceNanos - loop.now().elapsedNanos())));
+        reportAfter.accept(
+            Duration.ofNanos(Math.max(0, nextReportNanos - loop.now().elapsedNanos())));
       }
     }
 
-    private void force() {
-      ledger.force();
+    private void report() {
       view = Objects.requireNonNull(stream).view();
       log.report(view);
-      nextForceNanos = loop.now().elapsedNanos() + FORCE_INTERVAL.toNanos();
+      nextReportNanos = loop.now().elapsedNanos() + REPORT_INTERVAL.toNanos();
     }
 
     // ---- The stream's view of the ledger
@@ -268,6 +268,7 @@ public final class ChannelDelivery {
           }
         } finally {
           ledger.add(new Item(number, block));
+          ledger.forceSoon();
         }
       }
       return problem;

@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,16 +62,12 @@ public final class CatchUp implements FetchTarget {
   /** How long to look for more sources before skipping. */
   private static final Duration UNTIL_SKIP = Duration.ofSeconds(16);
 
-  /** The blocks that arrive within this time share the cost of being made durable. */
-  private static final Duration FORCE_DELAY = Duration.ofMillis(20);
-
   private final ChannelLedger ledger;
   private final Follower follower;
   private final HistoryPorts ports;
   private final Sources sources;
   private final FetchedBlockVerifier verifier;
   private final BatchFetcher fetcher;
-  private final Consumer<Duration> forceAfter;
 
   /** The last configuration that was checked, and whether it accepts this node's certificate. */
   private @Nullable ChannelConfig checked;
@@ -104,7 +99,6 @@ public final class CatchUp implements FetchTarget {
     this.ledger = ledger;
     this.follower = follower;
     this.ports = ports;
-    this.forceAfter = follower.scope().singleTimer(follower::force);
     this.sources = new Sources(ledger, ports);
     this.verifier = new FetchedBlockVerifier(ports.gossip().channel(), ports.crypto(), follower);
     this.fetcher =
@@ -350,7 +344,7 @@ public final class CatchUp implements FetchTarget {
     }
     hasFetched = true;
     follower.add(new Item(number, block));
-    forceAfter.accept(FORCE_DELAY);
+    follower.forceSoon();
     return new Verdict.Stored();
   }
 

@@ -59,6 +59,8 @@ public final class Follower {
   private final LoopScope scope;
   private final Consumer<Optional<Throwable>> onStop;
   private final ReorderBuffer buffer;
+  private final ForceSchedule forces;
+  private final Consumer<Duration> forceTimer;
   private final Queue<Runnable> steps = new ArrayDeque<>();
 
   /** The events from the node that have not been turned into steps yet. */
@@ -94,6 +96,8 @@ public final class Follower {
     this.scope = new LoopScope(loop, this::abort);
     this.onStop = onStop;
     this.buffer = new ReorderBuffer(ledger.height());
+    this.forces = new ForceSchedule(loop.now());
+    this.forceTimer = scope.singleTimer(() -> then(this::forceWhenDue));
   }
 
   /** Subscribes to the channel's blocks. Call this before {@link #join}, so no block is missed. */
@@ -197,6 +201,19 @@ public final class Follower {
     then(this::makeDurable);
   }
 
+  /** Like {@link #force}, but lets the next blocks of a stream share the cost. */
+  public void forceSoon() {
+    forceTimer.accept(forces.untilDue(loop.now()));
+  }
+
+  private void forceWhenDue() {
+    if (forces.untilDue(loop.now()).isZero()) {
+      makeDurable();
+    } else {
+      forceSoon();
+    }
+  }
+
   /** Runs an action once all earlier steps have taken effect. */
   public void then(Runnable step) {
     steps.add(step);
@@ -255,7 +272,7 @@ public final class Follower {
     long begin = loop.now().elapsedNanos();
     while (!isWaitingForNode && scope.isOpen()) {
       if (buffer.hasNext() && loop.now().hasPassed(TURN, begin)) {
-        makeDurable();
+        forceWhenDue();
         awaitNode(CompletableFuture.completedStage(null), () -> {});
         break;
       }
@@ -304,6 +321,7 @@ public final class Follower {
           gossip.channel());
     }
     append.run();
+    forces.appended(loop.now());
     Runnable done = item.done();
     whenDurable.add(() -> {
       gossip
@@ -316,7 +334,9 @@ public final class Follower {
   private void makeDurable() {
     boolean hasGrown = !whenDurable.isEmpty();
     if (hasGrown) {
+      long begin = loop.now().elapsedNanos();
       ledger.force();
+      forces.forced(begin, loop.now());
       whenDurable.forEach(Runnable::run);
       whenDurable.clear();
     }

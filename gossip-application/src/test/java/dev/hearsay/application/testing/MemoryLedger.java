@@ -16,6 +16,8 @@ public final class MemoryLedger implements BackfillableLedger {
   public final TreeMap<Long, Bytes> blocks = new TreeMap<>();
   public boolean isFull;
   public boolean failsToForce;
+  public int forces;
+  public Runnable duringForce = () -> {};
 
   private long first;
   private long firstVerified;
@@ -58,6 +60,8 @@ public final class MemoryLedger implements BackfillableLedger {
   @Override
   public void force() {
     failIf(isFull || failsToForce);
+    forces++;
+    duringForce.run();
   }
 
   private static void failIf(boolean fails) {

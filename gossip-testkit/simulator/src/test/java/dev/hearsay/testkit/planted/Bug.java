@@ -270,7 +270,10 @@ enum Bug {
       2),
   /** A leader publishes blocks, but never makes them durable. */
   PUBLISHED_BLOCKS_NOT_FORCED(
-      "application.ledger.Follower", "force", toNothing(), CommitInvariants.PUBLISHED_IS_STORED),
+      "application.ledger.Follower",
+      "makeDurable",
+      toNothing(),
+      CommitInvariants.PUBLISHED_IS_STORED),
   /** A leader connects to an orderer, but requests no blocks. */
   NO_BLOCKS_REQUESTED(
       "domain.delivery.BlockStream", "requestNext", toNothing(), CommitInvariants.KEEPS_GROWING);
