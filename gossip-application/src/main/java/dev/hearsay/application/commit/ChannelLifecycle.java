@@ -8,6 +8,7 @@ import dev.hearsay.application.delivery.ChannelDelivery;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.history.Backfill;
 import dev.hearsay.application.history.BackfillStatus;
+import dev.hearsay.application.history.BatchMemory;
 import dev.hearsay.application.history.CatchUp;
 import dev.hearsay.application.history.HistoryPorts;
 import dev.hearsay.application.ledger.ChannelGossip;
@@ -74,6 +75,7 @@ public final class ChannelLifecycle {
    * @param listeners the listeners to notify of every block that this node commits
    * @param orderers supplies clients that have not been started; called only if the node can lead
    * @param backfillTurns the permits that limit how many channels backfill at the same time
+   * @param batchMemory the memory for catch-up and backfill batches
    */
   public record Node(
       Function<ChannelId, ChannelGossip> gossip,
@@ -81,7 +83,8 @@ public final class ChannelLifecycle {
       List<CommitListener> listeners,
       DeliveryClientSettings delivery,
       Supplier<OrdererClient> orderers,
-      Semaphore backfillTurns) {}
+      Semaphore backfillTurns,
+      BatchMemory batchMemory) {}
 
   private sealed interface State {
     /** Returns the failure that led to this state, if any. */
@@ -386,7 +389,8 @@ public final class ChannelLifecycle {
     }
 
     private HistoryPorts ports(LoopScope on) {
-      return new HistoryPorts(on, gossip, by.ports().crypto(), by.delivery(), by.orderers());
+      return new HistoryPorts(
+          on, gossip, by.ports().crypto(), by.delivery(), by.orderers(), by.batchMemory());
     }
 
     /**

@@ -271,11 +271,6 @@ public final class Backfill implements FetchTarget {
   }
 
   @Override
-  public long maxBatchBytes() {
-    return Math.min(ports.gossip().maxFetchedBytes() / 2, ports.gossip().fetchShareBytes());
-  }
-
-  @Override
   public BlockRange range(long count) {
     long end = next().orElseThrow() + 1;
     return new BlockRange(end - lower(count, end), end);

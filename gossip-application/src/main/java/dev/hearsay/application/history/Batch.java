@@ -30,6 +30,13 @@ final class Batch {
   private final String source;
   private final GossipMetrics metrics;
   private final Map<Long, Bytes> waiting = new HashMap<>();
+
+  /**
+   * The size at which a batch whose blocks are much larger than expected is abandoned. The largest
+   * block does not count, because it would take the longest to fetch again.
+   */
+  private long maxBytes;
+
   private long waitingBytes;
   private long largestBytes;
   private volatile long room;
@@ -38,24 +45,17 @@ final class Batch {
   private boolean isAbandoned;
   private String rejection = "";
 
-  Batch(FetchTarget target, BlockRange range, String source, GossipMetrics metrics) {
+  Batch(FetchTarget target, BlockRange range, long maxBytes, String source, GossipMetrics metrics) {
     this.target = target;
     this.range = range;
     this.source = source;
     this.metrics = metrics;
-    this.room = maxBytes();
+    this.maxBytes = maxBytes;
+    this.room = maxBytes;
   }
 
   BlockRange range() {
     return range;
-  }
-
-  /**
-   * Returns the size at which a batch whose blocks are much larger than expected is abandoned. The
-   * largest block does not count, because it would take the longest to fetch again.
-   */
-  long maxBytes() {
-    return Math.min(MAX_BYTES, target.maxBatchBytes());
   }
 
   /** Adds the blocks of one response, and passes all blocks that are now in order to the target. */
@@ -69,7 +69,7 @@ final class Batch {
         drain();
       }
     }
-    room = maxBytes() - Math.max(0, waitingBytes - largestBytes);
+    room = maxBytes - Math.max(0, waitingBytes - largestBytes);
     if (room < 0) {
       abandon();
     }
@@ -160,6 +160,8 @@ final class Batch {
    * @param reason the explanation to give in that case
    */
   BatchResult finish(Outcome failure, String reason) {
+    maxBytes = 0; // Late responses have no memory reserved for them.
+    room = 0;
     waiting.clear();
     waitingBytes = 0;
     if (isRejected()) {

@@ -327,11 +327,6 @@ public final class CatchUp implements FetchTarget {
   }
 
   @Override
-  public long maxBatchBytes() {
-    return ports.gossip().fetchShareBytes();
-  }
-
-  @Override
   public BlockRange range(long count) {
     return new BlockRange(ledger.height(), ledger.height() + count);
   }

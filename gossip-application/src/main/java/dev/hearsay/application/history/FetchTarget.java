@@ -19,9 +19,6 @@ interface FetchTarget {
   /** Returns up to {@code count} blocks that are needed. One end of the range is {@link #next}. */
   BlockRange range(long count);
 
-  /** Returns the memory available for the blocks of one batch. */
-  long maxBatchBytes();
-
   /** Called repeatedly while a large block of the current batch is making progress. */
   default void arriving() {}
 

@@ -22,7 +22,8 @@ public record HistoryPorts(
     ChannelGossip gossip,
     MessageCryptoService crypto,
     DeliveryClientSettings delivery,
-    Supplier<OrdererClient> orderers) {
+    Supplier<OrdererClient> orderers,
+    BatchMemory memory) {
 
   Now now() {
     return loop.now();

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches batches from orderers. Each batch is a delivery of its own, because an orderer sends
- * blocks only in ascending order. Batches are large, so that connecting takes little of the time.
+ * blocks only in ascending order. Batches are large, because each one costs a round trip.
  *
  * <p>The next block may have any size, so the client may report only one block at a time. The
  * transport's receive window keeps the link busy in the meantime.
@@ -38,7 +38,7 @@ final class OrdererSource implements BlockSource {
   private final LoopScope loop;
   private final Supplier<OrderingService> orderers;
   private final OrdererSelector selector;
-  private final BatchSize size = new BatchSize(MAX_BYTES);
+  private final BatchSize size;
   private @Nullable OrdererClient client;
   private @Nullable Fetch current;
   private long lastDelivery;
@@ -50,6 +50,7 @@ final class OrdererSource implements BlockSource {
     this.ports = ports;
     this.loop = ports.loop();
     this.orderers = orderers;
+    this.size = new BatchSize(MAX_BYTES, ports);
     this.selector = new OrdererSelector(ports.delivery().patience(), ports.loop().randomness());
   }
 
@@ -119,7 +120,7 @@ final class OrdererSource implements BlockSource {
     Fetch(Orderer orderer, FetchTarget target, Runnable onSilence, Consumer<BatchResult> done) {
       this.orderer = orderer;
       this.target = target;
-      this.batch = new Batch(target, target.range(size.blocks()), nameOf(orderer), ports.metrics());
+      this.batch = size.reserve(target, Long.MAX_VALUE, nameOf(orderer));
       this.onSilence = onSilence;
       this.done = done;
       this.next = batch.range().from();
@@ -195,6 +196,7 @@ final class OrdererSource implements BlockSource {
     void finish(DeliveryEnd cause, String detail) {
       current = null;
       client().cancel(delivery);
+      size.release();
       size.learn(batch);
       if (batch.isUseful()) {
         selector.served(orderer);

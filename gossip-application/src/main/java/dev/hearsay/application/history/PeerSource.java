@@ -45,7 +45,7 @@ final class PeerSource implements BlockSource {
   private final HistoryPorts ports;
   private final LoopScope loop;
   private final LongFunction<List<NetworkMember>> candidates;
-  private final BatchSize size = new BatchSize(MAX_BYTES);
+  private final BatchSize size;
   private final Map<PkiId, TransferPeer> known = new HashMap<>();
   private PkiId preferred = PkiId.NONE;
 
@@ -61,6 +61,7 @@ final class PeerSource implements BlockSource {
     this.ports = ports;
     this.loop = ports.loop();
     this.candidates = candidates;
+    this.size = new BatchSize(MAX_BYTES, ports);
   }
 
   @Override
@@ -118,8 +119,8 @@ final class PeerSource implements BlockSource {
       this.onSilence = onSilence;
       this.done = done;
       long perRequest = state.span() + 1;
-      BlockRange range = target.range(Math.min(size.blocks(), MAX_REQUESTS * perRequest));
-      this.batch = new Batch(target, range, nameOf(peer), ports.metrics());
+      this.batch = size.reserve(target, MAX_REQUESTS * perRequest, nameOf(peer));
+      BlockRange range = batch.range();
       long count = range.to() - range.from();
       for (long offset = 0; offset < count; offset += perRequest) {
         long last = Math.min(offset + perRequest, count) - 1;
@@ -222,6 +223,7 @@ final class PeerSource implements BlockSource {
         return;
       }
       isFinished = true;
+      size.release();
       size.learn(batch);
       preferred = batch.isComplete() ? peer.pkiId() : PkiId.NONE;
       if (failure == Outcome.SILENT) {

@@ -90,8 +90,8 @@ public interface ChannelGossip {
   void subscribe(LoopScope scope, Consumer<LeadershipMessage> handler);
 
   /**
-   * Returns the node's memory for blocks that were fetched from orderers or in batches, and have
-   * not been stored yet. Thread-safe.
+   * Returns the node's memory for blocks that it has fetched as a leader but not published yet.
+   * Thread-safe.
    */
   default long maxFetchedBytes() {
     return Long.MAX_VALUE;

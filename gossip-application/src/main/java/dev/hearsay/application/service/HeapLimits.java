@@ -52,9 +52,14 @@ public record HeapLimits(long heapBytes) {
     return heapBytes / 16;
   }
 
-  /** Returns the maximum total size of the fetched blocks that are waiting to be stored. */
+  /** Returns the maximum total size of the blocks that leaders have fetched but not published. */
   public long fetchedBlocks() {
     return heapBytes / 128;
+  }
+
+  /** Returns the maximum total size of the catch-up and backfill batches. */
+  public long batches() {
+    return heapBytes / 32;
   }
 
   /** Returns the maximum size of each of the two queues in front of the private data store. */

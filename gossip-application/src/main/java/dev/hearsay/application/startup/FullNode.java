@@ -12,9 +12,11 @@ import dev.hearsay.application.commit.LedgerPublisher;
 import dev.hearsay.application.commit.LoadedJoinBlock;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.delivery.SharedOrdererClient;
+import dev.hearsay.application.history.BatchMemory;
 import dev.hearsay.application.ledger.ServiceGossip;
 import dev.hearsay.application.participation.ChannelHost;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.delivery.DeliveryView;
@@ -110,7 +112,8 @@ public final class FullNode implements ChannelHost, AutoCloseable {
                 startup.listeners().apply(service, services),
                 startup.plan().delivery(),
                 ordererClients(),
-                new Semaphore(MAX_BACKFILLS));
+                new Semaphore(MAX_BACKFILLS),
+                new BatchMemory(HeapLimits.ofThisProcess().batches()));
         services.register(channels::detach);
         channels.join(started, startup.plan().canFetchFromOutside());
         node = started;

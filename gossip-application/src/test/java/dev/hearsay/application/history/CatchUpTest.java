@@ -249,7 +249,7 @@ class CatchUpTest extends ChannelFixture {
   void responsesBeyondTheBudgetDoNotWaitForABusyLoop() {
     Chain chain = Chain.of("C" + ".".repeat(299));
     String padding = " " + "x".repeat(10_000);
-    gossip.maxFetchedBytes = 10_000;
+    batchMemory = new BatchMemory(20_000);
     gossip.peer(
         "peer",
         0,

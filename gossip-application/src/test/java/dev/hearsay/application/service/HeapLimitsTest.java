@@ -39,7 +39,8 @@ class HeapLimitsTest {
             + 3 * BlockMemory.forMessageChecks(checks)
             + BlockMemory.forOffers(checks)
             + heap.unreadBlocks() * 9 / 8
-            + 3 * heap.fetchedBlocks()
+            + heap.fetchedBlocks()
+            + heap.batches()
             + heap.stateInfos()
             + limited.channels().limits().maxUnknownBytes()
             + limited.trust().identities().maxTotalBytes()

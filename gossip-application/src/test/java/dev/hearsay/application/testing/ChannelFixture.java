@@ -11,6 +11,7 @@ import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.LedgerStore;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.history.BatchMemory;
 import dev.hearsay.application.loop.ThreadLoop;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.Ledger;
@@ -30,6 +31,7 @@ public abstract class ChannelFixture {
   protected final List<Throwable> fatal = new ArrayList<>();
   protected final List<CommitListener> listeners = new ArrayList<>();
   protected final Semaphore backfillTurns = new Semaphore(1);
+  protected BatchMemory batchMemory = new BatchMemory(Long.MAX_VALUE);
   protected FakeGossip gossip = newNode();
   protected Leadership leadership = Leadership.NONE;
   protected boolean isLedgerOptional = true;
@@ -76,7 +78,8 @@ public abstract class ChannelFixture {
                 listeners,
                 DeliveryClientSettings.defaults(leadership),
                 () -> orderer,
-                backfillTurns)));
+                backfillTurns,
+                batchMemory)));
   }
 
   protected void await(CompletionStage<Void> transition) {

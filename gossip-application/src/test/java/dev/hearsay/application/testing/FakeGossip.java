@@ -26,6 +26,7 @@ import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -59,6 +60,9 @@ public final class FakeGossip implements ChannelGossip {
 
   /** Completes when the network is ready for more blocks. */
   public CompletableFuture<Void> network = CompletableFuture.completedFuture(null);
+
+  /** The number of channels that the node reports while it is in this channel. */
+  public int channels = 1;
 
   public long offeredHeight;
   public boolean isSilent;
@@ -133,7 +137,8 @@ public final class FakeGossip implements ChannelGossip {
         peers.keySet().stream().map(ChainCrypto::identity).toList(),
         config == null
             ? List.of()
-            : List.of(ChannelViews.of(config, reportedHeight, provenHeight, others)),
+            : Collections.nCopies(
+                channels, ChannelViews.of(config, reportedHeight, provenHeight, others)),
         0,
         /* stopped= */ false);
   }

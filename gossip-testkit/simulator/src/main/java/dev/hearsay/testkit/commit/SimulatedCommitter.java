@@ -389,7 +389,8 @@ public final class SimulatedCommitter {
               List.of(this),
               DeliveryClientSettings.defaults(leadership),
               clients::newView,
-              host.backfillTurns());
+              host.backfillTurns(),
+              host.batchMemory());
       loop.when(lifecycle.attach(self), joined -> {});
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.commit;
 
+import dev.hearsay.application.history.BatchMemory;
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.domain.id.Bytes;
@@ -19,6 +20,7 @@ public final class SimulatedHost {
   private final Speed speed;
   private final List<SimulatedCommitter> channels = new ArrayList<>();
   private Semaphore backfillTurns = new Semaphore(1);
+  private BatchMemory batchMemory;
   private int process;
 
   /**
@@ -47,6 +49,7 @@ public final class SimulatedHost {
     this.node = node;
     this.heap = heap;
     this.speed = speed;
+    this.batchMemory = new BatchMemory(heap.batches());
   }
 
   /** Returns the node that runs on this machine. */
@@ -77,6 +80,7 @@ public final class SimulatedHost {
     if (process != node.starts()) {
       process = node.starts();
       backfillTurns = new Semaphore(1);
+      batchMemory = new BatchMemory(heap.batches());
       node.command(new Input.Command.LimitStoredBlocks(heap.storedBlocks()));
       node.command(heap.asCommand());
     }
@@ -84,5 +88,9 @@ public final class SimulatedHost {
 
   Semaphore backfillTurns() {
     return backfillTurns;
+  }
+
+  BatchMemory batchMemory() {
+    return batchMemory;
   }
 }

@@ -12,6 +12,7 @@ import dev.hearsay.application.commit.CommitPorts;
 import dev.hearsay.application.commit.LedgerStore;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.history.BatchMemory;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.ledger.ServiceGossip;
 import dev.hearsay.application.service.ChainNews;
@@ -176,7 +177,8 @@ class ChannelManagerTest extends NodeFixture {
               List.of(),
               DeliveryClientSettings.defaults(Leadership.NONE),
               Assertions::fail,
-              new Semaphore(1));
+              new Semaphore(1),
+              new BatchMemory(Long.MAX_VALUE));
 
       assertThatThrownBy(() -> channels.join(joining, false))
           .hasMessageContaining("bad cannot be joined");
