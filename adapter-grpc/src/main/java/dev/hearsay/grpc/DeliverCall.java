@@ -12,58 +12,59 @@ import dev.hearsay.wire.DeliverCodec.Response;
 import dev.hearsay.wire.net.DialOrder;
 import dev.hearsay.wire.net.GuardedListener;
 import dev.hearsay.wire.tls.FailureText;
-import io.grpc.CallOptions;
-import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
-import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A single delivery of blocks from an orderer. The delivery uses a dedicated connection, which is
- * closed when the delivery ends.
+ * A single delivery of blocks from an orderer. The delivery has a {@link DeliverStream} to itself.
+ * It recycles the stream after the last block of its range, and closes the stream in any other
+ * case.
  *
  * <p>The call reads ahead of the requests until it holds {@value #READ_AHEAD_BYTES} bytes, so a
  * caller can request one block at a time without waiting for the network. The orderer's final
  * status is reported after the blocks that precede it. All state is confined to a {@link
  * SynchronizationContext}.
  */
-final class DeliverCall {
-
-  private static final MethodDescriptor<byte[], byte[]> DELIVER =
-      RawMethods.of("orderer.AtomicBroadcast/Deliver", MethodType.BIDI_STREAMING);
+final class DeliverCall implements DeliverStream.Reader {
 
   private static final int READ_AHEAD_BYTES = 256 * 1_024;
   private static final int OVERHEAD_BYTES = 128;
 
   private final long delivery;
   private final ClientChannels channels;
+  private final DeliverStream.Pool pool;
   private final @Nullable OrdererTls tls;
   private final Orderer orderer;
   private final DeliverRequest request;
+  private final long last;
   private final Supplier<Bytes> envelope;
   private final GuardedListener<OrdererListener> listener;
   private final Runnable onEnd;
-  private final SynchronizationContext context = GrpcTransports.newSynchronizationContext();
+  private final SynchronizationContext context;
   private final Queue<Waiting> waiting = new ArrayDeque<>();
 
+  private long nextNumber;
   private long permitted;
   private long waitingBytes;
-  private boolean isReading;
+
+  /** Whether a response is awaited. The stream reads the first response without being asked. */
+  private boolean isReading = true;
 
   /** Ends the delivery once the waiting blocks have been reported. */
   private @Nullable Runnable finish;
 
-  private @Nullable Connection connection;
+  private @Nullable DeliverStream stream;
+
+  /** Whether the stream was idle and has not responded since, so the orderer may have closed it. */
+  private boolean mayBeStale;
+
   private boolean ended;
 
   /** A block that has not been requested yet, and the memory that its response occupies. */
@@ -73,15 +74,18 @@ final class DeliverCall {
    * Creates a delivery without starting it.
    *
    * @param tls the TLS setup, or {@code null} for plaintext
+   * @param last the number of the last block, unsigned
    * @param envelope encodes and signs the request
    * @param onEnd runs once, before the end is reported, unless the delivery is canceled
    */
   DeliverCall(
       long delivery,
       ClientChannels channels,
+      DeliverStream.Pool pool,
       @Nullable OrdererTls tls,
       Orderer orderer,
       DeliverRequest request,
+      long last,
       Supplier<Bytes> envelope,
       GuardedListener<OrdererListener> listener,
       Runnable onEnd) {
@@ -93,6 +97,12 @@ final class DeliverCall {
     this.envelope = envelope;
     this.listener = listener;
     this.onEnd = onEnd;
+    this.pool = pool;
+    this.last = last;
+    this.nextNumber = request.first();
+    this.stream = pool.take(orderer);
+    this.mayBeStale = stream != null;
+    this.context = stream == null ? GrpcTransports.newSynchronizationContext() : stream.context();
   }
 
   /**
@@ -109,6 +119,10 @@ final class DeliverCall {
   private void connect() {
     try {
       Bytes signed = envelope.get();
+      if (mayBeStale) {
+        context.execute(() -> send(signed));
+        return;
+      }
       ManagedChannel channel =
           channels.newChannel(
               orderer.endpoint(),
@@ -126,9 +140,14 @@ final class DeliverCall {
       channel.shutdownNow();
       return;
     }
-    Connection opened = new Connection(channel);
-    connection = opened;
-    opened.open(signed);
+    stream = new DeliverStream(orderer, channel, channels, pool, context);
+    send(signed);
+  }
+
+  private void send(Bytes signed) {
+    if (stream != null) {
+      stream.send(signed, this);
+    }
   }
 
   /** Allows the given number of additional blocks to be passed to the listener. */
@@ -147,12 +166,9 @@ final class DeliverCall {
     }
     if (finish != null && waiting.isEmpty()) {
       finish.run();
-    } else if (finish == null
-        && connection != null
-        && !isReading
-        && waitingBytes < READ_AHEAD_BYTES) {
+    } else if (finish == null && stream != null && !isReading && waitingBytes < READ_AHEAD_BYTES) {
       isReading = true;
-      connection.call.request(1);
+      stream.readNext();
     }
   }
 
@@ -177,29 +193,28 @@ final class DeliverCall {
   private void release() {
     ended = true;
     waiting.clear();
-    disconnect();
-  }
-
-  private void disconnect() {
-    Connection open = connection;
-    connection = null;
-    if (open != null) {
-      open.timeout.cancel(false);
-      open.channel.shutdownNow();
+    if (stream != null) {
+      stream.close();
+      stream = null;
     }
   }
 
-  private void onResponse(byte[] response) {
-    if (ended) {
-      return;
-    }
+  @Override
+  public void onResponse(byte[] response) {
+    mayBeStale = false;
     isReading = false;
     switch (DeliverCodec.decode(response)) {
       case Decoded.Value<Response>(Response.Block(Bytes block)) -> {
         Waiting next = new Waiting(block, (long) response.length + OVERHEAD_BYTES);
         waiting.add(next);
         waitingBytes += next.bytes();
-        proceed();
+        if (nextNumber++ == last) {
+          Objects.requireNonNull(stream).recycle();
+          stream = null;
+          endAfterBlocks(DeliveryEnd.SUCCESS, "the orderer has sent the requested blocks");
+        } else {
+          proceed();
+        }
       }
       case Decoded.Value<Response>(Response.Status(int code)) ->
           endAfterBlocks(OrdererStatus.end(code), OrdererStatus.explain(code, request));
@@ -208,80 +223,39 @@ final class DeliverCall {
     }
   }
 
-  /** The connection and its single call. */
-  private final class Connection extends ClientCall.Listener<byte[]> {
+  @Override
+  public void onProgress(int bytes) {
+    listener.report(target -> target.receiving(delivery, bytes));
+  }
 
-    private final ManagedChannel channel;
-    private final ClientCall<byte[], byte[]> call;
-    private final Future<?> timeout;
-    private boolean established;
+  @Override
+  public void onConnectTimeout() {
+    end(
+        DeliveryEnd.UNREACHABLE,
+        "no connection within " + channels.connectTimeout().toMillis() + " ms");
+  }
 
-    Connection(ManagedChannel channel) {
-      this.channel = channel;
-      this.call =
-          channel.newCall(DELIVER, ProgressMeter.addTo(CallOptions.DEFAULT, this::onProgress));
-      this.timeout =
-          channels
-              .transports()
-              .schedule(channels.connectTimeout(), () -> context.execute(this::onTimeout));
+  @Override
+  public void onClose(Status status, boolean wasEstablished) {
+    stream = null;
+    if (finish != null) {
+      return;
     }
-
-    void open(Bytes signed) {
-      call.start(this, new Metadata());
-      isReading = true;
-      call.request(1);
-      call.sendMessage(signed.toArray());
-    }
-
-    private void onTimeout() {
-      if (!established) {
-        end(
-            DeliveryEnd.UNREACHABLE,
-            "no connection within " + channels.connectTimeout().toMillis() + " ms");
-      }
-    }
-
-    private void onProgress(int bytes) {
-      context.execute(() -> {
-        if (!ended) {
-          listener.report(target -> target.receiving(delivery, bytes));
-        }
-      });
-    }
-
-    @Override
-    public void onReady() {
-      context.execute(() -> established = true);
-    }
-
-    @Override
-    public void onMessage(byte[] response) {
-      context.execute(() -> onResponse(response));
-    }
-
-    @Override
-    public void onClose(Status status, Metadata trailers) {
-      context.execute(() -> onClose(status));
-    }
-
-    private void onClose(Status status) {
-      if (ended || finish != null) {
-        return;
-      }
-      FailureText.tlsFailure(status.getCause())
-          .ifPresent(cause -> listener.report(target -> target.tlsFailed(delivery, cause)));
-      if (StatusText.isMessageTooLarge(status)) {
-        endAfterBlocks(DeliveryEnd.BLOCK_TOO_LARGE, StatusText.of(status));
-      } else if (established && status.isOk()) {
-        endAfterBlocks(DeliveryEnd.CONNECTION_LOST, "the orderer closed the stream");
-      } else if (established) {
-        end(DeliveryEnd.CONNECTION_LOST, StatusText.of(status));
-      } else if (tls != null && tls.library().onFailure(status.getCause())) {
-        disconnect();
-        start(); // Retry with the other TLS library.
-      } else {
-        end(DeliveryEnd.UNREACHABLE, StatusText.of(status));
-      }
+    FailureText.tlsFailure(status.getCause())
+        .ifPresent(cause -> listener.report(target -> target.tlsFailed(delivery, cause)));
+    if (StatusText.isMessageTooLarge(status)) {
+      endAfterBlocks(DeliveryEnd.BLOCK_TOO_LARGE, StatusText.of(status));
+    } else if (mayBeStale) {
+      mayBeStale = false;
+      start(); // Retry with a new connection.
+    } else if (wasEstablished && status.isOk()) {
+      endAfterBlocks(DeliveryEnd.CONNECTION_LOST, "the orderer closed the stream");
+    } else if (wasEstablished) {
+      end(DeliveryEnd.CONNECTION_LOST, StatusText.of(status));
+    } else if (tls != null && tls.library().onFailure(status.getCause())) {
+      start(); // Retry with the other TLS library.
+    } else {
+      end(DeliveryEnd.UNREACHABLE, StatusText.of(status));
     }
   }
 }

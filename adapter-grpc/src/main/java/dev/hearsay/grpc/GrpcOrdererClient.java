@@ -18,9 +18,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that fetches blocks from Fabric orderers. Each delivery has its own connection, so
- * deliveries do not delay each other. Like Fabric's client, this client connects through the proxy
- * set in the process's environment variables.
+ * A client that fetches blocks from Fabric orderers. Concurrent deliveries have separate
+ * connections, so they do not delay each other. After a complete range, the connection stays open
+ * for a few seconds, for the next delivery from that orderer. Like Fabric's client, this client
+ * connects through the proxy set in the process's environment variables.
  *
  * <p>Blocks are passed to the listener on the threads of {@link GrpcTransports}. Until a block is
  * requested, it is either buffered within the bounded HTTP/2 flow control window or held back by
@@ -35,6 +36,7 @@ public final class GrpcOrdererClient implements OrdererClient {
   private final @Nullable OrdererTls tls;
   private final DeliverCodec.Sender sender;
   private final ClientChannels channels;
+  private final DeliverStream.Pool pool = new DeliverStream.Pool();
   private final GuardedListener<OrdererListener> listener = new GuardedListener<>();
   private final Map<Long, DeliverCall> deliveries = new ConcurrentHashMap<>();
 
@@ -114,8 +116,10 @@ public final class GrpcOrdererClient implements OrdererClient {
     Supplier<Bytes> envelope = () -> signed(request, last);
     Runnable onEnd = () -> deliveries.remove(number);
     DeliverCall delivery =
-        new DeliverCall(number, channels, tls, orderer, request, envelope, listener, onEnd);
+        new DeliverCall(
+            number, channels, pool, tls, orderer, request, last, envelope, listener, onEnd);
     if (deliveries.putIfAbsent(number, delivery) != null) {
+      delivery.cancel();
       throw new IllegalArgumentException("delivery " + number + " is not new");
     }
     delivery.start();
@@ -158,6 +162,7 @@ public final class GrpcOrdererClient implements OrdererClient {
   public void close() {
     if (listener.close()) {
       deliveries.keySet().forEach(this::cancel);
+      pool.close();
     }
   }
 }

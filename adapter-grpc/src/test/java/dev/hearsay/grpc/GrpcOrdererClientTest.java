@@ -25,10 +25,12 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -228,5 +230,48 @@ class GrpcOrdererClientTest {
 
     assertThat(recorder.awaitBlocks(1, 2)).isEqualTo(blocks.subList(1, 3));
     assertThat(recorder.awaitEnd(1).cause()).isEqualTo(DeliveryEnd.FORBIDDEN);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ACCEPTS_REQUESTS, 1", "CLOSES_STREAM, 10", "KEEPS_SENDING, 10"})
+  void hundredBlocksInTenRangesShareAConnectionIfTheOrdererAllows(
+      TestOrderer.AfterRange behavior, int connections)
+      throws InterruptedException, TimeoutException {
+    TestOrderer orderer = orderers.start();
+    orderer.afterRange(behavior);
+    List<Bytes> blocks = Stream.generate(() -> orderer.order(10)).limit(100).toList();
+    GrpcOrdererClient client = orderers.client();
+    client.start(recorder);
+
+    for (int first = 90; first >= 0; first -= 10) {
+      client.deliverThrough(
+          first, orderer.orderer(), new DeliverRequest(CHANNEL, first, Content.BLOCKS), first + 9);
+      client.request(first, 10);
+      assertThat(recorder.awaitBlocks(first, 10)).isEqualTo(blocks.subList(first, first + 10));
+      client.cancel(first);
+    }
+
+    assertThat(orderer.acceptedConnections()).isEqualTo(connections);
+    client.close();
+    orderer.awaitNoConnections();
+  }
+
+  @Test
+  void idleConnectionIsNotReusedWithOtherTlsRootsAndIsEventuallyClosed()
+      throws InterruptedException, TimeoutException {
+    TestOrderer orderer = orderers.start();
+    orderer.order(10);
+    DeliverRequest request = new DeliverRequest(CHANNEL, 0, Content.BLOCKS);
+    GrpcOrdererClient client = orderers.client();
+    client.start(recorder);
+    client.deliverThrough(1, orderer.orderer(), request, 0);
+    client.request(1, 1);
+    recorder.awaitBlocks(1, 1);
+    assertThat(recorder.awaitEnd(1).cause()).isEqualTo(DeliveryEnd.SUCCESS);
+
+    client.deliverThrough(2, new Orderer(orderer.orderer().endpoint(), List.of()), request, 0);
+
+    assertThat(recorder.awaitEnd(2).cause()).isEqualTo(DeliveryEnd.UNREACHABLE);
+    orderer.awaitNoConnections();
   }
 }

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -69,7 +70,16 @@ public final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBa
   private final List<Block> blocks = new ArrayList<>();
   private final List<Delivery> deliveries = new ArrayList<>();
   private final Phaser connections = new Phaser(1);
+  private final AtomicInteger accepted = new AtomicInteger();
+  private volatile AfterRange afterRange = AfterRange.ACCEPTS_REQUESTS;
   private @Nullable Status refusal;
+
+  /** What the orderer does after the last block of a range. */
+  enum AfterRange {
+    ACCEPTS_REQUESTS,
+    CLOSES_STREAM,
+    KEEPS_SENDING
+  }
 
   /**
    * Starts an orderer.
@@ -125,7 +135,7 @@ public final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBa
   private Bytes append(Block block) {
     return locked(() -> {
       blocks.add(block);
-      deliveries.forEach(Delivery::sendMissing);
+      List.copyOf(deliveries).forEach(Delivery::sendMissing);
       return Bytes.wrap(block.toByteArray());
     });
   }
@@ -160,6 +170,14 @@ public final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBa
   @Override
   public void close() {
     stop();
+  }
+
+  void afterRange(AfterRange behavior) {
+    afterRange = behavior;
+  }
+
+  int acceptedConnections() {
+    return accepted.get();
   }
 
   /** Waits until all clients have closed their connections. */
@@ -264,11 +282,13 @@ public final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBa
 
     private final StreamObserver<DeliverResponse> responses;
     private final boolean complete;
+    private final long last;
     private long next;
 
     Delivery(StreamObserver<DeliverResponse> responses, SeekInfo seek) {
       this.responses = responses;
       this.complete = seek.getContentType() == SeekContentType.BLOCK;
+      this.last = seek.getStop().getSpecified().getNumber();
       this.next = seek.getStart().getSpecified().getNumber();
     }
 
@@ -279,6 +299,14 @@ public final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBa
             DeliverResponse.newBuilder()
                 .setBlock(complete ? block : block.toBuilder().clearData().build())
                 .build());
+        if (next == last && afterRange != AfterRange.KEEPS_SENDING) {
+          deliveries.remove(this);
+          responses.onNext(DeliverResponse.newBuilder().setStatus(Status.SUCCESS).build());
+          if (afterRange == AfterRange.CLOSES_STREAM) {
+            responses.onCompleted();
+          }
+          return;
+        }
       }
     }
 
@@ -293,6 +321,7 @@ public final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBa
 
     @Override
     public Attributes transportReady(Attributes attributes) {
+      accepted.incrementAndGet();
       connections.register();
       return attributes;
     }
