@@ -10,7 +10,11 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The algorithm for identity keys. TLS keys always use P-256. */
+/**
+ * The algorithm for identity keys. TLS keys always use P-256.
+ *
+ * <p>This enum can grow in any release, so a {@code switch} over it needs a {@code default} branch.
+ */
 public enum KeyAlgorithm {
   /** ECDSA on P-256, the default in Fabric's tools. */
   P256(Scheme.P256_SHA2),

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A signature algorithm that Fabric supports for identities, defined by a key type and a hash
  * function.
+ *
+ * <p>This enum can grow in any release, so a {@code switch} over it needs a {@code default} branch.
  */
 public enum Scheme {
   /** ECDSA on P-224 with SHA-256. */

@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.config;
 
-/** The features that a channel's capabilities enable. */
+/**
+ * The features that a channel's capabilities enable.
+ *
+ * <p>This enum can grow in any release, so a {@code switch} over it needs a {@code default} branch.
+ */
 public enum ChannelLevel {
   /** Members have ECDSA keys, and block signatures include the signer's full identity. */
   V1_4_3,

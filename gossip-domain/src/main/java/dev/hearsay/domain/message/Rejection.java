@@ -7,6 +7,8 @@ package dev.hearsay.domain.message;
  *
  * <p>The constants are grouped by the stages of message processing (decode, admit, verify and
  * apply), followed by connections and queues.
+ *
+ * <p>This enum can grow in any release, so a {@code switch} over it needs a {@code default} branch.
  */
 public enum Rejection {
   // ---- Decode ----

@@ -10,6 +10,8 @@ import java.util.List;
  * The security checks that depend on an optional method of {@link MessageCryptoService}. If an
  * adapter keeps the default implementation of such a method, the check is missing. The startup log,
  * {@code hearsay doctor} and the contract test all report the result of {@link #missingFrom}.
+ *
+ * <p>This enum can grow in any release, so a {@code switch} over it needs a {@code default} branch.
  */
 public enum SecurityCheck {
   /** The check that administrators have signed each configuration update. */

@@ -7,6 +7,8 @@ package dev.hearsay.testkit.fault;
  * <p>A kind's {@link Reach} determines how many nodes it affects. Each fault also has a strength.
  * If a kind's description mentions full strength, weaker faults have proportionally less effect.
  * All other kinds ignore the strength.
+ *
+ * <p>This enum can grow in any release, so a {@code switch} over it needs a {@code default} branch.
  */
 public enum FaultKind {
   // ---- links of one node, in both directions ----

@@ -48,7 +48,8 @@ class PublicTypesTest {
 
     assertThat(types).hasSizeGreaterThan(150);
     Map<String, String> signatures = Signatures.of(types, PASSED_ON);
-    promises.assertKeptBy(signatures, new ForPrograms(promises.recorded()));
+    promises.assertKeptBy(
+        signatures, new ForPrograms(promises.recorded(), GrowingEnums.inRepository()));
     promises.assertLists(signatures);
   }
 
@@ -135,9 +136,11 @@ class PublicTypesTest {
   /**
    * Programs need not follow when a method is implemented that they implement themselves, or when a
    * type can be extended that could not; but each type of theirs lacks a new abstract method. Of a
-   * type that only its name is given nothing is promised yet.
+   * type that only its name is given nothing is promised yet. A new enum constant breaks exhaustive
+   * switches, so only the {@code growingEnums} may gain one.
    */
-  record ForPrograms(Map<String, String> recorded) implements Promises.Tolerance {
+  record ForPrograms(Map<String, String> recorded, Set<String> growingEnums)
+      implements Promises.Tolerance {
     @Override
     public boolean isAsGood(String promised, String now) {
       return promised.isEmpty()
@@ -147,6 +150,10 @@ class PublicTypesTest {
 
     @Override
     public boolean mayBeAdded(String name, String what) {
+      String owner = name.replaceFirst("\\.\\w+$", "");
+      if (what.isEmpty() && "enum".equals(recorded.get(owner))) {
+        return growingEnums.contains(owner);
+      }
       String type = name.replaceFirst("\\.\\w+\\(.*", "");
       return !what.startsWith(Signatures.ABSTRACT) || recorded.getOrDefault(type, "").isEmpty();
     }

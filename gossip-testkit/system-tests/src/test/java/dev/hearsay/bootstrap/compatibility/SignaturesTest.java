@@ -116,7 +116,7 @@ class SignaturesTest {
     }
   }
 
-  /** The same types with changes that no program notices. */
+  /** The same types with changes that no program notices, provided that the enum can grow. */
   interface Newer {
     interface Base {
       default int send(String message) {
@@ -168,7 +168,13 @@ class SignaturesTest {
     enum Cause {
       UNREACHABLE,
       SILENT,
-      REPORTED
+      REPORTED;
+
+      public static final int LIMIT = 3;
+
+      public enum Severity {
+        LOW
+      }
     }
 
     abstract class Contract {
@@ -184,12 +190,14 @@ class SignaturesTest {
     }
   }
 
-  private List<String> broken(Class<?> types) throws IOException {
+  private List<String> broken(Class<?> types, String... growingEnums) throws IOException {
     SortedMap<String, String> promised = described(Old.class);
     Path file = Files.createFile(folder.resolve("signatures.txt"));
     Promises promises = new Promises(file);
     promises.record(promised);
-    return promises.broken(described(types), new ForPrograms(promised)).stream()
+    return promises
+        .broken(described(types), new ForPrograms(promised, Set.of(growingEnums)))
+        .stream()
         .map(line -> line.replace(OLD, ""))
         .toList();
   }
@@ -223,7 +231,37 @@ class SignaturesTest {
 
   @Test
   void whatProgramsDoNotNoticeIsNoMistake() throws IOException {
-    assertThat(broken(Newer.class)).isEmpty();
+    assertThat(broken(Newer.class, OLD + "Cause")).isEmpty();
+  }
+
+  @Test
+  void newConstantBreaksAnEnumThatCannotGrow() throws IOException {
+    assertThat(broken(Newer.class))
+        .containsExactly("added, which users would have to follow: Cause.REPORTED");
+  }
+
+  @Test
+  void enumCanGrowOnlyIfItsOwnJavadocSaysSo() {
+    String source =
+        """
+        /** A fault. This enum can grow. */
+        public enum Fault {
+          /** This enum can grow. */
+          CRASH;
+
+          /** A reach. */
+          public enum Reach {}
+
+          /**
+           * A cause. This enum
+           * can grow, so add a {@code default} branch.
+           */
+          public enum Cause {}
+        }
+        """;
+
+    assertThat(GrowingEnums.in("kit.Fault", source))
+        .containsExactlyInAnyOrder("kit.Fault", "kit.Fault.Cause");
   }
 
   @Test
