@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.bootstrap.Main;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
 import dev.hearsay.bootstrap.it.SigningPeer;
@@ -14,15 +13,20 @@ import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminException;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
+import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.fixtures.process.ChildProcess;
 import dev.hearsay.grpc.GrpcOrdererClient;
 import dev.hearsay.grpc.GrpcTransports;
 import dev.hearsay.testkit.contracts.OrdererRecorder;
 import dev.hearsay.wire.config.ConfigBlocks;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -30,14 +34,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongUnaryOperator;
+import java.util.function.ObjLongConsumer;
 import org.awaitility.core.ConditionFactory;
 
 /**
  * An orderer and five node processes of one organization, which elect their leaders. There are two
- * channels, and each lacks a different node. Closing kills all processes.
+ * channels, and each lacks a different node. The nodes join the first channel with a later
+ * configuration block, so they backfill it. The last node joins that channel by command. Closing
+ * kills all processes.
  */
 final class ChaosNetwork implements NetworkPerClass.TestNetwork {
-  static final List<ChannelId> CHANNELS = List.of(OrdererCluster.CHANNEL, ChannelId.of("second"));
+  private static final ChannelId BACKFILLED = OrdererCluster.CHANNEL;
+  private static final ChannelId FROM_GENESIS = ChannelId.of("second");
+  static final List<ChannelId> CHANNELS = List.of(BACKFILLED, FROM_GENESIS);
+
+  /** The number of the configuration block with which the nodes join {@link #BACKFILLED}. */
+  private static final int JOIN_BLOCK = 50;
 
   private static final int NODES = 5;
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -69,53 +82,84 @@ final class ChaosNetwork implements NetworkPerClass.TestNetwork {
     this.programs = programs;
     this.folder = folder;
     ordering = new OrdererCluster(programs, folder, Consensus.RAFT, 1, NODES);
-    addNode(CHANNELS.subList(0, 1));
-    addNode(CHANNELS.subList(1, 2));
-    while (nodes.size() < NODES) {
-      addNode(CHANNELS);
+    addNode(List.of(BACKFILLED), List.of(BACKFILLED));
+    addNode(List.of(FROM_GENESIS), List.of(FROM_GENESIS));
+    while (nodes.size() < NODES - 1) {
+      addNode(CHANNELS, CHANNELS);
     }
+    addNode(CHANNELS, List.of(FROM_GENESIS));
   }
 
-  /**
-   * Returns Hearsay with the heap that the launcher sets up under the Helm chart's memory limit.
-   */
-  static ChildProcess withChartHeap() {
-    return ChildProcess.jvm(Main.class, "-Xmx256m", "-Xms24m", "-XX:NewSize=8m", "-XX:NewRatio=7");
+  /** Returns the release archive's launcher, with one CPU and the Helm chart's heap. */
+  private static ChildProcess hearsay() {
+    return ChildProcess.of(variable("CHAOS_LAUNCHER"))
+        .withoutVariables(name -> name.startsWith("CORE_") || name.startsWith("HEARSAY_"))
+        .environment(Map.of("JAVA_HOME", variable("CHAOS_JAVA_HOME")))
+        .environment(Map.of("HEARSAY_OPTS", "-Xmx256m -XX:ActiveProcessorCount=1"));
   }
 
-  private void addNode(List<ChannelId> channels) {
+  private static String variable(String name) {
+    return Objects.requireNonNull(System.getenv(name), name + " is not set: run .ci/fabric chaos");
+  }
+
+  private void addNode(List<ChannelId> channels, List<ChannelId> atStartup) {
     Member member = ordering.members(1).nodes().get(nodes.size());
     HearsayPeer peer =
         HearsayPeer.in(
             ordering.members(1), ordering.genesisFile(), member, Role.CANDIDATE, List.of());
     ChildProcess process =
-        peer.process(withChartHeap())
-            .withoutVariables(name -> name.startsWith("CORE_"))
+        peer.process(hearsay())
             .environment(TIMERS)
             .environment(Map.of("CORE_PEER_FILESYSTEMPATH", folder.toString()));
-    channels.forEach(channel -> process.arguments("--channel", channel + "=" + genesis(channel)));
+    atStartup.forEach(each -> process.arguments("--channel", each + "=" + joinBlock(each)));
     nodes.add(new Node(peer, process, channels));
   }
 
-  private Path genesis(ChannelId channel) {
-    return channel.equals(OrdererCluster.CHANNEL)
-        ? ordering.genesisFile()
-        : folder.resolve(channel + ".block");
+  private Path joinBlock(ChannelId channel) {
+    return folder.resolve(channel + ".block");
   }
 
   @Override
   public void start() {
-    ChannelId second = CHANNELS.getLast();
     int anchor = nodes.getLast().peer().endpoint().port();
     ordering.writeGenesis(Map.of("ORG1_ANCHOR", anchor, "ORG2_ANCHOR", TestPorts.next()));
-    programs.writeGenesis(folder, second, genesis(second));
+    programs.writeGenesis(folder, FROM_GENESIS, joinBlock(FROM_GENESIS));
     ordering.start();
-    orderer().join(second, genesis(second));
+    orderer().join(FROM_GENESIS, joinBlock(FROM_GENESIS));
+    orderUpToJoinBlock();
     String all =
         String.join(" ", nodes.stream().map(node -> node.peer().endpoint().text()).toList());
     nodes.forEach(
         node -> node.process().environment(Map.of("CORE_PEER_GOSSIP_BOOTSTRAP", all)).start());
+    joinByCommand(nodes.getLast());
     CHANNELS.forEach(this::awaitOneLeader);
+  }
+
+  private void orderUpToJoinBlock() {
+    order(BACKFILLED, 1, 3_000_000);
+    order(BACKFILLED, JOIN_BLOCK - 2, 1_000);
+    try {
+      ordering.configure(
+          ConfigUpdateRequest.of(
+              ordering.genesis(),
+              NewConfigurations::addPolicy,
+              ordering.members(1),
+              ordering.members(2)));
+      List<Bytes> blocks = new ArrayList<>();
+      fetch(BACKFILLED, JOIN_BLOCK, JOIN_BLOCK + 1, (block, _) -> blocks.add(block));
+      Files.write(joinBlock(BACKFILLED), blocks.getFirst().toArray());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void joinByCommand(Node node) {
+    node.process().awaitOutput("serving at");
+    hearsay()
+        .arguments("channel", "join", "--admin", node.peer().admin().text())
+        .arguments(joinBlock(BACKFILLED).toString())
+        .run()
+        .expectSuccess();
   }
 
   FabricOrderer orderer() {
@@ -138,15 +182,23 @@ final class ChaosNetwork implements NetworkPerClass.TestNetwork {
   }
 
   private static boolean leads(Node node, ChannelId channel) throws InterruptedException {
-    try (AdminClient client = new AdminClient(node.peer().admin())) {
-      List<?> channels = (List<?>) Objects.requireNonNull(client.get("/channels").get("channels"));
-      return channels.stream()
-          .anyMatch(each ->
-              each instanceof Map<?, ?> status
-                  && channel.toString().equals(status.get("name"))
-                  && Boolean.TRUE.equals(status.get("leads")));
+    try {
+      return Boolean.TRUE.equals(status(node, channel).get("leads"));
     } catch (AdminException stillStarting) {
       return false;
+    }
+  }
+
+  /** Returns what a node's admin API reports about a channel, which is empty before the join. */
+  private static Map<?, ?> status(Node node, ChannelId channel) throws InterruptedException {
+    try (AdminClient client = new AdminClient(node.peer().admin())) {
+      for (Object each :
+          (List<?>) Objects.requireNonNull(client.get("/channels").get("channels"))) {
+        if (each instanceof Map<?, ?> status && channel.toString().equals(status.get("name"))) {
+          return status;
+        }
+      }
+      return Map.of();
     }
   }
 
@@ -186,7 +238,11 @@ final class ChaosNetwork implements NetworkPerClass.TestNetwork {
           .as("errors in %s", node.process().log())
           .isEmpty();
     }
-    CHANNELS.forEach(channel -> compare(channel, heights.get(CHANNELS.indexOf(channel))));
+    // A history log numbers its blocks downward.
+    compare(
+        BACKFILLED, 0, JOIN_BLOCK, ".blocks.history", number -> BlockNumbers.HIGHEST - 1 - number);
+    compare(BACKFILLED, JOIN_BLOCK, heights.getFirst(), ".blocks", number -> number);
+    compare(FROM_GENESIS, 0, heights.getLast(), ".blocks", number -> number);
   }
 
   private long awaitOrderersHeight(ChannelId channel) {
@@ -199,6 +255,10 @@ final class ChaosNetwork implements NetworkPerClass.TestNetwork {
         awaitNodes("%s has %s blocks of %s".formatted(node, height, channel))
             .until(() -> client.ledger(channel).height(), stored -> stored >= height);
       }
+      awaitNodes("%s has block 0 of %s".formatted(node, channel))
+          .until(
+              () -> status(node, channel),
+              status -> status.get("firstBlock") instanceof Number first && first.longValue() == 0);
     }
     return height;
   }
@@ -212,36 +272,50 @@ final class ChaosNetwork implements NetworkPerClass.TestNetwork {
         .ignoreExceptionsInstanceOf(AdminException.class);
   }
 
-  private void compare(ChannelId channel, long height) {
+  /** Checks that each member's block log with the given suffix has a range of blocks. */
+  private void compare(
+      ChannelId channel, long from, long to, String suffix, LongUnaryOperator key) {
+    List<Node> members = membersOf(channel);
+    List<BlockLog> logs = members.stream().map(node -> logOf(node, channel + suffix)).toList();
+    try {
+      fetch(
+          channel,
+          from,
+          to,
+          (block, number) -> {
+            for (int i = 0; i < members.size(); i++) {
+              assertThat(logs.get(i).read(key.applyAsLong(number)))
+                  .withFailMessage(
+                      "%s lacks the orderer's block %d of %s", members.get(i), number, channel)
+                  .contains(block);
+            }
+          });
+    } finally {
+      logs.forEach(BlockLog::close);
+    }
+  }
+
+  /** Fetches the orderer's blocks from {@code from}, inclusive, to {@code to}, exclusive. */
+  private void fetch(ChannelId channel, long from, long to, ObjLongConsumer<Bytes> onBlock) {
     SigningPeer reader = ordering.peer(1);
     Orderer address =
         ConfigBlocks.orderingService(ordering.genesis()).orElseThrow().orderers().getFirst();
     OrdererRecorder delivered = new OrdererRecorder();
-    List<Node> members = membersOf(channel);
-    List<BlockLog> ledgers = members.stream().map(node -> ledgerOf(node, channel)).toList();
     try (GrpcTransports transports = new GrpcTransports(1);
         GrpcOrdererClient client =
             OrdererCluster.client(
                 reader, reader.crypto()::sign, InstantSource.system(), transports)) {
       client.start(delivered);
-      client.deliver(0, address, new DeliverRequest(channel, 0, Content.BLOCKS));
-      for (long number = 0; number < height; number++) {
+      client.deliver(0, address, new DeliverRequest(channel, from, Content.BLOCKS));
+      for (long number = from; number < to; number++) {
         client.request(0, 1);
-        Bytes block = delivered.awaitBlocks(0, 1).getFirst();
-        for (int i = 0; i < members.size(); i++) {
-          assertThat(ledgers.get(i).read(number))
-              .withFailMessage(
-                  "%s lacks the orderer's block %d of %s", members.get(i), number, channel)
-              .contains(block);
-        }
+        onBlock.accept(delivered.awaitBlocks(0, 1).getFirst(), number);
       }
-    } finally {
-      ledgers.forEach(BlockLog::close);
     }
   }
 
-  private BlockLog ledgerOf(Node node, ChannelId channel) {
-    String file = "hearsay-%s/ledgers/%s.blocks".formatted(node.peer().endpoint().port(), channel);
+  private BlockLog logOf(Node node, String name) {
+    String file = "hearsay-%s/ledgers/%s".formatted(node.peer().endpoint().port(), name);
     return BlockLog.open(folder.resolve(file), 0);
   }
 

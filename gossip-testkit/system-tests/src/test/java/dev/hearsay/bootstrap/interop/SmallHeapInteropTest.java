@@ -5,6 +5,7 @@ package dev.hearsay.bootstrap.interop;
 import static dev.hearsay.bootstrap.interop.FabricNetwork.CHANNEL;
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.bootstrap.Main;
 import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminException;
@@ -45,10 +46,17 @@ class SmallHeapInteropTest {
     }
   }
 
+  /**
+   * Returns Hearsay with the heap that the launcher sets up under the Helm chart's memory limit.
+   */
+  private static ChildProcess withChartHeap() {
+    return ChildProcess.jvm(Main.class, "-Xmx256m", "-Xms24m", "-XX:NewSize=8m", "-XX:NewRatio=7");
+  }
+
   private static void catchUp(FabricNetwork network, List<FabricPeer> sources) {
     HearsayPeer node =
         HearsayPeer.in(network, Role.FOLLOWER, sources.stream().map(FabricPeer::endpoint).toList());
-    try (ChildProcess process = node.process(ChaosNetwork.withChartHeap());
+    try (ChildProcess process = node.process(withChartHeap());
         AdminClient client = new AdminClient(node.admin())) {
       process.arguments("--channel", CHANNEL + "=" + network.genesis()).start();
       await("the follower has all blocks")
