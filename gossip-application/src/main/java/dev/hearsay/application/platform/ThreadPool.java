@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +30,10 @@ public final class ThreadPool extends AbstractExecutorService {
 
   private final ThreadFactory factory;
   private final int maxThreads;
+
+  /** Runs the tasks for which there is no thread, or null if they wait. */
+  private final @Nullable Executor overflow;
+
   private final CountDownLatch terminated = new CountDownLatch(1);
 
   // The remaining fields are guarded by this object.
@@ -45,9 +50,15 @@ public final class ThreadPool extends AbstractExecutorService {
   private boolean isShutdown;
 
   ThreadPool(ThreadFactory factory, int maxThreads, Duration idleTimeout) {
+    this(factory, maxThreads, idleTimeout, null);
+  }
+
+  ThreadPool(
+      ThreadFactory factory, int maxThreads, Duration idleTimeout, @Nullable Executor overflow) {
     Require.positive("number of threads", maxThreads);
     this.factory = factory;
     this.maxThreads = maxThreads;
+    this.overflow = overflow;
     this.idleTimeoutNanos = idleTimeout.toNanos();
   }
 
@@ -75,6 +86,9 @@ public final class ThreadPool extends AbstractExecutorService {
       return null;
     }
     waking = idle.isEmpty() && threads.size() < maxThreads ? startThread() : idle.poll();
+    while (waking == null && overflow != null && !tasks.isEmpty()) {
+      overflow.execute(tasks.remove());
+    }
     return waking;
   }
 

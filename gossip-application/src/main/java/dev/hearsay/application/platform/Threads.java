@@ -7,8 +7,8 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Creates all of Hearsay's threads, which {@code docs/architecture.md} lists. Each is a daemon
- * platform thread whose name is {@code hearsay-} followed by its role.
+ * Creates all of Hearsay's threads, which {@code docs/architecture.md} lists. They are daemon
+ * platform threads, named {@code hearsay-} followed by their role.
  *
  * <p>Virtual threads and the common pool are shared with the host application, and may have a
  * single platform thread. One hung write or long computation would then stop everything else.
@@ -17,9 +17,11 @@ public final class Threads {
 
   /**
    * The limit of a pool that needs a thread for each task that is blocked, such as the write of a
-   * channel or a callback of the application.
+   * channel.
    */
   public static final int MAX_BLOCKED = 4_096;
+
+  static final int MAX_APPLICATION_THREADS = 1_024;
 
   /** Longer than the heartbeat interval, so that an idle node does not keep starting threads. */
   private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
@@ -29,6 +31,18 @@ public final class Threads {
   /** Returns a pool that starts threads on demand, and ends them when they are idle. */
   public static ThreadPool pool(String role, int maxThreads) {
     return new ThreadPool(factory(role), maxThreads, IDLE_TIMEOUT);
+  }
+
+  /**
+   * Returns a pool for the application's tasks, any number of which may be waiting for later tasks.
+   * Queuing those at the limit would deadlock, so virtual threads run them as a last resort.
+   */
+  public static ThreadPool applicationPool(String role) {
+    return new ThreadPool(
+        factory(role),
+        MAX_APPLICATION_THREADS,
+        IDLE_TIMEOUT,
+        task -> Thread.ofVirtual().name(nameOf(role)).start(task));
   }
 
   /** Returns a timer with one thread, which ends when nothing is scheduled. */

@@ -27,7 +27,7 @@ import java.util.function.LongFunction;
 public final class CommandSender {
 
   /** Runs the dependent stages, which may block. */
-  private final ThreadPool dependents = Threads.pool("reply", Threads.MAX_BLOCKED);
+  private final ThreadPool dependents = Threads.applicationPool("reply");
 
   private final Consumer<Input> inputs;
   private final BooleanSupplier ended;

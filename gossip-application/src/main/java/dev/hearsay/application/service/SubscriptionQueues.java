@@ -28,7 +28,7 @@ final class SubscriptionQueues {
   private static final List<Class<? extends Content>> DELIVERED =
       List.of(Content.DataMessage.class, Content.StateInfo.class, Content.LeadershipMessage.class);
 
-  private final ThreadPool consumers = Threads.pool("subscriber", Threads.MAX_BLOCKED);
+  private final ThreadPool consumers = Threads.applicationPool("subscriber");
   private final ServiceSettings settings;
   private final GossipMetrics metrics;
   private final CommandSender commands;

@@ -141,4 +141,16 @@ class ThreadPoolTest {
       assertThat(pool.offer(waiting)).isFalse();
     }
   }
+
+  @Test
+  void applicationThatBlocksEveryThreadDoesNotDeadlock() throws Exception {
+    try (ThreadPool pool = Threads.applicationPool("test")) {
+      IntStream.range(0, Threads.MAX_APPLICATION_THREADS).forEach(_ -> pool.execute(gate::join));
+      try {
+        assertThat(pool.submit(Thread::currentThread).get().isVirtual()).isTrue();
+      } finally {
+        gate.complete(null);
+      }
+    }
+  }
 }
