@@ -79,12 +79,20 @@ public final class ParticipationFiles implements ParticipationStore {
       Files.write(unfinished, content.toArray());
       DurableFiles.force(unfinished);
       Files.move(unfinished, next, StandardCopyOption.ATOMIC_MOVE);
+
+    } catch (IOException e) {
+      throw new SetupException(
+          "%s: cannot be written (%s: %s), so the change would not survive a restart; free some space, or set peer.fileSystemPath to a writable directory"
+              .formatted(directory, e.getClass().getSimpleName(), e.getMessage()),
+          e);
+    }
+    try {
       DurableFiles.forceDirectoryEntry(next);
       Files.deleteIfExists(former);
       DurableFiles.forceDirectoryEntry(former);
     } catch (IOException e) {
       throw new SetupException(
-          "%s: cannot be written (%s: %s), so the change would not survive a restart; free some space, or set peer.fileSystemPath to a writable directory"
+          "%s: the change was only partly stored (%s: %s), and may still take effect; check the disk, and repeat the command"
               .formatted(directory, e.getClass().getSimpleName(), e.getMessage()),
           e);
     }

@@ -91,4 +91,13 @@ class ParticipationFilesTest {
         .isInstanceOf(SetupException.class)
         .hasMessageContaining("not a valid channel name");
   }
+
+  @Test
+  void failureAfterTheRenameSaysThatTheCommandMayTakeEffect() throws IOException {
+    Files.createDirectories(directory.resolve("mychannel.block/cannot-be-deleted"));
+
+    assertThatThrownBy(() -> store().recordLeave(CHANNEL))
+        .hasMessageContaining("may still take effect");
+    assertThat(store().lastCommand(CHANNEL)).isEqualTo(LastCommand.LEAVE);
+  }
 }
