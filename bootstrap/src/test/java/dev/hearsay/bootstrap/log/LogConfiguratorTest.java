@@ -135,6 +135,9 @@ final class LogConfiguratorTest {
       new LogConfigurator(LogConfiguratorTest.class.getClassLoader(), environment)
           .configure(logging);
       logged.accept(logging.getLogger("hearsay.node"));
+      // By default, stopping waits only one second for the line.
+      ((LineQueue) logging.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).getAppender("async"))
+          .setMaxFlushTime(0);
       logging.stop();
     } finally {
       System.setErr(before);
