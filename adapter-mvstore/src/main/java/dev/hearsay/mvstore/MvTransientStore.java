@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.mvstore;
 
+import dev.hearsay.application.platform.ThreadConfined;
+import dev.hearsay.application.platform.ThreadPool;
 import dev.hearsay.application.platform.Threads;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.port.TransientStore;
@@ -14,9 +17,8 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * a failure, such as a full disk, the next call reopens the file. Only one process at a time can
  * open the file.
  */
-public final class MvTransientStore implements TransientStore {
+public final class MvTransientStore implements TransientStore, ThreadConfined {
 
   /** The maximum number of calls saved in one commit. */
   private static final int MAX_BATCH = 1_000;
@@ -49,7 +51,7 @@ public final class MvTransientStore implements TransientStore {
   private final Path path;
   private final long maxBytes;
   private final BlockingQueue<Call<?>> waiting = new LinkedBlockingQueue<>();
-  private final ExecutorService thread = Threads.pool("transient-store", 1);
+  private final ThreadPool thread = Threads.pool("transient-store", 1);
 
   /**
    * The open file, or null after a failure. This field and the next four are confined to {@link
@@ -112,6 +114,12 @@ public final class MvTransientStore implements TransientStore {
       }
     });
     return store;
+  }
+
+  @InternalApi
+  @Override
+  public Executor executor() {
+    return thread;
   }
 
   @Override
@@ -177,11 +185,13 @@ public final class MvTransientStore implements TransientStore {
 
   private <T> T call(Function<StoreFile, T> action) {
     Call<T> call = new Call<>(action);
-    waiting.add(call);
-    try {
-      thread.execute(this::runWaiting);
-    } catch (RejectedExecutionException ended) {
-      throw new IllegalStateException(CLOSED, ended);
+    if (thread.isCurrentThread()) {
+      run(List.of(call));
+    } else {
+      waiting.add(call);
+      if (!thread.offer(this::runWaiting)) {
+        throw new IllegalStateException(CLOSED);
+      }
     }
     try {
       return call.saved.join();
@@ -193,14 +203,16 @@ public final class MvTransientStore implements TransientStore {
   private void runWaiting() {
     List<Call<?>> batch = new ArrayList<>();
     waiting.drainTo(batch, MAX_BATCH);
-    if (closed) {
-      batch.forEach(call -> call.fail(new IllegalStateException(CLOSED)));
-    } else if (!batch.isEmpty()) {
+    if (!batch.isEmpty()) {
       run(batch);
     }
   }
 
   private void run(List<Call<?>> batch) {
+    if (closed) {
+      batch.forEach(call -> call.fail(new IllegalStateException(CLOSED)));
+      return;
+    }
     try {
       StoreFile current = file == null ? openFile() : file;
       for (Call<?> call : batch) {
@@ -208,13 +220,25 @@ public final class MvTransientStore implements TransientStore {
         current.saveLarge();
       }
       current.save();
+      thread.offer(this::reclaimSpace);
       batch.forEach(Call::succeed);
-      current.compact();
-      rewriteIfDue(current);
     } catch (RuntimeException | Error failure) {
       UncheckedIOException reported = reported(failure);
       batch.forEach(call -> call.fail(reported));
       abandon();
+    }
+  }
+
+  /** Runs as a separate task, so that the calls that have just been saved do not wait for it. */
+  private void reclaimSpace() {
+    StoreFile current = file;
+    try {
+      if (current != null) {
+        current.compact();
+        rewriteIfDue(current);
+      }
+    } catch (RuntimeException | Error failure) {
+      abandon(); // The next call reopens the file, and reports the problem if it persists.
     }
   }
 

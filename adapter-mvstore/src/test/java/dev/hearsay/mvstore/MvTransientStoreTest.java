@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
@@ -71,6 +72,20 @@ final class MvTransientStoreTest extends TransientStoreContract {
     }
     try (TransientStore store = open(SPACE)) {
       assertThat(find(store, "tx1", "secrets")).containsExactly(data("tx1", "secrets", 5, 100));
+      assertThat(store.txIdAt(CHANNEL, 7, 0)).contains("tx1");
+    }
+  }
+
+  @Test
+  void callOnTheStoresOwnThreadIsSavedWithoutWaitingForThatThread() throws Exception {
+    try (MvTransientStore store = MvTransientStore.open(file(), SPACE)) {
+      store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG);
+      CompletableFuture.runAsync(
+              () -> store.committed(CHANNEL, 7, List.of("tx1")), store.executor())
+          .get();
+    }
+
+    try (TransientStore store = open(SPACE)) {
       assertThat(store.txIdAt(CHANNEL, 7, 0)).contains("tx1");
     }
   }

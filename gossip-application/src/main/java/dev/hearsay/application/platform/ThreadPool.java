@@ -81,6 +81,11 @@ public final class ThreadPool extends AbstractExecutorService {
     return true;
   }
 
+  /** Returns whether the caller is one of this pool's threads. */
+  public synchronized boolean isCurrentThread() {
+    return threads.contains(Thread.currentThread());
+  }
+
   private synchronized @Nullable Thread threadToWake() {
     if (waking != null || tasks.isEmpty()) {
       return null;

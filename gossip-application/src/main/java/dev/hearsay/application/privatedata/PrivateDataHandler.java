@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.privatedata;
 
+import dev.hearsay.application.platform.ThreadConfined;
 import dev.hearsay.application.platform.ThreadPool;
 import dev.hearsay.application.platform.Threads;
 import dev.hearsay.application.privatedata.WaitingBlocks.WaitingBlock;
@@ -41,6 +42,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -327,8 +330,7 @@ public final class PrivateDataHandler implements AutoCloseable {
     if (!late.isDone()) {
       return;
     }
-    CompletableFuture<Void> call =
-        CompletableFuture.runAsync(() -> waiting.forEach(this::notifyStore), purger);
+    CompletableFuture<Void> call = processWaitingBlocks();
     try {
       call.get(STORE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       storeHealthy = true;
@@ -341,6 +343,15 @@ public final class PrivateDataHandler implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
     reportTime(channel, PrivateDataStep.PURGE, begin);
+  }
+
+  private CompletableFuture<Void> processWaitingBlocks() {
+    Executor executor = store instanceof ThreadConfined confined ? confined.executor() : purger;
+    try {
+      return CompletableFuture.runAsync(() -> waiting.forEach(this::notifyStore), executor);
+    } catch (RejectedExecutionException closed) {
+      return CompletableFuture.failedFuture(closed);
+    }
   }
 
   private void notifyStore(WaitingBlock block) {
