@@ -111,6 +111,20 @@ class ChannelDeliveryTest extends ChannelFixture {
   }
 
   @Test
+  void electedLeaderWithoutOrderersStepsDownEvenIfPeersKeepItUpToDate() {
+    orderer.isUnreachable = true;
+    ChannelLifecycle channel = start(Leadership.ELECTED);
+    loop.advance(10);
+    assertThat(channel.delivery()).isPresent();
+
+    gossip.peer("other", 0, 2, CHAIN::block);
+    gossip.deliver(CHAIN.block(1));
+    loop.advance(30);
+
+    assertThat(channel.delivery()).isEmpty();
+  }
+
+  @Test
   void electedLeaderFetchesBlocksUntilAPeerWithALowerIdDeclaresItself() {
     gossip.peer("first", 0, 1, CHAIN::block);
     start(Leadership.ELECTED);

@@ -84,6 +84,9 @@ public final class BlockStream {
   /** The last time that an orderer was known to be serving this node. */
   private long servedNanos;
 
+  /** The height that this stream has reached. The ledger may have more blocks from peers. */
+  private long servedHeight;
+
   /**
    * The reason for the last orderer failure, or empty if an orderer has been reached since then.
    */
@@ -184,6 +187,7 @@ public final class BlockStream {
     this.headers = new CensorshipMonitor(channel, owner, ports);
     this.lastBlock = now.wall();
     this.servedNanos = now.elapsedNanos();
+    this.servedHeight = owner.height();
     proceed(now);
   }
 
@@ -274,7 +278,7 @@ public final class BlockStream {
   }
 
   private Duration giveUpTimeout() {
-    boolean isBehind = isBelow(owner.height(), owner.statedHeight());
+    boolean isBehind = isBelow(servedHeight, owner.statedHeight());
     boolean isShort = settings.giveUpAfter().compareTo(GIVE_UP_IF_BEHIND) < 0;
     return isBehind && !isShort ? GIVE_UP_IF_BEHIND : settings.giveUpAfter();
   }
@@ -328,6 +332,7 @@ public final class BlockStream {
     long others = heightOfOthers(current);
     if (!isBelow(current.next, others)) {
       current.upToDateNanos = now.elapsedNanos();
+      servedHeight = isReached ? current.next : servedHeight;
       unsuccessfulSwitches = 0;
     } else if (now.hasPassed(lagTimeout(), current.upToDateNanos)) {
       unsuccessfulSwitches++;
@@ -430,6 +435,7 @@ public final class BlockStream {
     isProofNeeded = false;
     long number = from.next;
     from.received(arrival, now);
+    servedHeight = from.next;
     servedNanos = now.elapsedNanos();
     unsuccessfulSwitches = 0;
     if (isBelow(from.next + MAX_REDUNDANT_BLOCKS, owner.height())
