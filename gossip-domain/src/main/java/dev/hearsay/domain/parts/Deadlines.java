@@ -50,10 +50,12 @@ final class Deadlines {
   private long silentSinceNanos;
   private int silentPercent = SILENT_PERCENT;
   private long expirationNanos;
+  private long progressNanos;
 
   Deadlines(Layout layout, Now now) {
     this.longestGap = layout.longestGap();
     this.silentSinceNanos = now.elapsedNanos();
+    this.progressNanos = now.elapsedNanos();
     this.expirationNanos = latestExpirationNanos(now);
   }
 
@@ -97,6 +99,7 @@ final class Deadlines {
    * expiring.
    */
   private void postponeGivingUp(int bytes, Now now) {
+    progressNanos = now.elapsedNanos();
     expirationNanos =
         Math.min(expirationNanos + SlowLink.timeFor(bytes).toNanos(), latestExpirationNanos(now));
   }
@@ -127,6 +130,11 @@ final class Deadlines {
 
   private boolean isInRepair() {
     return silentPercent > SILENT_PERCENT;
+  }
+
+  /** Returns whether the parts have paused for longer than a slow link can explain. */
+  boolean hasStalled(Now now) {
+    return now.hasPassed(longestGap, progressNanos) || hasExpired(now);
   }
 
   boolean hasExpired(Now now) {

@@ -277,13 +277,17 @@ final class Dealer implements MemoryBudget.Holder {
    * much larger size is ignored, because it cannot be sending the same block.
    */
   private boolean yields(Queued queued, Now now) {
-    return assembler
-        .reliableCopiesOf(queued.block.number(), now)
-        .filter(other -> other.manifest().layout().size() / 2 <= queued.block.whole().length())
-        .anyMatch(other ->
-            queued.prepared == null
-                || other.hasStarted()
-                || precedesSelf(other.manifest().source()));
+    List<PartialBlock> preferred =
+        assembler
+            .reliableCopiesOf(queued.block.number(), now)
+            .filter(other -> other.manifest().layout().size() / 2 <= queued.block.whole().length())
+            .filter(other ->
+                queued.prepared == null
+                    || other.hasStarted()
+                    || precedesSelf(other.manifest().source()))
+            .toList();
+    preferred.forEach(PartialBlock::markHoldingUp);
+    return !preferred.isEmpty();
   }
 
   private void start(Queued queued, Deal.Prepared prepared, Now now) {

@@ -57,6 +57,7 @@ final class PartialBlock {
   private boolean hasStarted;
   private boolean isOverdue;
   private boolean isFinished;
+  private boolean isHoldingUp;
 
   /**
    * Whether the source itself has sent a message for this block. Anyone can replay a signed
@@ -199,8 +200,17 @@ final class PartialBlock {
     return isOverdue;
   }
 
+  boolean hasStalled(Now now) {
+    return deadlines.hasStalled(now);
+  }
+
+  /** Records that this node could send the block itself, so that a stall is reason to give up. */
+  void markHoldingUp() {
+    isHoldingUp = true;
+  }
+
   boolean hasExpired(Now now) {
-    return deadlines.hasExpired(now);
+    return (isHoldingUp && !isFinished) ? hasStalled(now) : deadlines.hasExpired(now);
   }
 
   /** Asks the source for the missing parts if they are late. */
