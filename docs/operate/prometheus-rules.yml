@@ -133,6 +133,7 @@ groups:
           max by (namespace, channel) (max_over_time(gossip_orderer_connected[1d])) == 1
           and max by (namespace, channel) (changes(gossip_state_height[5m])) == 0
           unless max by (namespace, channel) (gossip_orderer_connected) == 1
+          unless max by (namespace, channel) (gossip_orderer_watching) == 1
         for: 5m
         labels: {severity: critical}
         annotations:

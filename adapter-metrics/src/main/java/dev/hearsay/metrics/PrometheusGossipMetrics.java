@@ -16,6 +16,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.ChannelMetric;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.GossipMetrics;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
@@ -58,7 +59,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>This class is thread-safe. Each event costs a few atomic increments.
  */
-public final class PrometheusGossipMetrics implements GossipMetrics {
+public final class PrometheusGossipMetrics implements GossipMetrics, ChannelMetric.Sink {
 
   private static final String CHANNEL = "channel";
   private static final String ROUTE = "route";
@@ -213,6 +214,8 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
   private final Map<PrivateDataStep, Histogram> privateDataDurations =
       new EnumMap<>(PrivateDataStep.class);
 
+  private final Map<ChannelMetric, Gauge> channelMetrics = new EnumMap<>(ChannelMetric.class);
+
   private volatile List<Stall> stalls = List.of();
 
   /** Registers all metrics. Per-channel metrics have no series until the channel is configured. */
@@ -234,6 +237,9 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
     for (PrivateDataStep step : PrivateDataStep.values()) {
       String name = "gossip_privdata_" + step.name().toLowerCase(Locale.ROOT) + "_duration";
       privateDataDurations.put(step, histogram(name, helpOf(step), CHANNEL));
+    }
+    for (ChannelMetric metric : ChannelMetric.values()) {
+      channelMetrics.put(metric, gauge(metric.seriesName(), metric.help(), CHANNEL));
     }
     for (Queue queue : Queue.values()) {
       initDrops(queue);
@@ -401,6 +407,12 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
     set(backfillRemaining, id, unsigned(remaining));
   }
 
+  @InternalApi
+  @Override
+  public void measured(ChannelMetric metric, ChannelId id, long value) {
+    set(requireNonNull(channelMetrics.get(metric)), id, unsigned(value));
+  }
+
   /** The message types that can arrive as duplicates, used as values of the {@code type} label. */
   private enum Duplicate {
     ALIVE,
@@ -432,6 +444,7 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
           waitingBlocks.initLabelValues(channel);
           backfillRemaining.initLabelValues(channel);
           leader.initLabelValues(channel);
+          channelMetrics.values().forEach(metric -> metric.initLabelValues(channel));
           commitDuration.initLabelValues(channel);
           blockCopiesPushed.initLabelValues(channel);
           blocksSkipped.initLabelValues(channel);

@@ -291,8 +291,8 @@ public final class NodeBuilder {
 
   /**
    * Makes the node fetch blocks as {@link #fetchFromOrderers} does, but only for channels in which
-   * the organization's peers have elected the node as their leader. This corresponds to {@code
-   * useLeaderElection} on a Fabric peer.
+   * the organization's peers have elected the node as their leader, or whose leader has failed.
+   * This corresponds to {@code useLeaderElection} on a Fabric peer.
    *
    * @param times the election timing, which should be the same for all peers in the organization;
    *     {@link ElectionSettings#defaults()} returns Fabric's values

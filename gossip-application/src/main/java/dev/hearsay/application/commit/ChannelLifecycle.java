@@ -19,14 +19,17 @@ import dev.hearsay.application.loop.EventLoop;
 import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.OrdererClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -299,15 +302,16 @@ public final class ChannelLifecycle {
       DeliveryClientSettings settings = by.delivery();
       switch (settings.leadership()) {
         case NONE -> {}
-        case STATIC -> lead(/* isStatic= */ true, () -> {});
+        case STATIC -> lead(/* isStatic= */ true, Set.of(), () -> {});
         case ELECTED -> {
           ChannelCandidate started =
               new ChannelCandidate(
                   follower,
                   gossip,
                   settings.election(),
-                  settings.gossipsBlocks(),
-                  gaveUp -> lead(/* isStatic= */ false, gaveUp),
+                  source(),
+                  this::orderers,
+                  (failed, gaveUp) -> lead(/* isStatic= */ false, failed, gaveUp),
                   this::resign);
           candidate = started;
           started.start();
@@ -324,21 +328,22 @@ public final class ChannelLifecycle {
               });
     }
 
-    private void lead(boolean isStatic, Runnable gaveUp) {
+    private ChannelDelivery.Source source() {
       DeliveryClientSettings settings = by.delivery();
-      ChannelDelivery started =
-          new ChannelDelivery(
-              new ChannelDelivery.Source(
-                  by.ports().crypto(),
-                  by.orderers(),
-                  settings.patience(),
-                  settings.gossipsBlocks()),
-              follower,
-              gossip,
-              () -> settings.overridden(committer.orderers()));
+      return new ChannelDelivery.Source(
+          by.ports().crypto(), by.orderers(), settings.patience(), settings.gossipsBlocks());
+    }
+
+    private OrderingService orderers() {
+      return by.delivery().overridden(committer.orderers());
+    }
+
+    private void lead(boolean isStatic, Set<PkiId> failed, Runnable gaveUp) {
+      ChannelDelivery started = new ChannelDelivery(source(), follower, gossip, this::orderers);
       delivery = started;
       started.start(
           isStatic,
+          failed,
           () -> {
             delivery = null;
             gaveUp.run();

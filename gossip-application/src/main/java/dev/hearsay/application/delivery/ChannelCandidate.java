@@ -2,15 +2,14 @@
 
 package dev.hearsay.application.delivery;
 
-import static dev.hearsay.domain.id.BlockNumbers.higher;
-
 import dev.hearsay.application.ledger.ChannelGossip;
 import dev.hearsay.application.ledger.Follower;
 import dev.hearsay.application.loop.LoopScope;
+import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.channel.ChannelView;
-import dev.hearsay.domain.election.BlockProgress;
+import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.election.ElectionPeers;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.election.ElectionTimer;
@@ -21,15 +20,17 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content.LeadershipMessage;
 import dev.hearsay.domain.port.SigningException;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Participates in the {@link LeaderElection} of one channel, and has the channel's blocks fetched
- * while this node is the leader. The candidate is idle while the node is not in the channel, and
- * withdraws when its follower stops. Confined to the follower's loop.
+ * while this node is the leader. Once it has lost an election or stepped down, the node is a {@link
+ * Standby}. The candidate is idle while the node is not in the channel, and withdraws when its
+ * follower stops. Confined to the follower's loop.
  */
 @InternalApi
 public final class ChannelCandidate {
@@ -37,30 +38,32 @@ public final class ChannelCandidate {
   private static final Logger LOG = LoggerFactory.getLogger(ElectedDelivery.class);
 
   private final ChannelGossip gossip;
-  private final boolean gossipsBlocks;
-  private final Consumer<Runnable> lead;
+  private final BiConsumer<Set<PkiId>, Runnable> lead;
   private final Runnable resign;
   private final ElectionSettings settings;
   private final LoopScope scope;
   private final LeaderElection election;
+  private final Standby standby;
+  private PkiId watched = PkiId.NONE;
   private volatile boolean isDefeated;
 
   /**
    * Creates a candidate that does nothing until {@link #start} is called.
    *
-   * @param gossipsBlocks whether the node, as the leader, publishes the blocks to its organization
-   * @param lead starts fetching blocks, and runs its argument if fetching ends on its own
+   * @param lead starts fetching blocks in place of the given peers, and runs its second argument if
+   *     fetching ends on its own
    * @param resign stops fetching blocks
    */
   public ChannelCandidate(
       Follower ledger,
       ChannelGossip gossip,
       ElectionSettings settings,
-      boolean gossipsBlocks,
-      Consumer<Runnable> lead,
+      ChannelDelivery.Source source,
+      Supplier<OrderingService> orderers,
+      BiConsumer<Set<PkiId>, Runnable> lead,
       Runnable resign) {
     this.gossip = gossip;
-    this.gossipsBlocks = gossipsBlocks;
+
     this.lead = lead;
     this.resign = resign;
     this.settings = settings;
@@ -72,6 +75,7 @@ public final class ChannelCandidate {
             new Peers(),
             this::leaderChanged,
             scope.timers(this::expired));
+    this.standby = new Standby(source, ledger, gossip, orderers, election::leader, scope);
   }
 
   /** Starts participating in the election. */
@@ -79,6 +83,7 @@ public final class ChannelCandidate {
     gossip.metrics().on(new GossipEvent.LeaderChanged(gossip.channel(), false));
     scope.onClose(this::withdraw);
     gossip.subscribe(scope, this::receive);
+    var ignored = gossip.request(new Command.StandBy());
     scope.run(() -> election.start(scope.now()));
   }
 
@@ -102,12 +107,48 @@ public final class ChannelCandidate {
 
   private void receive(LeadershipMessage message) {
     election.receive(message);
-    isDefeated = election.isDefeated();
+    applyOutcome();
+    if (message.pkiId().equals(election.leader()) && !watched.equals(message.pkiId())) {
+      watch(message.pkiId());
+    }
+  }
+
+  private void watch(PkiId leader) {
+    watched = leader;
+    scope.when(
+        gossip.request(new Command.WatchLeader(gossip.channel(), leader)),
+        released -> {
+          watched = watched.equals(leader) ? PkiId.NONE : watched;
+          if (election.isLeaderDead()) {
+            standby.leaderDied();
+            scope.after(settings.leaderElectionDuration(), this::confirmDeath);
+          }
+        },
+        stopped -> {});
+  }
+
+  /**
+   * A brief network interruption looks like a crash, but must not give applications a second
+   * leader.
+   */
+  private void confirmDeath() {
+    election.checkLeader();
+    if (election.isDefeated()) {
+      standby.stop(); // The leader is back or has been replaced, so start over.
+    }
+    applyOutcome();
   }
 
   private void expired(ElectionTimer timer) {
     election.timer(timer, scope.now());
+    applyOutcome();
+  }
+
+  private void applyOutcome() {
     isDefeated = election.isDefeated();
+    if (isDefeated) {
+      standby.start();
+    }
   }
 
   private void suspend(RuntimeException failure) {
@@ -116,6 +157,7 @@ public final class ChannelCandidate {
           "channel '{}': leader election failed and is restarting", gossip.channel(), failure);
     }
     election.stop();
+    standby.stop();
     isDefeated = false;
     scope.after(settings.leaderAliveThreshold(), () -> election.start(scope.now()));
   }
@@ -123,9 +165,11 @@ public final class ChannelCandidate {
   private void leaderChanged(boolean leads) {
     gossip.metrics().on(new GossipEvent.LeaderChanged(gossip.channel(), leads));
     if (leads) {
-      lead.accept(() -> scope.execute(election::yieldLeadership));
+      standby.stop();
+      lead.accept(standby.failedPeers(), () -> scope.execute(election::yieldLeadership));
     } else {
       resign.run();
+      standby.start();
     }
   }
 
@@ -148,21 +192,6 @@ public final class ChannelCandidate {
           .map(peer -> peer.member().pkiId())
           .filter(gossip::isLocal)
           .collect(Collectors.toUnmodifiableSet());
-    }
-
-    /**
-     * {@inheritDoc} A node that does not forward blocks reports that it has not seen any, because
-     * its organization would not receive any blocks from it if it were elected.
-     */
-    @Override
-    public BlockProgress blocks() {
-      if (!gossipsBlocks) {
-        return new BlockProgress(0, 0, 0);
-      }
-      ChannelView view = channel();
-      long height = view.ledgerHeight();
-      return new BlockProgress(
-          height, higher(height, gossip.advertisedHeight()), view.pushedBlocks());
     }
 
     @Override

@@ -17,6 +17,7 @@ import dev.hearsay.domain.delivery.DeliveryTimer;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.OrdererClient;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +61,25 @@ public final class ChannelDelivery {
       Supplier<OrdererClient> clients,
       DeliverySettings settings,
       boolean gossipsBlocks) {}
+
+  /** The component on whose behalf blocks are fetched. Called on the follower's loop. */
+  @FunctionalInterface
+  public interface Supervisor {
+
+    /** Called once if the delivery ends without a call to {@link ChannelDelivery#stop}. */
+    void ended();
+
+    /** Called when part of a large block has arrived. */
+    default void receiving(int bytes) {}
+
+    /** Called when a block has arrived. The block is not handled until {@code proceed} runs. */
+    default void received(Runnable proceed) {
+      proceed.run();
+    }
+
+    /** Called when a block has been verified, and no peer had delivered it before. */
+    default void added() {}
+  }
 
   private final Source source;
   private final Follower ledger;
@@ -97,18 +118,19 @@ public final class ChannelDelivery {
    *
    * @param isStatic whether to keep trying no matter how long the orderers are unreachable, and
    *     whatever fails
-   * @param onEnd called once if the delivery ends without a call to {@link #stop}
+   * @param failed the peers that this node has taken over from; publishing does not wait for them
    */
-  public void start(boolean isStatic, Runnable onEnd) {
+  public void start(boolean isStatic, Set<PkiId> failed, Supervisor supervisor) {
     scope.onClose(() -> {
       if (!wasStopped) {
-        onEnd.run();
+        supervisor.ended();
       }
     });
     if (isStatic) {
-      scope.keepRunning(failureMessage(), own -> new Attempt(own).start(isStatic));
+      scope.keepRunning(
+          failureMessage(), own -> new Attempt(own, failed, supervisor).start(isStatic));
     } else {
-      scope.run(() -> new Attempt(scope).start(isStatic));
+      scope.run(() -> new Attempt(scope, failed, supervisor).start(isStatic));
     }
   }
 
@@ -130,6 +152,7 @@ public final class ChannelDelivery {
   /** One stream, its client and its publisher. An unexpected exception ends all three. */
   private final class Attempt implements OrdererListener, DeliveryOwner {
     private final LoopScope loop;
+    private final Supervisor supervisor;
     private final LeaderPublisher publisher;
     private final Consumer<Duration> reportAfter;
 
@@ -141,11 +164,13 @@ public final class ChannelDelivery {
     private boolean hasNewBlock;
     private long nextReportNanos;
 
-    Attempt(LoopScope loop) {
+    Attempt(LoopScope loop, Set<PkiId> failed, Supervisor supervisor) {
+      this.supervisor = supervisor;
       this.loop = loop;
       this.reportAfter = loop.singleTimer(this::report);
       this.publisher =
-          new LeaderPublisher(ledger, gossip, loop, () -> enqueue(to -> to.stored(loop.now())));
+          new LeaderPublisher(
+              ledger, gossip, loop, failed, () -> enqueue(to -> to.stored(loop.now())));
       this.nextReportNanos = loop.now().elapsedNanos();
     }
 
@@ -174,7 +199,8 @@ public final class ChannelDelivery {
     @Override
     public void received(long delivery, Bytes block) {
       Now arrival = loop.now();
-      loop.execute(() -> enqueue(to -> to.received(delivery, block, arrival, loop.now())));
+      Runnable handle = () -> enqueue(to -> to.received(delivery, block, arrival, loop.now()));
+      loop.execute(() -> supervisor.received(() -> loop.run(handle)));
     }
 
     @Override
@@ -182,6 +208,7 @@ public final class ChannelDelivery {
       loop.execute(() -> {
         if (Objects.requireNonNull(stream).receiving(delivery, bytes, loop.now())) {
           ledger.markArriving();
+          supervisor.receiving(bytes);
         }
       });
     }
@@ -262,6 +289,7 @@ public final class ChannelDelivery {
       Optional<String> problem = verifier.problemWith(number, block);
       hasNewBlock = problem.isEmpty();
       if (hasNewBlock) {
+        supervisor.added();
         try {
           if (source.gossipsBlocks()) {
             publisher.add(number, block, isOld);

@@ -18,10 +18,9 @@ import org.jspecify.annotations.Nullable;
  * organization. The organization's peers elect the leader. Fabric peers that have {@code
  * useLeaderElection} enabled take part in the same election.
  *
- * <p>A leader that cannot reach any orderer yields leadership to another peer. If the leader does
- * not forward any blocks, a second leader is elected and serves until the first one starts
- * forwarding them. This happens when the first leader is a Fabric peer and the channel uses BFT
- * ordering.
+ * <p>A leader that cannot reach any orderer yields leadership to another peer. If the leader's
+ * blocks stop arriving for any reason, a follower fetches and publishes them in its place. That
+ * follower is not reported as a leader.
  *
  * <p>Thread-safe. Close this object before closing the {@link OrdererDelivery}.
  */
@@ -77,8 +76,10 @@ public final class ElectedDelivery implements AutoCloseable {
               follower,
               new ServiceGossip(service, channel),
               settings,
-              delivery.gossipsBlocks(),
-              gaveUp -> delivery.startUntilGivenUp(ledger, orderers, gaveUp),
+              delivery.source(),
+              orderers,
+              (failed, gaveUp) ->
+                  delivery.start(ledger, orderers, /* isStatic= */ false, failed, gaveUp),
               () -> delivery.stop(channel));
       withdrawals.put(channel, () -> ledger.call(same -> candidate.stop()));
       candidate.start();

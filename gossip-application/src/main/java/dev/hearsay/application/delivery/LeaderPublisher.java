@@ -10,10 +10,12 @@ import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.time.SlowLink;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,14 +63,20 @@ final class LeaderPublisher {
    * Creates a publisher that runs until the scope is closed. Peers then fetch any unpublished
    * blocks.
    *
+   * @param failed the peers that this node has taken over from
    * @param onMemoryFreed called when {@link #makeRoom} may find more room than before
    */
-  LeaderPublisher(Follower ledger, ChannelGossip gossip, LoopScope scope, Runnable onMemoryFreed) {
+  LeaderPublisher(
+      Follower ledger,
+      ChannelGossip gossip,
+      LoopScope scope,
+      Set<PkiId> failed,
+      Runnable onMemoryFreed) {
     this.ledger = ledger;
     this.gossip = gossip;
     this.scope = scope;
     this.onMemoryFreed = onMemoryFreed;
-    this.throttle = new PublishThrottle(gossip, scope, this::resume);
+    this.throttle = new PublishThrottle(gossip, scope, failed, this::resume);
     scope.onClose(() -> ledger.advertiseAtMost(BlockNumbers.HIGHEST));
   }
 

@@ -8,11 +8,13 @@ import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.OrdererClient;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
@@ -62,7 +64,7 @@ public final class OrdererDelivery implements AutoCloseable {
    * @throws IllegalStateException if this channel's blocks are already being fetched
    */
   public void start(LedgerFollower ledger, Supplier<OrderingService> orderers) {
-    start(ledger, orderers, /* isStatic= */ true, () -> {});
+    start(ledger, orderers, /* isStatic= */ true, Set.of(), () -> {});
   }
 
   /**
@@ -77,13 +79,14 @@ public final class OrdererDelivery implements AutoCloseable {
    */
   public void startUntilGivenUp(
       LedgerFollower ledger, Supplier<OrderingService> orderers, Runnable gaveUp) {
-    start(ledger, orderers, /* isStatic= */ false, gaveUp);
+    start(ledger, orderers, /* isStatic= */ false, Set.of(), gaveUp);
   }
 
-  private void start(
+  void start(
       LedgerFollower ledger,
       Supplier<OrderingService> orderers,
       boolean isStatic,
+      Set<PkiId> failed,
       Runnable gaveUp) {
     ChannelId channel = ledger.channel();
     ledger.call(follower -> {
@@ -96,6 +99,7 @@ public final class OrdererDelivery implements AutoCloseable {
       }
       delivery.start(
           isStatic,
+          failed,
           () -> {
             channels.remove(channel, new Running(ledger, delivery));
             gaveUp.run();
@@ -114,9 +118,8 @@ public final class OrdererDelivery implements AutoCloseable {
     }
   }
 
-  /** Returns whether the node also publishes the blocks to its organization. */
-  boolean gossipsBlocks() {
-    return source.gossipsBlocks();
+  ChannelDelivery.Source source() {
+    return source;
   }
 
   /**

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,7 @@ final class PublishThrottle {
 
   private final ChannelGossip gossip;
   private final EventLoop loop;
+  private final Set<PkiId> failed;
   private final Runnable onReady;
 
   /** The peers that the leader waits for while it catches up. */
@@ -53,9 +55,11 @@ final class PublishThrottle {
   /**
    * Creates a throttle that tracks no peers yet.
    *
+   * @param failed the peers that this node has taken over from, which are never waited for
    * @param onReady called when the peers are ready for a block that was not admitted
    */
-  PublishThrottle(ChannelGossip gossip, EventLoop loop, Runnable onReady) {
+  PublishThrottle(ChannelGossip gossip, EventLoop loop, Set<PkiId> failed, Runnable onReady) {
+    this.failed = failed;
     this.onReady = onReady;
     this.gossip = gossip;
     this.loop = loop;
@@ -92,8 +96,9 @@ final class PublishThrottle {
     begun = gossip.view().channel(gossip.channel()).isPresent();
     for (ChannelPeer peer : gossip.peers()) {
       long height = peer.properties().ledgerHeight();
-      if (gossip.isLocal(peer.member().pkiId()) && isBelow(number, height + WINDOW)) {
-        peers.put(peer.member().pkiId(), new PeerProgress(height, loop.now()));
+      PkiId id = peer.member().pkiId();
+      if (gossip.isLocal(id) && !failed.contains(id) && isBelow(number, height + WINDOW)) {
+        peers.put(id, new PeerProgress(height, loop.now()));
       }
     }
   }

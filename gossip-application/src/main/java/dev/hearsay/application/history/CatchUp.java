@@ -4,7 +4,6 @@ package dev.hearsay.application.history;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
-import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.delivery.FetchedBlockVerifier;
 import dev.hearsay.application.history.BatchResult.Outcome;
 import dev.hearsay.application.ledger.ChannelGossip;
@@ -282,11 +281,16 @@ public final class CatchUp implements FetchTarget {
     return isBeyondGossip() ? sources.peersAbove(number) : List.of();
   }
 
-  /** A static leader's own stream asks the orderers too, but does not reveal their response. */
+  /**
+   * A leader or a stand-in asks the orderers too, but does not reveal their response. A candidate
+   * that is not admitted can become neither.
+   */
   private boolean usesOrderers() {
-    Leadership leadership = ports.delivery().leadership();
-    return leadership == Leadership.ELECTED
-        || (leadership == Leadership.STATIC && isBeyondGossip());
+    return switch (ports.delivery().leadership()) {
+      case NONE -> false;
+      case STATIC -> isBeyondGossip();
+      case ELECTED -> isBeyondGossip() || !isAdmitted();
+    };
   }
 
   @Override

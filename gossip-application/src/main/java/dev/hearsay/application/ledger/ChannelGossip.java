@@ -3,6 +3,7 @@
 package dev.hearsay.application.ledger;
 
 import dev.hearsay.application.loop.LoopScope;
+import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Reply;
 import dev.hearsay.application.service.GossipService;
@@ -79,6 +80,12 @@ public interface ChannelGossip {
 
   /** Lists the peers that may be sending a large response to a request of the given age. */
   CompletionStage<List<PkiId>> respondingPeers(Duration requestAge);
+
+  /**
+   * Sends a command that callers can do without. A wrapped node ignores it and replies {@link
+   * Reply.Done}.
+   */
+  CompletionStage<Reply> request(Command command);
 
   /** Sends a message to the other candidates in the channel's leader election. */
   void gossip(LeadershipMessage message);

@@ -78,6 +78,7 @@ public final class Follower {
   private boolean isWaitingForNode;
   private boolean nodeLacksHeight;
   private boolean isArriving;
+  private int appendedBytes;
   private long maxAdvertised = BlockNumbers.HIGHEST;
 
   /**
@@ -322,6 +323,7 @@ public final class Follower {
     }
     append.run();
     forces.appended(loop.now());
+    appendedBytes = item.block().length();
     Runnable done = item.done();
     whenDurable.add(() -> {
       gossip
@@ -446,6 +448,16 @@ public final class Follower {
   /** Returns the number of the next block, unsigned. */
   public long height() {
     return ledger.height();
+  }
+
+  /** Returns when the last block was appended, on the monotonic clock. */
+  public long appendedNanos() {
+    return forces.appendedNanos();
+  }
+
+  /** Returns the size of the last appended block. */
+  public int appendedBytes() {
+    return appendedBytes;
   }
 
   /** Returns an appended block, or empty if the ledger does not keep it. */

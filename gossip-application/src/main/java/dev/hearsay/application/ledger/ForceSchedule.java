@@ -32,6 +32,10 @@ final class ForceSchedule {
     appendedNanos = now.elapsedNanos();
   }
 
+  long appendedNanos() {
+    return appendedNanos;
+  }
+
   void forced(long beginNanos, Now now) {
     forcedNanos = now.elapsedNanos();
     costNanos = Math.min(forcedNanos - beginNanos, MAX_COST_NANOS);

@@ -103,6 +103,11 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
   }
 
   @Override
+  public CompletionStage<Reply> request(Input.Command command) {
+    return CommitService.of(service).request(command);
+  }
+
+  @Override
   public void gossip(LeadershipMessage message) {
     var ignored = service.gossip(new GossipMessage(0, channel, Tag.CHAN_AND_ORG, message));
   }

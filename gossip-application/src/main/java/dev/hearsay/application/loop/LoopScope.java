@@ -63,6 +63,11 @@ public final class LoopScope implements EventLoop {
     return child;
   }
 
+  /** Returns a child scope whose exceptions are handled like those of this scope. */
+  public LoopScope child() {
+    return child((failed, exception) -> onException.accept(this, exception));
+  }
+
   /** Returns a child scope that logs an error and closes if one of its actions throws. */
   public LoopScope child(String errorMessage) {
     return child((failed, exception) -> {

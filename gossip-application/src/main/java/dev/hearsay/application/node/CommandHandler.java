@@ -2,6 +2,7 @@
 package dev.hearsay.application.node;
 
 import dev.hearsay.application.node.Input.Command;
+import dev.hearsay.domain.channel.BlockSupply;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
@@ -60,6 +61,16 @@ final class CommandHandler {
       case Command.CountQueued ignored ->
           components.outputs.reply(
               ticket, new Reply.Queued(components.connections.queuedMessages()));
+      case Command.InspectSupply(var channel, long number, boolean exists) ->
+          components.outputs.reply(
+              ticket,
+              components
+                  .channels
+                  .supplyOf(channel, number, exists, now)
+                  .<Reply>map(Reply.Supply::new)
+                  .orElse(new Reply.UnknownChannel(channel)));
+      case Command.WatchLeader(var channel, var leader) ->
+          components.leaders.watch(ticket, channel, leader);
       case Command.FetchBlocks fetch -> components.blockFetches.send(ticket, fetch, now);
       case Command.ListResponding(var age) ->
           components.blockFetches.listResponding(ticket, age, now);
@@ -89,6 +100,7 @@ final class CommandHandler {
           components.channels.requireEveryBlock(channel, required);
       case Command.ListInServiceDiscovery(boolean listed) ->
           components.channels.listInServiceDiscovery(listed, now);
+      case Command.StandBy ignored -> components.discovery.advertise(BlockSupply.STANDS_BY);
       case Command.DisableCompression ignored -> components.compression.disable();
       case Command.Send(var envelope, var lane, var targets) ->
           targets.forEach(target -> components.connections.send(target, envelope, lane, now));
@@ -163,6 +175,7 @@ final class CommandHandler {
   void configsSettled(long ticket, ChannelId channel, Now now) {
     boolean wasJoined = isJoined(channel);
     components.channels.leave(channel, now);
+    components.leaders.release(channel);
     components.discovery.replaceAnchors(channel, List.of(), now);
     doneIf(wasJoined, ticket, channel);
   }

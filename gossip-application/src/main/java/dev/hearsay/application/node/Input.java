@@ -366,6 +366,19 @@ public sealed interface Input {
     /** Lists the peers that may be sending a large response to a request of the given age. */
     record ListResponding(Duration requestAge) implements Command {}
 
+    /** Tells peers that this node stands in for failed leaders. */
+    record StandBy() implements Immediate {}
+
+    /**
+     * Replies with a block's {@link dev.hearsay.domain.channel.BlockSupply}.
+     *
+     * @param exists whether an orderer has the block
+     */
+    record InspectSupply(ChannelId channel, long number, boolean exists) implements Command {}
+
+    /** Replies once a channel's leader is no longer alive, or another leader is watched instead. */
+    record WatchLeader(ChannelId channel, PkiId leader) implements Command {}
+
     /** Stops the node and closes its links. */
     record Stop() implements Immediate {}
   }

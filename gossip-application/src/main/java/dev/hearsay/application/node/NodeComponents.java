@@ -63,6 +63,7 @@ final class NodeComponents {
   final Subscribers subscribers;
   final AcknowledgedSends acknowledgedSends;
   final BlockFetches blockFetches;
+  final WatchedLeaders leaders;
   final PublishBackpressure backpressure;
 
   final CommandHandler commands;
@@ -202,6 +203,7 @@ final class NodeComponents {
     backpressure =
         new PublishBackpressure(
             settings.service(), unpushed(push, connections), unsplit(channels), now, outputs);
+    leaders = new WatchedLeaders(discovery, outputs);
     commands = new CommandHandler(this, ports, environment, stop);
     push.start(discovery, channels);
   }

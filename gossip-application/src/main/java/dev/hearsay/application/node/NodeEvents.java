@@ -30,6 +30,7 @@ final class NodeEvents implements DiscoveryListener, IdentityListener, ChannelLi
   @Override
   public void membersChanged(Now now) {
     components.channels.membersChanged(now);
+    components.leaders.releaseDead();
   }
 
   @Override

@@ -2,6 +2,7 @@
 package dev.hearsay.application.node;
 
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.channel.BlockSupply;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content.Payload;
@@ -33,6 +34,9 @@ public sealed interface Reply {
 
   /** The peers that may be sending a large response. */
   record Responding(List<PkiId> peers) implements Reply {}
+
+  /** How a block can reach this node. */
+  record Supply(BlockSupply supply) implements Reply {}
 
   /** The command was rejected. */
   sealed interface Refused extends Reply {}

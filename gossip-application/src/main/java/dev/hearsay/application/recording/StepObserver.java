@@ -18,6 +18,7 @@ import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.CommListener;
+import dev.hearsay.domain.port.ForwardingMetrics;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.Offload;
@@ -27,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -257,7 +259,7 @@ final class StepObserver {
     }
   }
 
-  private final class ObservedMetrics implements GossipMetrics {
+  private final class ObservedMetrics extends ForwardingMetrics {
     private final GossipMetrics metrics;
 
     ObservedMetrics(GossipMetrics metrics) {
@@ -271,8 +273,8 @@ final class StepObserver {
     }
 
     @Override
-    public void memberUpdated(PkiId peer, Endpoint endpoint, Endpoint external, Bytes metadata) {
-      metrics.memberUpdated(peer, endpoint, external, metadata);
+    protected void forward(Consumer<GossipMetrics> report) {
+      report.accept(metrics);
     }
 
     @Override

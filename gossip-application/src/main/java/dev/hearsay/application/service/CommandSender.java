@@ -103,6 +103,7 @@ public final class CommandSender {
       case Reply.Queued queued -> queued;
       case Reply.Fetched fetched -> fetched;
       case Reply.Responding responding -> responding;
+      case Reply.Supply supply -> supply;
       case Reply.UnknownChannel(var channel) -> throw new UnknownChannelException(channel);
       case Reply.UnusableConfig(var channel, String detail) ->
           throw new IllegalArgumentException(

@@ -52,6 +52,13 @@ public interface CommitService {
   @InternalApi
   CompletionStage<List<PkiId>> respondingPeers(Duration requestAge);
 
+  /**
+   * Sends a command that callers can do without. A wrapped node ignores it and replies {@link
+   * Reply.Done}.
+   */
+  @InternalApi
+  CompletionStage<Reply> request(Input.Command command);
+
   /** Returns the operations of a node, or of an application's wrapper around a node. */
   static CommitService of(GossipService service) {
     return service instanceof CommitService node ? node : new Wrapped(service);
@@ -84,6 +91,11 @@ public interface CommitService {
     @Override
     public CompletionStage<List<PkiId>> respondingPeers(Duration requestAge) {
       return service.respondingPeers(requestAge);
+    }
+
+    @Override
+    public CompletionStage<Reply> request(Input.Command command) {
+      return CompletableFuture.completedStage(new Reply.Done());
     }
   }
 }

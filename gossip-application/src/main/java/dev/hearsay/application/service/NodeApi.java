@@ -310,6 +310,12 @@ abstract class NodeApi implements GossipService, CommitService {
         .thenApply(reply -> reply instanceof Reply.Responding(var peers) ? peers : List.of());
   }
 
+  @InternalApi
+  @Override
+  public CompletionStage<Reply> request(Command command) {
+    return commands.request(command);
+  }
+
   @Override
   public CompletionStage<Map<PkiId, Integer>> queuedMessages() {
     return commands

@@ -107,7 +107,21 @@ class ChannelDeliveryTest extends ChannelFixture {
     loop.advance(30);
 
     assertThat(channel.delivery().isPresent()).isEqualTo(keepsTrying);
-    assertThat(orderer.isOpen).isEqualTo(keepsTrying);
+  }
+
+  @Test
+  void leaderThatHasGivenUpStandsInOnceAnOrdererIsBack() {
+    orderer.isUnreachable = true;
+    ChannelLifecycle channel = start(Leadership.ELECTED);
+    loop.advance(3_607);
+    assertThat(orderer.isOpen).isFalse();
+
+    orderer.isUnreachable = false;
+    orderer.answer = CHAIN.block(1);
+    loop.advance(4);
+
+    assertThat(channel.delivery()).isEmpty();
+    assertThat(gossip.published).containsExactly(1L);
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.hearsay.application.ledger.ChannelGossip;
 import dev.hearsay.application.ledger.Follower;
 import dev.hearsay.application.ledger.ReorderBuffer;
 import dev.hearsay.application.loop.LoopScope;
+import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.channel.ChannelPeer;
@@ -23,6 +24,7 @@ import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.port.BlockReader;
+import dev.hearsay.domain.port.ChannelMetric;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,6 +50,8 @@ public final class FakeGossip implements ChannelGossip {
   public final List<Long> published = new ArrayList<>();
   public final List<LeadershipMessage> sent = new ArrayList<>();
   public final List<GossipEvent.Rejected> rejections = new ArrayList<>();
+
+  public final Map<ChannelMetric, Long> measured = new TreeMap<>();
 
   /** The responses that are held back while {@link #isSilent} is set. */
   public final List<Runnable> lateResponses = new ArrayList<>();
@@ -79,6 +83,20 @@ public final class FakeGossip implements ChannelGossip {
   private BlockReader served = number -> Optional.empty();
   private @Nullable ChannelConfig config;
   private @Nullable Follower follower;
+
+  private final class Metrics implements GossipMetrics, ChannelMetric.Sink {
+    @Override
+    public void on(GossipEvent event) {
+      if (event instanceof GossipEvent.Rejected rejected) {
+        rejections.add(rejected);
+      }
+    }
+
+    @Override
+    public void measured(ChannelMetric metric, ChannelId channel, long value) {
+      measured.put(metric, value);
+    }
+  }
 
   private record Peer(long from, long height, LongFunction<Bytes> blocks) {}
 
@@ -233,16 +251,17 @@ public final class FakeGossip implements ChannelGossip {
 
   @Override
   public GossipMetrics metrics() {
-    return event -> {
-      if (event instanceof GossipEvent.Rejected rejected) {
-        rejections.add(rejected);
-      }
-    };
+    return new Metrics();
   }
 
   @Override
   public void serve(BlockReader ledger, boolean needsEveryBlock) {
     served = ledger;
+  }
+
+  @Override
+  public CompletionStage<Reply> request(Command command) {
+    return CompletableFuture.completedStage(new Reply.Done());
   }
 
   @Override

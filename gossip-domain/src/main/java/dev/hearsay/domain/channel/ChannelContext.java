@@ -8,6 +8,8 @@ import dev.hearsay.domain.discovery.MembershipView;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Decoded;
+import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.trust.BlockVerificationQueue;
 import dev.hearsay.domain.trust.IdentityStore;
 import dev.hearsay.domain.trust.MessageVerificationQueue;
@@ -52,5 +54,16 @@ public record ChannelContext(
 
   boolean isOwn(OrgId org) {
     return self.org().equals(org);
+  }
+
+  /** Returns whether a feature bit is set in the nonce of a member's latest heartbeat. */
+  boolean signals(PkiId peer, long bit) {
+    return members
+        .lookup(peer)
+        .map(member -> services.codec().decode(member.envelope()))
+        .filter(decoded ->
+            decoded instanceof Decoded.Value<SignedMessage>(SignedMessage heartbeat)
+                && (heartbeat.message().nonce() & bit) != 0)
+        .isPresent();
   }
 }

@@ -4,7 +4,6 @@ package dev.hearsay.domain.channel;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
-import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
@@ -40,29 +39,21 @@ final class ChannelPartPeers implements PartPeers {
   /** Checks the latest heartbeats, because a member may have restarted with a different version. */
   @Override
   public List<Reachable> members() {
-    return signals(self(), ACCEPTS_PARTS)
-        ? peers.inTree().stream().filter(member -> signals(member.pkiId(), ACCEPTS_PARTS)).toList()
+    return node.signals(self(), ACCEPTS_PARTS)
+        ? peers.inTree().stream()
+            .filter(member -> node.signals(member.pkiId(), ACCEPTS_PARTS))
+            .toList()
         : List.of();
   }
 
   @Override
   public boolean acceptLargeParts() {
-    return members().stream().allMatch(member -> signals(member.pkiId(), ACCEPTS_LARGE_PARTS));
+    return members().stream().allMatch(member -> node.signals(member.pkiId(), ACCEPTS_LARGE_PARTS));
   }
 
   @Override
   public boolean acceptsCompression(PkiId member) {
-    return signals(member, ACCEPTS_COMPRESSION);
-  }
-
-  private boolean signals(PkiId peer, long bit) {
-    return node.members()
-        .lookup(peer)
-        .map(member -> node.services().codec().decode(member.envelope()))
-        .filter(decoded ->
-            decoded instanceof Decoded.Value<SignedMessage>(SignedMessage heartbeat)
-                && (heartbeat.message().nonce() & bit) != 0)
-        .isPresent();
+    return node.signals(member, ACCEPTS_COMPRESSION);
   }
 
   @Override

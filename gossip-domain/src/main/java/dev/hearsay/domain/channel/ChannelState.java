@@ -429,6 +429,11 @@ public final class ChannelState implements ChannelAudience.Lookup {
     return joined(channel).map(found -> found.blocks().parts().backlogBytes()).orElse(0L);
   }
 
+  /** Returns how a block can reach this node, or empty if the node is not in the channel. */
+  public Optional<BlockSupply> supplyOf(ChannelId channel, long number, boolean exists, Now now) {
+    return joined(channel).map(found -> found.supplyOf(number, exists, now));
+  }
+
   /** Returns the resource usage of the stores in all channels. */
   public List<ResourceUsage> usages(Now now) {
     List<ResourceUsage> usages = new ArrayList<>(List.of(unjoined.usage()));

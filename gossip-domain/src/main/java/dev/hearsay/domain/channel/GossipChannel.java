@@ -6,6 +6,7 @@ import static dev.hearsay.domain.id.BlockNumbers.higher;
 import dev.hearsay.domain.block.BlockMemory;
 import dev.hearsay.domain.block.accept.ChannelBlocks;
 import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.ResourceUsage;
@@ -373,6 +374,15 @@ final class GossipChannel implements ChannelAudience {
 
   ChannelBlocks blocks() {
     return blocks;
+  }
+
+  BlockSupply supplyOf(long number, boolean exists, Now now) {
+    return new BlockSupply(
+        blocks.fetcher().isSupplying(number, exists, now),
+        peers.ofOwnOrg().stream()
+            .map(Reachable::pkiId)
+            .filter(peer -> node.signals(peer, BlockSupply.STANDS_BY))
+            .toList());
   }
 
   ChannelConfig config() {

@@ -89,12 +89,13 @@ public final class OrdererSelector {
         .findFirst();
   }
 
-  private boolean haveAllFailed() {
+  /** Returns whether every orderer has failed since it last served this node. */
+  public boolean haveAllFailed() {
     return !known.isEmpty() && known.values().stream().allMatch(failures -> failures.count > 0);
   }
 
   /** Returns the time until an orderer can be asked, or empty if there are no orderers. */
-  Optional<Duration> shortestPause(Now now) {
+  public Optional<Duration> shortestPause(Now now) {
     return known.values().stream()
         .map(failures -> failures.pauseLeft(now))
         .min(Duration::compareTo);

@@ -155,6 +155,11 @@ public final class Discovery implements MembershipView {
     heartbeats.updateMetadata(metadata);
   }
 
+  /** Sets a feature bit in the nonce of all subsequent heartbeats. */
+  public void advertise(long feature) {
+    heartbeats.advertise(feature);
+  }
+
   private static void requireMetadataWithinLimit(Bytes metadata, DiscoveryLimits limits) {
     if (metadata.length() > limits.maxMetadataBytes()) {
       throw new IllegalArgumentException(

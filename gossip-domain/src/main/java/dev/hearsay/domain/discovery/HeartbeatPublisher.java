@@ -59,6 +59,7 @@ final class HeartbeatPublisher {
   private long publishingSinceNanos;
 
   private Bytes metadata;
+  private long features;
   private long incarnation;
   private long sequence;
 
@@ -82,6 +83,7 @@ final class HeartbeatPublisher {
     this.incarnation = start.wallNanos();
     this.publishingSinceNanos = start.elapsedNanos();
     this.metadata = self.metadata();
+    this.features = node.heartbeatNonce();
     this.pushToPeers = (alive, now) -> node.services().messenger().gossip(alive, PkiId.NONE, now);
   }
 
@@ -105,6 +107,10 @@ final class HeartbeatPublisher {
   void updateMetadata(Bytes changed) {
     metadata = changed;
     member = null;
+  }
+
+  void advertise(long feature) {
+    features |= feature;
   }
 
   // ---- Heartbeats ----
@@ -204,7 +210,7 @@ final class HeartbeatPublisher {
     Member membership = new Member(self.externalEndpoint(), metadata, self.pkiId());
     GossipMessage draft =
         GossipMessage.of(
-            node.heartbeatNonce(),
+            features,
             new AliveMessage(membership, new PeerTime(incarnation, sequence), identityAt(now)));
     node.signatures()
         .sign(

@@ -16,9 +16,6 @@ public interface ElectionPeers {
   /** Returns the local organization's live peers in the channel, excluding this node. */
   Set<PkiId> alive();
 
-  /** Returns this node's progress in receiving blocks. */
-  BlockProgress blocks();
-
   /** Sends a message to all other candidates on a best-effort basis. */
   void gossip(LeadershipMessage message);
 }

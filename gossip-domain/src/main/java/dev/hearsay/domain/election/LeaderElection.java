@@ -19,11 +19,9 @@ import java.time.Duration;
  * periodically sends a declaration that it is the leader, and steps down if it hears from a leader
  * with a lower PKI-ID. As a result, peers that can reach each other converge on a single leader.
  *
- * <p>Unlike a Fabric peer, a Hearsay node ignores a leader that does not forward blocks. In that
- * case, a second leader is elected alongside the first.
- *
- * <p>A leader that shuts down {@linkplain #resign resigns}, and the Hearsay nodes immediately hold
- * a short election.
+ * <p>If the leader {@linkplain #resign resigns} or {@linkplain #checkLeader stays dead}, the
+ * Hearsay nodes immediately hold a short election. Fabric peers wait until they miss its
+ * declarations.
  *
  * <p>This class is not thread-safe.
  */
@@ -74,7 +72,6 @@ public final class LeaderElection {
   private final ElectionPeers peers;
   private final Listener listener;
   private final Scheduler<ElectionTimer> scheduler;
-  private final SilentLeaderDetector silent = new SilentLeaderDetector();
 
   private State state = State.STARTING;
   private long waits;
@@ -88,6 +85,11 @@ public final class LeaderElection {
    * follower.
    */
   private boolean leaderExists;
+
+  /**
+   * The peer that most recently declared itself the leader, unless it has since resigned or died.
+   */
+  private PkiId leader = PkiId.NONE;
 
   private boolean leading;
   private boolean defeated;
@@ -151,15 +153,32 @@ public final class LeaderElection {
     if (message.declaration() && message.time().sequence() == RESIGNATION) {
       seekSuccessor();
     } else if (message.declaration()) {
-      if (!silent.recordDeclaration(message.pkiId(), peers.blocks())) {
-        declared(precedes);
-      }
+      leader = message.pkiId();
+      declared(precedes);
     } else {
       outbid |= precedes;
     }
   }
 
+  /** Returns the last peer that declared itself the leader, or {@link PkiId#NONE} if it is gone. */
+  public PkiId leader() {
+    return leader;
+  }
+
+  /** Returns whether this node follows a leader that has been declared dead. */
+  public boolean isLeaderDead() {
+    return !leading && !leader.equals(PkiId.NONE) && !peers.alive().contains(leader);
+  }
+
+  /** Treats a dead leader as having resigned. */
+  public void checkLeader() {
+    if (isLeaderDead()) {
+      seekSuccessor();
+    }
+  }
+
   private void seekSuccessor() {
+    leader = PkiId.NONE;
     if (!leading && !yielding) {
       leaderExists = false;
       outbid = false;
@@ -198,11 +217,7 @@ public final class LeaderElection {
     switch (state) {
       case STARTING -> sampleMembership(now);
       case PROPOSED -> conclude();
-      case LEADER -> seekLeader();
-      case FOLLOWER -> {
-        silent.onWaitEnded(peers.blocks());
-        seekLeader();
-      }
+      case LEADER, FOLLOWER -> seekLeader();
       case STOPPED -> {}
     }
   }
@@ -229,7 +244,7 @@ public final class LeaderElection {
 
   private void propose(Duration wait) {
     defeated = false;
-    silent.onProposal();
+
     gossip(false);
     enter(State.PROPOSED, wait);
   }
@@ -259,7 +274,7 @@ public final class LeaderElection {
   private void follow() {
     outbid = false;
     leaderExists = false;
-    silent.onWaitStarted();
+
     enter(State.FOLLOWER, settings.leaderAliveThreshold());
   }
 
@@ -286,6 +301,7 @@ public final class LeaderElection {
    */
   public void stop() {
     state = State.STOPPED;
+    leader = PkiId.NONE;
     defeated = false;
     stopLeading();
   }

@@ -218,6 +218,12 @@ public final class BlockParts {
     return assembler.expects(number);
   }
 
+  /** Returns whether a block is {@linkplain #isInTransit in transit} and its parts keep coming. */
+  public boolean isArriving(long number, Now now) {
+    return isInTransit(number)
+        && assembler.reliableCopiesOf(number, now).anyMatch(copy -> !copy.hasStalled(now));
+  }
+
   /** Returns whether this node is about to send the block in parts. */
   public boolean isQueued(long number) {
     return dealer.isQueued(number);

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 
 /** A listener that handles all reports alike, by passing them on to other listeners. */
 @InternalApi
-public abstract class ForwardingMetrics implements GossipMetrics {
+public abstract class ForwardingMetrics implements GossipMetrics, ChannelMetric.Sink {
   /** Creates the listener. */
   protected ForwardingMetrics() {}
 
@@ -53,5 +53,10 @@ public abstract class ForwardingMetrics implements GossipMetrics {
   @Override
   public void backfilling(ChannelId channel, long remaining) {
     forward(listener -> listener.backfilling(channel, remaining));
+  }
+
+  @Override
+  public void measured(ChannelMetric metric, ChannelId channel, long value) {
+    forward(listener -> metric.report(listener, channel, value));
   }
 }

@@ -39,17 +39,12 @@ final class ElectorateTest {
   private final VirtualTime time = new VirtualTime();
   private final List<Candidate> candidates = new ArrayList<>();
   private SplittableRandom random = new SplittableRandom();
-  private long height;
 
   private final class Candidate implements ElectionPeers {
     private final PkiId id;
     private final LeaderElection election;
     private int partition;
     private boolean dead;
-    private long pushed;
-
-    /** Whether it pushes no blocks, and regards every leader alike. */
-    private boolean isSilent;
 
     Candidate(int number) {
       id = new PkiId(Bytes.utf8("candidate " + number));
@@ -80,11 +75,6 @@ final class ElectorateTest {
           .filter(this::hears)
           .map(candidate -> candidate.id)
           .collect(Collectors.toCollection(HashSet::new));
-    }
-
-    @Override
-    public BlockProgress blocks() {
-      return isSilent ? new BlockProgress(0, 0, 0) : new BlockProgress(height, height, pushed);
     }
 
     @Override
@@ -178,31 +168,5 @@ final class ElectorateTest {
     time.advance(Duration.ofSeconds(5).plus(LONGEST_DELAY));
 
     assertThat(smallest).contains(onlyLeader());
-  }
-
-  /** All get a new block every second. */
-  private void createBlocks(int count) {
-    for (int i = 0; i < count; i++) {
-      time.advance(Duration.ofSeconds(1));
-      height++;
-      for (Candidate candidate : candidates) {
-        boolean isPushed =
-            leaders().stream().anyMatch(leader -> leader != candidate && !leader.isSilent);
-        candidate.pushed += isPushed ? 1 : 0;
-      }
-    }
-  }
-
-  @Test
-  void oneOtherLeadsWhileTheLeaderPushesNoBlocks() {
-    settle();
-    Candidate silent = onlyLeader();
-    silent.isSilent = true;
-    createBlocks(60);
-
-    for (int i = 0; i < 60; i++) {
-      createBlocks(1);
-      assertThat(leaders()).filteredOn(leader -> !leader.isSilent).hasSize(1);
-    }
   }
 }

@@ -32,7 +32,7 @@ final class LeaderElectionTest {
   private final Set<PkiId> peers = new HashSet<>(Set.of(SMALLER, GREATER));
   private final List<LeadershipMessage> sent = new ArrayList<>();
   private final List<Boolean> changes = new ArrayList<>();
-  private BlockProgress blocks = new BlockProgress(100, 100, 0);
+
   private final LeaderElection election =
       new LeaderElection(
           SELF,
@@ -45,11 +45,6 @@ final class LeaderElectionTest {
     @Override
     public Set<PkiId> alive() {
       return peers;
-    }
-
-    @Override
-    public BlockProgress blocks() {
-      return blocks;
     }
 
     @Override
@@ -283,66 +278,38 @@ final class LeaderElectionTest {
     assertThat(declarations()).containsExactly(false);
   }
 
-  // ---- leaders that pass no blocks on
-
-  /** Lets a peer lead for a minute, in which twelve blocks come. */
-  private void hearLeader(PkiId leader, boolean pushes, boolean isCatchingUp) {
-    for (int i = 0; i < 12; i++) {
-      declare(leader);
-      time.advance(ALIVE.dividedBy(2));
-      long newest = blocks.newest() + 1;
-      blocks =
-          new BlockProgress(
-              isCatchingUp ? blocks.height() : newest, newest, blocks.pushed() + (pushes ? 1 : 0));
-    }
-  }
-
-  private void leadBesideASilentLeader() {
-    startAndPropose();
-    hearLeader(SMALLER, false, false);
-    hearLeader(SMALLER, false, false);
-  }
+  // ---- failed leaders
 
   @Test
-  void leadsBesideALeaderThatPassesNoBlocksOn() {
-    leadBesideASilentLeader();
+  void deadLeaderCountsAsHavingResigned() {
+    startAndPropose();
+    declare(SMALLER);
+
+    peers.remove(SMALLER);
+    election.checkLeader();
+    time.advance(Duration.ofMillis(250));
 
     assertThat(changes).containsExactly(true);
   }
 
   @Test
-  void followsALeaderThatPassesBlocksOn() {
+  void deathOfAFormerLeaderCausesNoElection() {
     startAndPropose();
-    hearLeader(SMALLER, true, false);
-    hearLeader(SMALLER, true, false);
+    declare(SMALLER);
+    declare(GREATER);
+    sent.clear();
 
-    assertThat(changes).isEmpty();
+    peers.remove(SMALLER);
+    election.checkLeader();
+
+    assertThat(sent).isEmpty();
   }
 
   @Test
-  void followsWhileItCatchesUp() {
-    startAndPropose();
-    hearLeader(SMALLER, false, true);
-    hearLeader(SMALLER, false, true);
-
-    assertThat(changes).isEmpty();
-  }
-
-  @Test
-  void stepsDownWhenTheOtherLeaderBeginsToPassBlocksOn() {
-    leadBesideASilentLeader();
-    changes.clear();
-    hearLeader(SMALLER, true, false);
-
-    assertThat(changes).containsExactly(false);
-  }
-
-  @Test
-  void standInStepsDownWhenAFrozenLeaderResumes() {
+  void successorStepsDownWhenAFrozenLeaderResumes() {
     startAndPropose();
     declare(SMALLER);
     time.advance(ALIVE.plus(ELECTION));
-    blocks = new BlockProgress(200, 200, 0);
 
     declare(SMALLER);
 
@@ -355,7 +322,6 @@ final class LeaderElectionTest {
     declare(SMALLER);
     resign(SMALLER);
     time.advance(ELECTION);
-    blocks = new BlockProgress(200, 200, 0);
 
     declare(SMALLER);
 

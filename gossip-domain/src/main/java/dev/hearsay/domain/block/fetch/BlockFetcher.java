@@ -324,6 +324,20 @@ public final class BlockFetcher {
         || pending.contains(number);
   }
 
+  /**
+   * Returns whether gossip has delivered a block or is making progress with it.
+   *
+   * @param exists whether the block is known to exist, so that it may be on its way through other
+   *     peers
+   */
+  public boolean isSupplying(long number, boolean exists, Now now) {
+    return delivered.isPast(number)
+        || pending.containsExpected(number)
+        || parts.isArriving(number, now)
+        || requests.isArriving(number, now)
+        || (exists && largePushes.await(number, now));
+  }
+
   /** Tells the pull mechanism which blocks are wanted, and receives the pulled blocks. */
   private final class PulledBlocks implements BlockPull.Receiver {
 

@@ -63,7 +63,7 @@ public final class LargePushDetector {
    * Returns whether a missing block may still arrive by push. The first call for a block starts its
    * waiting period.
    */
-  boolean await(long number, Now now) {
+  public boolean await(long number, Now now) {
     if (!isBelow(number - delivered.proven() + REACH, 2 * REACH)) {
       return false;
     }

@@ -89,7 +89,8 @@ public class SimulatedGossip implements ChannelGossip {
     Optional.ofNullable(subscribers.get(subscription)).ifPresent(to -> to.accept(output));
   }
 
-  private CompletionStage<Reply> request(Command command) {
+  @Override
+  public CompletionStage<Reply> request(Command command) {
     CompletableFuture<Reply> reply = new CompletableFuture<>();
     loop.emit(() -> awaited.put(node.command(command), reply));
     return reply.thenApply(CommandSender::orThrow);

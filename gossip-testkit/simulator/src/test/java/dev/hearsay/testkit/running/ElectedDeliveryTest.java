@@ -102,6 +102,11 @@ class ElectedDeliveryTest {
       return nodes.eventsOf(node).events(LeaderChanged.class).getLast().leader();
     }
 
+    boolean hasPublished() {
+      return nodes.eventsOf(node).events(GossipEvent.BlockDelivered.class).stream()
+          .anyMatch(block -> block.route() == GossipEvent.BlockRoute.PUBLISHED);
+    }
+
     boolean fetches() {
       return !delivery.views().isEmpty();
     }
@@ -208,12 +213,13 @@ class ElectedDeliveryTest {
         .pollInterval(Duration.ofMillis(200))
         .until(() -> {
           order(1);
-          return others.stream().anyMatch(Candidate::fetches);
+          return others.stream().anyMatch(Candidate::hasPublished);
         });
-    Candidate fetching = awaitLeader(others);
+
     order(5);
     awaitAllBlocks(candidates);
-    assertThat(others).filteredOn(Candidate::fetches).containsExactly(fetching);
+    assertThat(others).filteredOn(Candidate::hasPublished).hasSize(1);
+    assertThat(others).noneMatch(Candidate::isLeader);
   }
 
   @Test

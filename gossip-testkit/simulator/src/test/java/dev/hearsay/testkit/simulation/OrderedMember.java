@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -96,7 +97,7 @@ final class OrderedMember implements CommitTarget, SimulationListener {
         .follower()
         .then(() ->
             new ChannelDelivery(source, current.follower(), current.gossip(), configuration)
-                .start(true, () -> isLeading = false));
+                .start(true, Set.of(), () -> isLeading = false));
   }
 
   void kill() {

@@ -129,6 +129,30 @@ class LeadershipInteropTest {
     assertThat(logs).allMatch(log -> log.linesWith("Elected as a leader").isEmpty());
   }
 
+  @FabricTest
+  void nodeStandsInForAFabricLeaderThatForwardsNoBlocks(FabricNetwork network) {
+    fabricPeers(network).forEach(FabricPeer::stop);
+    FabricPeer leader = network.peer(1, 0);
+    FabricLog log = leader.log().fromNow();
+    Map<String, String> settings = new HashMap<>(ELECTION);
+    settings.put("CORE_PEER_DELIVERYCLIENT_BLOCKGOSSIPENABLED", "false");
+    leader.start(settings);
+    await("the Fabric peer leads").atMost(TIMEOUT).until(() -> leadershipsOf(log) == 1);
+    HearsayPeer node = newNode(network, Role.CANDIDATE);
+    node.start();
+
+    await("the node publishes blocks")
+        .atMost(TIMEOUT)
+        .until(() -> {
+          network.orderBlocks(1);
+          awaitBlocks(network, List.of(node));
+          return node.routes().containsValue(BlockRoute.PUBLISHED);
+        });
+
+    assertThat(node.isLeader()).isFalse();
+    assertThat(leadershipsOf(log)).isOne();
+  }
+
   // ---- without Fabric peers
 
   @FabricTest

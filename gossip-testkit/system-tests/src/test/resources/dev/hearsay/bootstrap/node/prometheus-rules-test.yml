@@ -106,6 +106,10 @@ tests:
       - {series: 'gossip_orderer_connected{job="a", instance="n2", channel="fabric"}', values: '1x10 0x20'}
       - {series: 'gossip_state_height{job="a", instance="n2", channel="fabric"}', values: '5+1x30'}
       - {series: 'gossip_state_height{job="a", instance="n2", channel="published"}', values: '5x30'}
+      - {series: 'gossip_orderer_watching{job="a", instance="n2", channel="lost"}', values: '0x30'}
+      - {series: 'gossip_orderer_connected{job="a", instance="n2", channel="idle-fabric"}', values: '1x10 0x20'}
+      - {series: 'gossip_orderer_watching{job="a", instance="n2", channel="idle-fabric"}', values: '0x10 1x20'}
+      - {series: 'gossip_state_height{job="a", instance="n2", channel="idle-fabric"}', values: '5x30'}
     alert_rule_test:
       - alertname: HearsayNoLeader
         eval_time: 30m

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.port;
+
+import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.id.ChannelId;
+
+/**
+ * The per-channel metrics that have no event. A metrics adapter exports every constant, so a new
+ * metric needs only a constant, a call to {@link #report}, and a row in the operations guide.
+ */
+@InternalApi
+public enum ChannelMetric {
+  STANDING_IN(
+      "gossip_leader_election_standing_in", "1 if this node fetches blocks in place of the leader"),
+  WATCHING_ORDERER(
+      "gossip_orderer_watching",
+      "1 if this follower is connected to an orderer that has no new block");
+
+  /** An optional capability of a {@link GossipMetrics} listener, with the same threading rules. */
+  public interface Sink {
+
+    /** Receives a {@linkplain ChannelMetric#report reported} value. */
+    @InternalApi
+    void measured(ChannelMetric metric, ChannelId channel, long value);
+  }
+
+  private final String seriesName;
+  private final String help;
+
+  ChannelMetric(String seriesName, String help) {
+    this.seriesName = seriesName;
+    this.help = help;
+  }
+
+  /** Returns the name under which the metric is exported. */
+  public String seriesName() {
+    return seriesName;
+  }
+
+  /** Returns a one-line description. */
+  public String help() {
+    return help;
+  }
+
+  /** Sets the metric's value. */
+  public void report(GossipMetrics metrics, ChannelId channel, long value) {
+    if (metrics instanceof Sink sink) {
+      sink.measured(this, channel, value);
+    }
+  }
+}
