@@ -34,6 +34,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -102,6 +103,7 @@ public final class SimulatedCommitter {
   private final Map<CommitEvent, Long> counts = new EnumMap<>(CommitEvent.class);
   private OrderedChain.Join joinBlock;
   private @Nullable Incarnation process;
+  private int forwardingFaults;
 
   /**
    * Creates a committer for a node that has not started yet.
@@ -203,6 +205,12 @@ public final class SimulatedCommitter {
     return orderers.stop();
   }
 
+  /** Keeps the node from publishing the blocks that it fetches until the returned action runs. */
+  Runnable stopForwarding() {
+    forwardingFaults++;
+    return () -> forwardingFaults--;
+  }
+
   /**
    * Runs an action the next time a commit reaches the given step. The action may kill the node.
    *
@@ -278,6 +286,27 @@ public final class SimulatedCommitter {
   /** Returns whether the orderers would serve this node. */
   public boolean canReachOrderers() {
     return orderers.areServing();
+  }
+
+  /** Returns whether the node would publish the blocks that it fetches. */
+  public boolean isForwarding() {
+    return forwardingFaults == 0;
+  }
+
+  /**
+   * Returns whether the node is in the channel, and no fault affects its process, disk or consumer.
+   */
+  public boolean isWorking() {
+    return process != null
+        && node.isResponsive()
+        && !hasFailed()
+        && process.lifecycle.isAdmitted()
+        && Stream.concat(slowForces.stream(), slowConsumers.stream())
+            .allMatch(fault -> fault.end().compareTo(simulation.elapsed()) < 0);
+  }
+
+  SimulatedOrderers orderers() {
+    return orderers;
   }
 
   /** Returns whether a failed write or a rejected block has interrupted the channel. */
@@ -370,7 +399,7 @@ public final class SimulatedCommitter {
     Incarnation(SimulatedLoop loop) {
       super(simulation, node, chain.channel(), loop);
       this.loop = loop;
-      this.client = new WatchedOrdererClient(orderers.newClient(), loop, this::received);
+      this.client = new WatchedOrdererClient(orderers, loop, this::received);
       this.clients = new SharedOrdererClient(client);
       this.lifecycle =
           new ChannelLifecycle(
@@ -427,6 +456,9 @@ public final class SimulatedCommitter {
 
     @Override
     public CompletionStage<Void> publish(long number, Bytes block) {
+      if (!isForwarding()) {
+        return CompletableFuture.completedStage(null);
+      }
       CompletionStage<Void> published = super.publish(number, block);
       loop.emit(() -> at(Step.PUBLISHING));
       return published.thenRun(() -> observer.published(SimulatedCommitter.this, number));

@@ -8,6 +8,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
+import dev.hearsay.domain.time.Progress;
 import dev.hearsay.testkit.crypto.KeylessBlockFormat;
 import dev.hearsay.testkit.memory.MemoryOrderer;
 import dev.hearsay.testkit.memory.MemoryOrderers;
@@ -15,6 +16,7 @@ import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /**
  * The orderers of an {@link OrderedChain}, as one organization sees them. Like Fabric's orderers,
@@ -33,6 +35,10 @@ final class SimulatedOrderers {
   private final Map<Endpoint, MemoryOrderer> orderers = new LinkedHashMap<>();
   private long height;
   private int outages;
+  private int silences;
+  private int silentFrom;
+  private long bytesPerSecond;
+  private long sentBytes;
 
   SimulatedOrderers(Simulation simulation, OrderedChain chain, OrgId org) {
     this.simulation = simulation;
@@ -66,14 +72,54 @@ final class SimulatedOrderers {
     };
   }
 
+  /** Withholds new blocks, without closing any connection, until the returned action runs. */
+  Runnable silence() {
+    silentFrom = silences++ == 0 ? (int) height : silentFrom;
+    restrictAccess();
+    return () -> {
+      silences--;
+      restrictAccess();
+    };
+  }
+
+  /** Limits the rate at which each delivery receives large blocks. */
+  void limitRate(long limit) {
+    bytesPerSecond = limit;
+  }
+
+  /** Returns the size of all blocks, and parts of blocks, that have reached the node. */
+  long sentBytes() {
+    return sentBytes;
+  }
+
+  /** Carries a block to the node in steps, for as long as {@code onProgress} returns true. */
+  void transfer(int bytes, BooleanSupplier onProgress, Runnable onEnd) {
+    if (bytesPerSecond == 0 || bytes <= Progress.STEP_BYTES) {
+      sentBytes += bytes;
+      onEnd.run();
+      return;
+    }
+
+    simulation.plan(
+        Duration.ofSeconds(Progress.STEP_BYTES).dividedBy(bytesPerSecond),
+        () -> {
+          if (onProgress.getAsBoolean()) {
+            sentBytes += Progress.STEP_BYTES;
+            transfer(bytes - Progress.STEP_BYTES, onProgress, onEnd);
+          }
+        });
+  }
+
   boolean areServing() {
-    return outages == 0 && chain.hasMember(org);
+    return outages == 0 && silences == 0 && chain.hasMember(org);
   }
 
   private void restrictAccess() {
     for (MemoryOrderer orderer : orderers.values()) {
       if (outages > 0) {
         orderer.stop();
+      } else if (silences > 0) {
+        orderer.stopAt(silentFrom);
       } else if (chain.hasMember(org)) {
         orderer.recover();
       } else {

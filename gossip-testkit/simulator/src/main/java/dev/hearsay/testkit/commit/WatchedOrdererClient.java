@@ -7,12 +7,14 @@ import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.OrdererListener;
+import dev.hearsay.domain.time.Progress;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** Records what the open deliveries of an orderer client have handed to a channel. */
 final class WatchedOrdererClient implements OrdererClient {
+  private final SimulatedOrderers orderers;
   private final OrdererClient client;
   private final SimulatedLoop loop;
   private final Runnable onBlock;
@@ -27,8 +29,9 @@ final class WatchedOrdererClient implements OrdererClient {
     }
   }
 
-  WatchedOrdererClient(OrdererClient client, SimulatedLoop loop, Runnable onBlock) {
-    this.client = client;
+  WatchedOrdererClient(SimulatedOrderers orderers, SimulatedLoop loop, Runnable onBlock) {
+    this.orderers = orderers;
+    this.client = orderers.newClient();
     this.loop = loop;
     this.onBlock = onBlock;
   }
@@ -43,6 +46,16 @@ final class WatchedOrdererClient implements OrdererClient {
         new OrdererListener() {
           @Override
           public void received(long delivery, Bytes block) {
+            orderers.transfer(
+                block.length(), () -> progressed(delivery), () -> arrived(delivery, block));
+          }
+
+          private boolean progressed(long delivery) {
+            listener.receiving(delivery, Progress.STEP_BYTES);
+            return deliveries.containsKey(delivery);
+          }
+
+          private void arrived(long delivery, Bytes block) {
             Open open = deliveries.get(delivery);
             if (open != null) {
               open.blocks.add(open.next++, block);

@@ -9,6 +9,7 @@ import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.port.BlockMessages;
 import dev.hearsay.domain.port.Randomness;
+import dev.hearsay.testkit.commit.LeaderFailure;
 import dev.hearsay.testkit.commit.OrderedChain;
 import dev.hearsay.testkit.commit.SimulatedCommitter;
 import dev.hearsay.testkit.commit.SimulatedCommitter.Step;
@@ -21,6 +22,7 @@ import dev.hearsay.testkit.memory.ZeroRunCompressor;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -77,12 +79,34 @@ final class CommitFaults {
     return ordererOutage();
   }
 
+  /** Returns the members of the node's organization in one of its channels. */
+  private List<SimulatedCommitter> organization() {
+    SimulatedCommitter target = oneChannel();
+    return committers(each ->
+        each.chain().equals(target.chain()) && each.node().org().equals(target.node().org()));
+  }
+
+  Runnable failedLeader() {
+    Randomness randomness = context.randomness();
+    List<Runnable> repairs =
+        organization().stream()
+            .filter(each -> each.node().isRunning())
+            .sorted(
+                Comparator.comparing(SimulatedCommitter::isLeader)
+                    .reversed()
+                    .thenComparing(each -> each.node().pkiId()))
+            .limit(1L + randomness.nextInt(2))
+            .map(each ->
+                oneOf(LeaderFailure.values(), randomness)
+                    .inject(each, context.fault().length(), context.downtime()::crash))
+            .toList();
+    context.count(repairs.size());
+    return () -> repairs.forEach(Runnable::run);
+  }
+
   /** The fault is counted only if another node takes over. A static leader just stays frozen. */
   Runnable deposedLeader() {
-    SimulatedCommitter target = oneChannel();
-    List<SimulatedCommitter> org =
-        committers(each ->
-            each.chain().equals(target.chain()) && each.node().org().equals(target.node().org()));
+    List<SimulatedCommitter> org = organization();
     List<Runnable> resumes =
         org.stream()
             .filter(SimulatedCommitter::isLeader)

@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 public final class FaultInjector {
 
   private static final List<FaultKind> COMMIT_KINDS =
-      List.copyOf(EnumSet.range(FaultKind.CRASH_IN_COMMIT, FaultKind.DEPOSED_LEADER));
+      List.copyOf(EnumSet.range(FaultKind.CRASH_IN_COMMIT, FaultKind.FAILED_LEADER));
 
   private final Simulation simulation;
   private final Consumer<SimulatedNode> starter;
@@ -168,6 +168,7 @@ public final class FaultInjector {
       case ORDERER_OUTAGE -> commits.ordererOutage();
       case RESTART_IN_OUTAGE -> commits.restartInOutage();
       case DEPOSED_LEADER -> commits.deposedLeader();
+      case FAILED_LEADER -> commits.failedLeader();
     };
   }
 

@@ -193,7 +193,13 @@ public enum FaultKind {
    * The leader of the node's organization freezes. As soon as another node publishes a block in its
    * place, the leader resumes and the orderers become unreachable.
    */
-  DEPOSED_LEADER(Reach.ONE);
+  DEPOSED_LEADER(Reach.ONE),
+
+  /**
+   * The leader of the node's organization crashes, freezes, loses the orderers, hangs on its disk,
+   * or stops forwarding blocks. Half of the time, its successor fails too.
+   */
+  FAILED_LEADER(Reach.ONE);
 
   /** The number of nodes that a fault affects. */
   public enum Reach {

@@ -48,6 +48,26 @@ record ActiveFaults(Simulation simulation, FaultSchedule schedule, Duration afte
   private static final Set<FaultKind> OF_ONE_CHANNEL =
       Set.of(FaultKind.FULL_DISK, FaultKind.HUNG_DISK, FaultKind.SLOW_CONSUMER);
 
+  private static final Set<FaultKind> OF_AN_ORGANIZATION =
+      Set.of(FaultKind.CA_CHANGE, FaultKind.DEPOSED_LEADER, FaultKind.FAILED_LEADER);
+
+  /** The faults that take nodes out of service, but leave the links between the others intact. */
+  private static final Set<FaultKind> OUTAGES =
+      Set.of(
+          FaultKind.FAILED_LEADER,
+          FaultKind.CRASH,
+          FaultKind.RESTART,
+          FaultKind.PAUSE,
+          FaultKind.CRASH_IN_COMMIT,
+          FaultKind.HUNG_DISK,
+          FaultKind.FULL_DISK);
+
+  /** Returns whether the only faults that still have an effect are outages of nodes. */
+  boolean areOnlyOutages() {
+    return schedule.faults().stream()
+        .allMatch(fault -> OUTAGES.contains(fault.kind()) || !isActive(fault, aftermath));
+  }
+
   /** Returns the names of the nodes that currently have a fault. */
   Set<String> nodes() {
     Duration now = simulation.elapsed();
@@ -78,12 +98,12 @@ record ActiveFaults(Simulation simulation, FaultSchedule schedule, Duration afte
   /**
    * Returns whether a fault affects a node. A partition affects all nodes, because many heartbeats
    * are forwarded through other nodes, which may be on the far side of the partition. A CA change
-   * affects all nodes in the organization, and any of them may be the leader that is deposed.
+   * affects all nodes in the organization, and any of them may be the leader.
    */
   private boolean affects(Fault fault, SimulatedNode node) {
     return fault.concerns(node.name())
         || fault.kind().reach() != FaultKind.Reach.ONE
-        || ((fault.kind() == FaultKind.CA_CHANGE || fault.kind() == FaultKind.DEPOSED_LEADER)
+        || (OF_AN_ORGANIZATION.contains(fault.kind())
             && fault.nodes().stream()
                 .anyMatch(name -> simulation.node(name).org().equals(node.org())));
   }

@@ -14,6 +14,7 @@ import dev.hearsay.testkit.commit.OrderedChain.Kind;
 import dev.hearsay.testkit.commit.SimulatedCommitter;
 import dev.hearsay.testkit.commit.SimulatedHost;
 import dev.hearsay.testkit.invariant.CommitInvariants;
+import dev.hearsay.testkit.invariant.FailoverInvariant;
 import dev.hearsay.testkit.invariant.Liveness;
 import dev.hearsay.testkit.invariant.ViolationReporter;
 import dev.hearsay.testkit.simulation.SimulatedNode;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -57,6 +59,8 @@ final class CommittingChannel extends ChannelUnderTest {
   private final Map<String, SimulatedCommitter> committers = new LinkedHashMap<>();
   private final OrderedChain chain;
   private final CommitInvariants invariants;
+  private final ViolationReporter reporter;
+  private final boolean elects;
 
   /** The content of each block, starting with block 1. */
   private final List<Kind> plan;
@@ -73,6 +77,7 @@ final class CommittingChannel extends ChannelUnderTest {
       ViolationReporter reporter) {
     super(blocks.publishers());
     this.simulation = simulation;
+    this.reporter = reporter;
     this.randomness = simulation.randomness("chain of " + name);
     this.meanBurst = MEAN_BURSTS.get(randomness.nextInt(MEAN_BURSTS.size()));
     Map<OrgId, List<Endpoint>> endpoints = new LinkedHashMap<>();
@@ -90,8 +95,7 @@ final class CommittingChannel extends ChannelUnderTest {
     this.invariants = new CommitInvariants(chain, simulation.settings().node(), reporter);
     simulation.listen(invariants);
     // Leadership is a setting of the node, so every channel draws the same value.
-    boolean elects =
-        blocks.publishers() == 1 && simulation.randomness("leadership").nextInt(2) == 0;
+    this.elects = blocks.publishers() == 1 && simulation.randomness("leadership").nextInt(2) == 0;
     for (SimulatedHost host : hosts) {
       Leadership fixed = isPublisher(host.node()) ? Leadership.STATIC : Leadership.NONE;
       committers.put(
@@ -118,6 +122,17 @@ final class CommittingChannel extends ChannelUnderTest {
       started.forEach(each -> invariants.checkProgress(each, hasSource, recovery));
     }
     simulation.plan(CommitInvariants.CHECK_INTERVAL, () -> watchProgress(isFaulty, recovery));
+  }
+
+  /** Checks from now on that no failed candidate holds up blocks, if leaders are elected. */
+  void watchFailover(BooleanSupplier isExcused) {
+    if (elects) {
+      for (List<SimulatedNode> org : members.values()) {
+        new FailoverInvariant(
+                simulation, org.stream().map(this::committerOf).toList(), isExcused, reporter)
+            .watch();
+      }
+    }
   }
 
   /**

@@ -245,6 +245,10 @@ public final class Scenario {
       channel.watchProgress(
           node -> settings.links().areLossy() || activeFaults.obstruct(node),
           ledgerRecovery().plus(plan.spreadTime()));
+      channel.watchFailover(() ->
+          settings.links().areLossy()
+              || settings.links().areLimited()
+              || !activeFaults.areOnlyOutages());
     }
     simulation.run(active);
     late.forEach(injector::start);

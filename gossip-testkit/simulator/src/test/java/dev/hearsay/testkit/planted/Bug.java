@@ -11,6 +11,7 @@ import static dev.hearsay.testkit.planted.Change.withoutAdding;
 
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.invariant.CommitInvariants;
+import dev.hearsay.testkit.invariant.FailoverInvariant;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
@@ -276,7 +277,10 @@ enum Bug {
       CommitInvariants.PUBLISHED_IS_STORED),
   /** A leader connects to an orderer, but requests no blocks. */
   NO_BLOCKS_REQUESTED(
-      "domain.delivery.BlockStream", "requestNext", toNothing(), CommitInvariants.KEEPS_GROWING);
+      "domain.delivery.BlockStream", "requestNext", toNothing(), CommitInvariants.KEEPS_GROWING),
+
+  /** Followers wait for an election, however long the leader's blocks fail to arrive. */
+  NO_STANDBY("application.delivery.Standby", "start", toNothing(), FailoverInvariant.BLOCKS_FLOW, 7);
 
   private static final int SEEDS = 5;
 
@@ -375,6 +379,7 @@ enum Bug {
       case GAP_AFTER_FULL_DISK, NOT_RESUMED_AFTER_FULL_DISK, CONSUMER_REWOUND_AFTER_FULL_DISK ->
           List.of(FaultKind.FULL_DISK);
       case UNVERIFIED_HISTORY_SERVED -> List.of(FaultKind.LOST_DISK, FaultKind.LYING_HISTORY);
+      case NO_STANDBY -> List.of(FaultKind.FAILED_LEADER);
       default -> List.of();
     };
   }

@@ -27,7 +27,7 @@ class CommitScenarioTest {
   void fiveSeedsCoverTheCommitPathAndViolateNoInvariant() {
     Set<CommitEvent> events = EnumSet.noneOf(CommitEvent.class);
     Set<FaultKind> faults = EnumSet.noneOf(FaultKind.class);
-    for (long seed : new long[] {7, 16, 23, 32, 33}) {
+    for (long seed : new long[] {8, 19, 22, 33, 34}) {
       Scenario scenario = new Scenario(RandomScenarios.withCommits(seed), new ProtobufCodec());
       ScenarioReport report = scenario.run();
       assertThat(report.violations()).isEmpty();
