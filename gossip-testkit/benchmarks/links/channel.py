@@ -32,8 +32,8 @@ def _organization(name, directory, **more):
 class Channel:
     """All trials share one channel, so that they can replay the same signed transactions."""
 
-    def __init__(self, fabric, home, nodes, clients):
-        self.fabric, self.home = fabric, home
+    def __init__(self, fabric, home, nodes, clients, orderer_host):
+        self.fabric, self.home, self.orderer_address = fabric, home, address(orderer_host)
         self.org = home / "keys/peerOrganizations/org"
         self.peers = [self.org / f"peers/peer{node}.org" for node in range(nodes)]
         self.clients = [self.org / f"users/User{client + 1}@org" for client in range(clients)]
@@ -46,7 +46,7 @@ class Channel:
         hosts = ["127.0.0.1", *map(address, range(len(self.peers)))]
         plan = write_yaml(self.home / "keys.yaml", {
             "OrdererOrgs": [{"Name": "Ord", "Domain": "ord", "EnableNodeOUs": True,
-                             "Specs": [{"Hostname": "orderer", "SANS": hosts[:2]}]}],
+                             "Specs": [{"Hostname": "orderer", "SANS": ["127.0.0.1", self.orderer_address]}]}],
             "PeerOrgs": [{"Name": "Org", "Domain": "org", "EnableNodeOUs": True, "Users": {"Count": len(self.clients)},
                           "Template": {"Count": len(self.peers), "SANS": hosts}}]})
         run(self.fabric / "cryptogen", "generate", "--config", plan, "--output", self.home / "keys")
@@ -59,8 +59,8 @@ class Channel:
                             "Organizations": [_organization(MSP_ID, self.org)]},
             "Orderer": {
                 "Policies": _policies(BlockValidation="Writers"), "Capabilities": {"V2_0": True},
-                "Organizations": [
-                    _organization("OrdMSP", self.orderer_org, OrdererEndpoints=[f"{address(0)}:{ORDERER_PORT}"])],
+                "Organizations": [_organization("OrdMSP", self.orderer_org,
+                                                OrdererEndpoints=[f"{self.orderer_address}:{ORDERER_PORT}"])],
                 "OrdererType": "etcdraft", "BatchTimeout": "30s",
                 "BatchSize": {"MaxMessageCount": transactions_per_block,
                               "AbsoluteMaxBytes": "99 MB", "PreferredMaxBytes": "99 MB"},
@@ -87,14 +87,14 @@ class Channel:
             "Admin": {"ListenAddress": ORDERER_ADMIN,
                       "TLS": {**server, "ClientAuthRequired": True, "ClientRootCAs": [tls / "ca.crt"]}}}
 
-    def core_yaml(self, node, directory, contender):
+    def core_yaml(self, node, directory, contender, elects):
         keys, endpoint = self.peers[node], f"{address(node)}:7051"
         peer = {
             "id": directory.name, "localMspId": MSP_ID, "mspConfigPath": keys / "msp", "address": endpoint,
             "listenAddress": "0.0.0.0:7051", "fileSystemPath": directory / "data",
             "gossip": {"endpoint": endpoint, "externalEndpoint": endpoint,
                        "bootstrap": f"{address(1 if node == 0 else 0)}:7051",
-                       "orgLeader": contender.direct or node == 0, "useLeaderElection": False},
+                       "orgLeader": not elects and (contender.direct or node == 0), "useLeaderElection": elects},
             "deliveryclient": {"blockGossipEnabled": contender.gossips(node)},
             "tls": {"enabled": True, "cert": {"file": keys / "tls/server.crt"},
                     "key": {"file": keys / "tls/server.key"}, "rootcert": {"file": keys / "tls/ca.crt"}}}

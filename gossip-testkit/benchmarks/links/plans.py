@@ -14,6 +14,8 @@ class Scenario:
     load: tuple = ()
     seconds: float = 20
     late: bool = False
+    faults = ()
+    orderer_host = 0  # The orderer shares the first node's namespace.
 
     def copy_seconds(self, size):
         return size * 8 / (self.rate * 1e6)
@@ -26,6 +28,32 @@ class Scenario:
 
 
 MEASURES = {"A": Scenario(), "B": Scenario(nodes=4, rate=1000, singles=1, load=(0.016,) * 3)}
+
+# The default duration of each fault, in seconds. Faults run in this order, because a killed leader does not return.
+FAULTS = {"none": 30, "loss": 30, "freeze": 30, "cut": 30, "offline": 30, "throttle": 30,
+          "freeze-leader": 30, "starve-leader": 150, "kill-leader": 30}
+
+
+@dataclass(frozen=True)
+class FaultScenario(Scenario):
+    nodes: int = 6
+    rate: float = 100
+    seconds: float | None = None
+    faults: tuple = tuple(FAULTS)
+
+    @property
+    def orderer_host(self):
+        """The orderer has its own namespace, so that a node's fault does not affect it."""
+        return self.nodes
+
+    def duration(self, fault):
+        return self.seconds or FAULTS[fault]
+
+    def interval(self, size):
+        return self.copy_seconds(size) / self.load[0] if self.load else 0.5
+
+    def blocks(self, size):
+        return 20  # The sender repeats their transactions.
 
 
 @dataclass(frozen=True)

@@ -5,6 +5,7 @@ import os
 import re
 import signal
 import subprocess
+import sys
 import threading
 from pathlib import Path
 from time import monotonic as now, sleep
@@ -18,6 +19,10 @@ ENVIRONMENT = {name: value for name, value in os.environ.items()
 
 class Failure(Exception):
     """A problem that stops the benchmark and is reported without a stack trace."""
+
+
+def progress(text):
+    print(text, file=sys.stderr, flush=True)
 
 
 def run(*words, timeout=60, env=ENVIRONMENT, **options):
@@ -95,6 +100,12 @@ class Process:
 
     def peak_mb(self):
         return int(re.search(r"VmHWM:\s*(\d+)", self._proc("status"))[1]) // 1024
+
+    @contextlib.contextmanager
+    def frozen(self):
+        self.child.send_signal(signal.SIGSTOP)
+        yield
+        self.child.send_signal(signal.SIGCONT)
 
     def kill(self):
         with contextlib.suppress(ProcessLookupError):

@@ -12,10 +12,11 @@ CHECKOUT = Path(__file__).resolve().parents[3]
 BUILD_SECONDS = 900
 
 
-def check_system():
+def check_system(faults):
     if sys.platform != "linux" or os.geteuid():
         raise Failure("run this benchmark as root on Linux, because it creates network namespaces")
-    for program, package in {"ip": "iproute2", "tc": "iproute2", "curl": "curl"}.items():
+    packages = {"ip": "iproute2", "tc": "iproute2", "curl": "curl"} | ({"nft": "nftables"} if faults else {})
+    for program, package in packages.items():
         if not shutil.which(program):
             raise Failure(f"'{program}' is not on the PATH; install the package {package}")
 

@@ -1,10 +1,27 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Formats results as a Markdown table. Each figure is the median over the rounds."""
+"""Formats results as a Markdown table. Each figure is the median over the rounds, except for leader counts."""
 from statistics import median
+
+
+def _fault_rows(scenario, faults):
+    for fault, result in faults.items():
+        yield f"Longest delay, `{fault}` for {scenario.duration(fault):g} s", "{:.2f} s", (result["longestSeconds"],)
+    if healthy := faults.get("none"):
+        yield ("Bytes sent by the orderer, `none`", "{:,.0f} ({:.3f} copies)",
+               (healthy["ordererBytes"], healthy["ordererCopies"]))
+
+
+def _leader_counts(fault, results):
+    """Lists every round, because a median would hide a single failed election."""
+    rounds = [result["faults"][fault]["leadersAfter"] for result in results]
+    return "No election" if None in rounds else ", ".join(str(len(leaders)) for leaders in rounds)
 
 
 def rows(measure, scenario, result):
     """Yields the label, format, and values of each row for one trial. Measures A and B omit some rows."""
+    if scenario.faults:
+        yield from _fault_rows(scenario, result["faults"])
+        return
     singles, streams, late = result["singles"], result["streams"], result["late"]
     if singles and measure != "B":
         seconds = median(singles["lastNodeSeconds"])
@@ -35,6 +52,8 @@ def _column(measure, scenario, results):
     for same_row in zip(*(rows(measure, scenario, result) for result in results)):
         labels, forms, values = zip(*same_row)
         cells[labels[0]] = forms[0].format(*map(median, zip(*values)))
+    if results:
+        cells |= {f"Leaders after `{fault}`, each round": _leader_counts(fault, results) for fault in scenario.faults}
     return cells
 
 

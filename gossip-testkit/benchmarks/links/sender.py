@@ -2,7 +2,8 @@
 """Sends prepared transactions to the local orderer. This program runs in the orderer's namespace.
 
 The arguments are the orderer's port, its TLS CA certificate, and the number of transactions per block. Each input line
-is a request: the number of blocks, the seconds between them, and the file from which to continue reading.
+is a request: the number of blocks, the seconds between them, and the file from which to continue reading. At the end
+of a file, reading starts over.
 """
 import functools
 import socket
@@ -81,6 +82,8 @@ class Broadcast:
 
 
 def read_message(file):
+    if not file.peek(1):
+        file.seek(0)
     prefix = file.read(5)
     return prefix + file.read(struct.unpack(">xI", prefix)[0])
 

@@ -18,7 +18,7 @@ class Testbed:
     def __init__(self, channel, scenario, contender, home, logs, limit):
         self.channel, self.scenario, self.contender, self.home, self.logs = channel, scenario, contender, home, logs
         self.deadline = now() + limit
-        self.network = Network(scenario.nodes + scenario.late)
+        self.network = Network(max(scenario.nodes + scenario.late, scenario.orderer_host + 1), scenario.rate)
         self.processes, self.nodes = [], []
         self.orderer = self.sender = None
 
@@ -32,30 +32,35 @@ class Testbed:
             self.network.remove()
 
     def start(self, transactions_per_block):
-        nodes = range(self.scenario.nodes)
-        self.network.create(self.scenario.rate)
-        self._start_orderer()
-        self.sender = self._spawn("sender", 0, None, sys.executable, Path(__file__).with_name("sender.py"),
+        nodes, host = range(self.scenario.nodes), self.scenario.orderer_host
+        self.network.create()
+        self._start_orderer(host)
+        self.sender = self._spawn("sender", host, None, sys.executable, Path(__file__).with_name("sender.py"),
                                   ORDERER_PORT, self.channel.orderer / "tls/ca.crt", transactions_per_block)
         self.start_nodes(nodes)
-        for node in nodes:
-            self.wait(f"node {node} to discover the others", lambda: self._known_peers(node) == len(nodes) - 1, 0.3)
+        self.wait_for_membership(nodes, 0.3)
 
-    def _start_orderer(self):
+    def wait_for_membership(self, nodes, poll_seconds):
+        for node in nodes:
+            self.wait(f"node {node} to discover the others",
+                      lambda: self.gauge(node, "gossip_membership_total_peers_known") >= len(nodes) - 1, poll_seconds)
+
+    def _start_orderer(self, host):
         directory, tls = self.home / "orderer", self.channel.orderer / "tls"
         write_yaml(directory / "orderer.yaml", self.channel.orderer_yaml(directory))
-        self.orderer = self._spawn("orderer", 0, ORDERER_BLOCK, self.channel.fabric / "orderer")
-        self._retry(0, self.channel.fabric / "osnadmin", "channel", "join", "--channelID", NAME,
+        self.orderer = self._spawn("orderer", host, ORDERER_BLOCK, self.channel.fabric / "orderer")
+        self._retry(host, self.channel.fabric / "osnadmin", "channel", "join", "--channelID", NAME,
                     "--config-block", self.channel.genesis, "-o", ORDERER_ADMIN, "--ca-file", tls / "ca.crt",
                     "--client-cert", tls / "server.crt", "--client-key", tls / "server.key")
         self.wait("the orderer to become the leader", lambda: "Start accepting requests" in self.orderer.output())
 
     def start_nodes(self, nodes):
         peer = self.channel.fabric / "peer"
+        elects = bool(self.scenario.faults) and not self.contender.direct
         for node in nodes:
             name = f"node{node}"
             directory = self.home / name
-            core = write_yaml(directory / "core.yaml", self.channel.core_yaml(node, directory, self.contender))
+            core = write_yaml(directory / "core.yaml", self.channel.core_yaml(node, directory, self.contender, elects))
             if self.contender.is_fabric(node):
                 process = self._spawn(name, node, FABRIC_BLOCK, peer, "node", "start")
             else:
@@ -73,6 +78,10 @@ class Testbed:
             self.processes.append(process)
         return process
 
+    def kill(self, node):
+        self.nodes[node].kill()
+        self.processes.remove(self.nodes[node])
+
     def _retry(self, node, *words, **env):
         while True:
             try:
@@ -83,16 +92,21 @@ class Testbed:
     def metrics(self, node):
         return self._retry(node, "curl", "-sSf", "-m", "20", f"http://{OPERATIONS}/metrics")
 
-    def _known_peers(self, node):
-        return sum(map(float, re.findall(r"(?m)^gossip_membership_total_peers_known.* (\S+)$", self.metrics(node))))
+    def save_metrics(self, nodes):
+        for node in nodes:
+            (self.logs / f"node{node}.metrics").write_text(self.metrics(node))
+
+    def gauge(self, node, name):
+        return sum(map(float, re.findall(rf"(?m)^{name}\b.* (\S+)$", self.metrics(node))))
 
     def order(self, file, blocks, interval):
         """Makes the orderer cut blocks from the next transactions in a file. Returns immediately."""
         self.sender.child.stdin.write(f"{blocks} {interval} {file}\n".encode())
 
     def wait(self, what, condition, poll_seconds=0.1):
-        while not condition():
+        while not (result := condition()):
             self._pause(what, poll_seconds)
+        return result
 
     def _pause(self, what, seconds):
         for process in self.processes:

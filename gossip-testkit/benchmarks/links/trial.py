@@ -26,8 +26,7 @@ class Trial:
                         for load in scenario.load],
             "late": self._catch_up() if scenario.late else None,
             "peakMB": [node.peak_mb() for node in self.nodes]}
-        for node in range(len(self.nodes)):
-            (self.testbed.logs / f"node{node}.metrics").write_text(self.testbed.metrics(node))
+        self.testbed.save_metrics(range(len(self.nodes)))
         return result
 
     def _deliver(self, file, blocks, interval):
