@@ -191,7 +191,7 @@ final class AliveHandler {
     if (table.find(alive.author()).isPresent()) {
       return;
     }
-    if (table.isStaleForTombstone(alive.author(), alive.time())) {
+    if (lifecycle.ignoresReport(alive.author(), alive.time(), now)) {
       rejectStale(alive, origin);
     } else {
       verifyByAuthor(message, alive, origin, now);

@@ -23,9 +23,11 @@ import java.util.Optional;
  * <p>A member is alive from its first verified heartbeat until it becomes unreachable or has been
  * silent for longer than {@code aliveExpirationTimeout}. A dead member is revived only when it
  * sends a newer heartbeat. A member is forgotten after it has been silent for {@code
- * msgExpirationFactor} times that timeout. A member that this node has never seen alive is
- * forgotten after half that time. Without the shorter limit, nodes would keep rediscovering dead
- * members through each other's reports and would never forget those members.
+ * msgExpirationFactor} times that timeout.
+ *
+ * <p>A report of a dead member does not say how long the member has been silent. A node therefore
+ * reports only members that it has seen alive, and only in the first half of the retention period.
+ * The receiver keeps them for the other half.
  */
 final class MemberLifecycle {
 
@@ -149,7 +151,7 @@ final class MemberLifecycle {
    */
   boolean addReportedDead(MemberEntry.Update update, Now now) {
     if (table.find(update.author()).isPresent()
-        || table.isStaleForTombstone(update.author(), update.time())) {
+        || ignoresReport(update.author(), update.time(), now)) {
       return true;
     }
     if (isFull(update) || table.reported() >= node.limits().maxReportedDead()) {
@@ -157,6 +159,14 @@ final class MemberLifecycle {
     }
     announceDead(table.addReportedDead(update, now.elapsedNanos()), DeathCause.REPORTED, now);
     return true;
+  }
+
+  /**
+   * Returns whether a report of a dead member is about a heartbeat that this node has already
+   * forgotten. Fabric peers can repeat such a report indefinitely, so it extends the tombstone.
+   */
+  boolean ignoresReport(PkiId member, PeerTime time, Now now) {
+    return table.extendTombstone(member, time, now.elapsedNanos());
   }
 
   private boolean isFull(MemberEntry.Update update) {

@@ -16,7 +16,6 @@ import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.time.RateLimiter;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +26,8 @@ import java.util.function.BiConsumer;
  * The component that responds to membership requests. Each response lists the members that the
  * requester is allowed to know about.
  *
- * <p>Responses are rate-limited per peer. The member lists depend only on the requester's
- * organization, so they are cached until the membership table changes.
+ * <p>Responses are rate-limited per peer. The list of live members depends only on the requester's
+ * organization, so it is cached until the membership table changes.
  */
 final class MembershipResponder {
 
@@ -40,14 +39,12 @@ final class MembershipResponder {
 
   private static final int BURST = 4;
 
-  private record Lists(List<Envelope> alive, List<Envelope> dead) {}
-
   private final DiscoveryContext node;
   private final MembershipTable table;
   private final HeartbeatPublisher heartbeats;
   private final MembershipFingerprints fingerprints;
   private final RateLimiter<PkiId> rateLimiter;
-  private final Map<OrgId, Lists> lists = new HashMap<>();
+  private final Map<OrgId, List<Envelope>> lists = new HashMap<>();
   private long listsVersion;
 
   MembershipResponder(
@@ -126,45 +123,44 @@ final class MembershipResponder {
       Bytes knownMembers,
       SignedMessage ownAlive,
       Now now) {
-    Lists disclosed = listsFor(org, knownMembers);
-    List<Envelope> alive = new ArrayList<>(disclosed.alive());
+    Budget budget = new Budget(node.limits());
+    List<Envelope> alive = budget.take(aliveFor(org, knownMembers));
     alive.add(ownAlive.envelope());
-    List<Envelope> dead = new ArrayList<>(disclosed.dead());
+    List<Envelope> dead = budget.take(disclose(org, deadFor(requester.peer(), now)));
     table.tombstoneHeartbeat(requester.peer()).ifPresent(dead::add);
     MembershipResponse response = new MembershipResponse(alive, dead);
     node.services().messenger().send(requester, GossipMessage.of(nonce, response), now);
   }
 
-  /**
-   * Returns the member lists for a response. A peer with a matching fingerprint already knows all
-   * live members, so it receives only the dead ones.
-   */
-  private Lists listsFor(OrgId remote, Bytes knownMembers) {
-    return knownMembers.equals(fingerprints.sharedWith(remote))
-        ? new Lists(List.of(), disclose(remote, table.dead(), new Budget(node.limits())))
-        : allFor(remote);
-  }
-
-  private Lists allFor(OrgId remote) {
+  /** Returns the live members, unless a matching fingerprint shows that the peer knows them all. */
+  private List<Envelope> aliveFor(OrgId remote, Bytes knownMembers) {
+    if (knownMembers.equals(fingerprints.sharedWith(remote))) {
+      return List.of();
+    }
     if (listsVersion != table.version()) {
       lists.clear();
       listsVersion = table.version();
     }
-    return lists.computeIfAbsent(remote, this::disclose);
+    return lists.computeIfAbsent(remote, org -> disclose(org, table.alive()));
   }
 
-  private Lists disclose(OrgId remote) {
-    Budget budget = new Budget(node.limits());
-    List<Envelope> alive = disclose(remote, table.alive(), budget);
-    return new Lists(alive, disclose(remote, table.dead(), budget));
+  /**
+   * Returns the dead members that the requester would forget in time; see {@link MemberLifecycle}.
+   */
+  private List<MemberEntry> deadFor(PkiId requester, Now now) {
+    Duration recent = node.settings().memoryOfSilent().dividedBy(2);
+    return table.dead().stream()
+        .filter(entry ->
+            entry.pkiId().equals(requester)
+                || (!entry.reported() && !now.hasPassed(recent, entry.heardNanos())))
+        .toList();
   }
 
-  private List<Envelope> disclose(OrgId remote, Collection<MemberEntry> entries, Budget budget) {
+  private List<Envelope> disclose(OrgId remote, List<MemberEntry> entries) {
     return entries.stream()
         .filter(
             entry -> node.policy().mayListMember(remote, entry.org(), entry.hasExternalEndpoint()))
         .map(MemberEntry::envelope)
-        .takeWhile(budget::spend)
         .toList();
   }
 
@@ -179,7 +175,11 @@ final class MembershipResponder {
       this.bytes = limits.maxResponseBytes();
     }
 
-    boolean spend(Envelope envelope) {
+    List<Envelope> take(List<Envelope> envelopes) {
+      return new ArrayList<>(envelopes.stream().takeWhile(this::spend).toList());
+    }
+
+    private boolean spend(Envelope envelope) {
       elements--;
       bytes -= envelope.weight();
       return elements >= 0 && bytes >= 0;

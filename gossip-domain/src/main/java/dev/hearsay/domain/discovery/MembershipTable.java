@@ -41,7 +41,27 @@ final class MembershipTable {
   static final long MAX_BYTES = 64 << 20;
 
   /** The tombstone of a removed member. */
-  private record Forgotten(PeerTime time, Envelope envelope, long heardNanos) {}
+  private static final class Forgotten {
+    final MemberEntry member;
+
+    /** When the member was last heard from or, if later, reported as dead. */
+    long mentionedNanos;
+
+    /**
+     * Whether only reports are still rejected, so that the member can return with an older
+     * timestamp after its clock was set back.
+     */
+    boolean isExpired;
+
+    Forgotten(MemberEntry member) {
+      this.member = member;
+      this.mentionedNanos = member.heardNanos();
+    }
+
+    Envelope envelope() {
+      return member.envelope();
+    }
+  }
 
   private final Map<PkiId, MemberEntry> alive = new HashMap<>();
   private final TreeMap<PkiId, MemberEntry> dead = new TreeMap<>();
@@ -279,7 +299,7 @@ final class MembershipTable {
     sizes.compute(entry.org(), (org, size) -> size == null || size == 1 ? null : size - 1);
     addBytes(entry.org(), -entry.envelope().weight());
     dropForgotten(entry.pkiId());
-    forgotten.put(entry.pkiId(), new Forgotten(entry.time(), entry.envelope(), entry.heardNanos()));
+    forgotten.put(entry.pkiId(), new Forgotten(entry));
     forgottenBytes += entry.envelope().weight();
     while (forgotten.size() > maxForgotten || forgottenBytes > MAX_BYTES) {
       dropForgotten(forgotten.keySet().iterator().next());
@@ -311,7 +331,17 @@ final class MembershipTable {
    */
   boolean isStaleForTombstone(PkiId author, PeerTime time) {
     Forgotten last = forgotten.get(author);
-    return last != null && !time.isAfter(last.time());
+    return last != null && !last.isExpired && !time.isAfter(last.member.time());
+  }
+
+  /** Extends the tombstone that covers a reported heartbeat, and returns whether there is one. */
+  boolean extendTombstone(PkiId author, PeerTime time, long nowNanos) {
+    Forgotten last = forgotten.get(author);
+    if (last == null || time.isAfter(last.member.time())) {
+      return false;
+    }
+    last.mentionedNanos = nowNanos;
+    return true;
   }
 
   /** Returns the last heartbeat of a forgotten member. */
@@ -319,9 +349,15 @@ final class MembershipTable {
     return Optional.ofNullable(forgotten.get(member)).map(Forgotten::envelope);
   }
 
-  /** Drops the tombstones of members that have been silent for longer than {@code age}. */
+  /**
+   * Expires the tombstones of members that have been silent for longer than {@code age}, and drops
+   * them once no peer has reported the member for that long.
+   */
   void dropForgotten(Duration age, Now now) {
-    forgotten.values().removeIf(last -> now.since(last.heardNanos()).compareTo(age) > 0);
+    forgotten.values().removeIf(last -> now.since(last.mentionedNanos).compareTo(age) > 0);
+    for (Forgotten last : forgotten.values()) {
+      last.isExpired = now.since(last.member.heardNanos()).compareTo(age) > 0;
+    }
     forgottenBytes = forgotten.values().stream().mapToLong(last -> last.envelope().weight()).sum();
   }
 
