@@ -102,7 +102,7 @@ final class EndpointResolver extends NameResolver {
     try {
       var ignored =
           transports
-              .lookUp(next.host())
+              .lookUp(next.hostToDial())
               .thenApplyAsync(this::resolved, transports.blocking())
               .exceptionally(this::unresolved)
               .thenApply(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
@@ -43,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * can be replaced at any time. Different links may be used from different threads, but each link
  * must be used by only one thread at a time.
  */
-public final class GrpcComm implements Comm, TlsTrust {
+public final class GrpcComm implements Comm, Comm.Resolver, TlsTrust {
 
   private final GrpcSettings settings;
   private final GrpcTransports transports;
@@ -182,6 +183,12 @@ public final class GrpcComm implements Comm, TlsTrust {
   }
 
   // ---- links
+
+  @InternalApi
+  @Override
+  public List<String> addressesOf(Endpoint name) {
+    return connector.addressesOf(name);
+  }
 
   @Override
   public void dial(LinkId link, Endpoint endpoint) {

@@ -10,12 +10,16 @@ import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import java.net.InetAddress;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +58,23 @@ final class GrpcConnector {
    */
   ManagedChannel newChannel(Endpoint endpoint, DialOrder order) {
     return channels.newChannel(endpoint, tls == null ? null : tls.client(), order);
+  }
+
+  /** Waits for the addresses of a name. Returns none if the lookup fails or is left to a proxy. */
+  List<String> addressesOf(Endpoint name) {
+    if (channels.proxy().isFor(name)) {
+      return List.of();
+    }
+    try {
+      return Stream.of(transports.lookUp(name.host()).toCompletableFuture().get())
+          .map(InetAddress::getHostAddress)
+          .toList();
+    } catch (ExecutionException | RejectedExecutionException unknown) {
+      return List.of();
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+      return List.of();
+    }
   }
 
   /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
+import dev.hearsay.domain.port.Comm;
 import dev.hearsay.testkit.contracts.CommStation;
 import dev.hearsay.wire.tls.TestAuthority;
 import java.io.IOException;
@@ -95,6 +96,33 @@ class EndpointResolverTest {
       client.comm().dial(LINK, at("two.addresses", server));
       client.recorder().awaitUp(LINK);
     }
+  }
+
+  @Test
+  void onlyThePinnedAddressIsDialedAndTheCertificateIsCheckedForTheName(@TempDir Path folder) {
+    TestAuthority authority = new TestAuthority(folder, "authority");
+    Endpoint named = at("two.addresses", nodes.secured(authority, "two.addresses"));
+    Endpoint unnamed = at("two.addresses", nodes.secured(authority, TestNodes.HOST));
+    CommStation client = nodes.secured(authority);
+
+    client.comm().dial(LINK, named.pinnedTo(TestNodes.HOST));
+
+    client.recorder().awaitUp(LINK);
+    assertThat(nodes.failedDial(client, named.pinnedTo(SILENT))).contains("refused");
+    assertThat(nodes.failedDial(client, unnamed.pinnedTo(TestNodes.HOST)))
+        .contains("two.addresses");
+  }
+
+  @Test
+  void addressesAreListedUnlessTheLookupFailsOrIsLeftToAProxy() {
+    GrpcSettings settings = TestNodes.settings(new TransportSecurity.Plaintext());
+    Comm.Resolver direct = (Comm.Resolver) nodes.node(settings).comm();
+    Comm.Resolver proxied = (Comm.Resolver) nodes.node(settings, "http://127.0.0.1:1").comm();
+    Endpoint name = Endpoint.of("two.addresses", 1);
+
+    assertThat(direct.addressesOf(name)).containsExactly(SILENT, TestNodes.HOST);
+    assertThat(direct.addressesOf(Endpoint.of("unknown", 1))).isEmpty();
+    assertThat(proxied.addressesOf(name)).isEmpty();
   }
 
   @Test

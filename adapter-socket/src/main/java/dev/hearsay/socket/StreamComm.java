@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.socket;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
@@ -18,8 +19,10 @@ import dev.hearsay.wire.net.GuardedListener;
 import dev.hearsay.wire.net.HealthChecks;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The nodes' TLS runs inside the byte stream, so it reaches from node to node no matter what
  * carries the stream. Both sides must present a certificate from a trusted CA.
  */
-public final class StreamComm implements Comm, TlsTrust {
+public final class StreamComm implements Comm, Comm.Resolver, TlsTrust {
 
   private final StreamTransport transport;
   private final String host;
@@ -144,6 +148,18 @@ public final class StreamComm implements Comm, TlsTrust {
 
   // ---- outbound connections
 
+  @InternalApi
+  @Override
+  public List<String> addressesOf(Endpoint name) {
+    try {
+      return Stream.of(InetAddress.getAllByName(name.host()))
+          .map(InetAddress::getHostAddress)
+          .toList();
+    } catch (UnknownHostException unknown) {
+      return List.of();
+    }
+  }
+
   @Override
   public void dial(LinkId id, Endpoint endpoint) {
     if (id.isInbound() || links.containsKey(id)) {
@@ -182,7 +198,8 @@ public final class StreamComm implements Comm, TlsTrust {
     // The value ends with this thread, which serves only one connection.
     TcpTransport.CALLER.set(
         InetSocketAddress.createUnresolved(host, acceptor == null ? port : port()));
-    Connection connection = transport.dial(Endpoint.parse(endpoint.text()));
+    Connection connection =
+        transport.dial(Endpoint.parse(endpoint.text()).pinnedTo(endpoint.pinnedAddress()));
     Socket socket = session.attach(connection);
     Established established =
         establish(session, tls == null ? socket : tls.connect(socket, endpoint), connection);

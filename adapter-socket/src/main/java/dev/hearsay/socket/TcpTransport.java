@@ -39,7 +39,8 @@ public final class TcpTransport implements StreamTransport {
         caller == null
             ? DialOrder.AS_RESOLVED
             : new DialOrder(new InetSocketAddress(caller.getHostString(), caller.getPort()));
-    List<InetAddress> hosts = order.of(InetAddress.getAllByName(address.host()), address.port());
+    List<InetAddress> hosts =
+        order.of(InetAddress.getAllByName(address.hostToDial()), address.port());
     for (int i = 0; ; i++) {
       boolean last = i == hosts.size() - 1;
       SocketChannel channel = SocketChannel.open();

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * The order in which a node tries the addresses of a host name.
  *
  * <p>A name that includes the node's own address stands for a group, as a headless Service does.
- * The node then tries its own address last and sorts the others. If members followed DNS answers
- * that rotate, they could pair up into groups that never meet. Other names keep their order.
+ * The node then tries its own address last, so that its first call finds another member even if the
+ * transport is wrapped in a way that hides the name's addresses from the node.
  *
  * @param listening the node's server address, with port 0 if the port is unknown
  */
@@ -27,12 +27,7 @@ public record DialOrder(@Nullable InetSocketAddress listening) {
     List<InetAddress> all = List.of(resolved);
     List<InetAddress> own =
         all.size() == 1 ? List.of() : all.stream().filter(host -> isOwn(host, port)).toList();
-    Comparator<InetAddress> order =
-        Comparator.<InetAddress, Boolean>comparing(own::contains)
-            // Keep the resolver's preference for IPv4 or IPv6.
-            .thenComparing(host -> host.getAddress().length != resolved[0].getAddress().length)
-            .thenComparing(InetAddress::getHostAddress);
-    return own.isEmpty() ? all : all.stream().sorted(order).toList();
+    return all.stream().sorted(Comparator.comparing(own::contains)).toList();
   }
 
   private boolean isOwn(InetAddress host, int port) {

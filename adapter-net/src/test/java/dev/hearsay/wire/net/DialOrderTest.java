@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DialOrderTest {
   @ParameterizedTest
   @CsvSource({
-    "192.0.2.1, 7051, 192.0.2.1 192.0.2.3 192.0.2.2, 192.0.2.2 192.0.2.3 192.0.2.1",
-    "192.0.2.1, 7051, 192.0.2.3 192.0.2.2 192.0.2.1, 192.0.2.2 192.0.2.3 192.0.2.1",
+    "192.0.2.1, 7051, 192.0.2.1 192.0.2.3 192.0.2.2, 192.0.2.3 192.0.2.2 192.0.2.1",
+    "192.0.2.1, 7051, 192.0.2.3 192.0.2.2 192.0.2.1, 192.0.2.3 192.0.2.2 192.0.2.1",
     "192.0.2.1, 7051, 2001:db8::1 192.0.2.1 192.0.2.2, 2001:db8::1 192.0.2.2 192.0.2.1",
     "192.0.2.1, 7051, 192.0.2.1, 192.0.2.1",
     "192.0.2.1, 7051, 192.0.2.3 192.0.2.2, 192.0.2.3 192.0.2.2",
@@ -21,7 +21,7 @@ class DialOrderTest {
     "0.0.0.0, 7051, 127.0.0.1 203.0.113.77, 203.0.113.77 127.0.0.1",
     "0.0.0.0, 0, 127.0.0.1 203.0.113.77, 203.0.113.77 127.0.0.1"
   })
-  void onlyANameThatIncludesTheNodeIsSortedWithTheNodeLast(
+  void ownAddressIsLastAndOthersKeepTheirOrder(
       String host, int port, String resolved, String expected) {
     DialOrder order = new DialOrder(new InetSocketAddress(host, port));
 

@@ -160,6 +160,8 @@ public final class GossipNode implements DrivenNode {
       case Input.BlockVerified(var completed) ->
           components.blockVerifications.complete(completed, now);
       case Input.BlocksRead(var completed) -> components.transferResponder.complete(completed, now);
+      case Input.Resolved(var name, var addresses) ->
+          components.discovery.resolved(name, addresses, now);
       case Input.CompressionDone(var completed) -> components.compression.complete(completed, now);
       case Input.MessageSigned(var completed) -> components.signatures.complete(completed, now);
       case Input.Revalidated(var identity, var verdict) ->

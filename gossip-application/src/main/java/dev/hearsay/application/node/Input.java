@@ -12,6 +12,7 @@ import dev.hearsay.domain.discovery.DiscoveryTimer;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
@@ -100,6 +101,9 @@ public sealed interface Input {
    * The blocks that a peer requested have been read, or the peer is not allowed to receive them.
    */
   record BlocksRead(StateTransferResponder.Completed completed) implements Input {}
+
+  /** The addresses of a seed name have been looked up. */
+  record Resolved(Endpoint name, List<String> addresses) implements Input {}
 
   /** Blocks have been compressed or decompressed. */
   record CompressionDone(CompressionQueue.Completed completed) implements Input {}

@@ -23,6 +23,7 @@ import dev.hearsay.domain.identity.CertStore;
 import dev.hearsay.domain.identity.IdentityMapper;
 import dev.hearsay.domain.parts.PartPeers;
 import dev.hearsay.domain.port.BlockReader;
+import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.domain.port.Offload;
 import dev.hearsay.domain.port.Randomness;
@@ -150,6 +151,7 @@ final class NodeComponents {
     NodeServices<Input.TimerDue> services =
         new NodeServices<>(
             messenger, ports.codec(), environment.timers(), randomness, ports.metrics());
+    Comm.Resolver resolver = Comm.Resolver.of(ports.comm(), ports.tls());
     discovery =
         new Discovery(
             new DiscoveryContext(
@@ -160,6 +162,12 @@ final class NodeComponents {
                 verifications,
                 signatures,
                 events,
+                name ->
+                    environment
+                        .offload()
+                        .submit(
+                            new Comm.Resolver.Lookup(name),
+                            () -> new Input.Resolved(name, resolver.addressesOf(name))),
                 push.strategy().splitsLargeBlocks() ? PartPeers.HEARTBEAT_NONCE : 0),
             created);
     certStore =

@@ -56,7 +56,7 @@ final class StepObserver {
   /** Wraps the ports so that they are observed. */
   NodePorts ports(NodePorts ports) {
     return new NodePorts(
-        new ObservedComm(ports.comm()),
+        new ObservedComm(ports.comm(), Comm.Resolver.of(ports.comm(), ports.tls())),
         ports.codec(),
         ports.crypto(),
         ports.advisor(),
@@ -176,11 +176,19 @@ final class StepObserver {
     }
   }
 
-  private final class ObservedComm implements Comm {
+  private final class ObservedComm implements Comm, Comm.Resolver {
     private final Comm comm;
+    private final Resolver resolver;
 
-    ObservedComm(Comm comm) {
+    ObservedComm(Comm comm, Resolver resolver) {
       this.comm = comm;
+      this.resolver = resolver;
+    }
+
+    /** Not recorded as an effect, because it runs in a job whose result is recorded. */
+    @Override
+    public List<String> addressesOf(Endpoint name) {
+      return resolver.addressesOf(name);
     }
 
     /** Not recorded as an effect, because the node itself does not start or close the transport. */
@@ -191,7 +199,7 @@ final class StepObserver {
 
     @Override
     public void dial(LinkId link, Endpoint endpoint) {
-      effect("dial", link, endpoint);
+      effect("dial", link, endpoint, endpoint.pinnedAddress());
       comm.dial(link, endpoint);
     }
 

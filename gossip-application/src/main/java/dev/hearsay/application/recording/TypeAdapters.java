@@ -45,6 +45,8 @@ final class TypeAdapters {
 
   private record Time(long seconds, int nanos) {}
 
+  private record StoredEndpoint(String text, String address) {}
+
   /** An envelope. The list holds at most one secret. */
   private record StoredEnvelope(Bytes payload, Bytes signature, List<SecretEnvelope> secret) {}
 
@@ -87,7 +89,11 @@ final class TypeAdapters {
             instant -> new Time(instant.getEpochSecond(), instant.getNano()),
             time -> Instant.ofEpochSecond(time.seconds, time.nanos)),
         new Adapter<>(PkiId.class, Bytes.class, PkiId::value, PkiId::new),
-        new Adapter<>(Endpoint.class, String.class, Endpoint::text, Endpoint::new),
+        new Adapter<>(
+            Endpoint.class,
+            StoredEndpoint.class,
+            endpoint -> new StoredEndpoint(endpoint.text(), endpoint.pinnedAddress()),
+            stored -> new Endpoint(stored.text).pinnedTo(stored.address)),
         new Adapter<>(
             Envelope.class,
             StoredEnvelope.class,

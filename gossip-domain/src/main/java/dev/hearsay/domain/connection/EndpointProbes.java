@@ -58,7 +58,7 @@ final class EndpointProbes {
   void identify(Endpoint endpoint, Now now) {
     if (!endpoint.isDialable()) {
       context.listener().identifyFailed(endpoint, Rejection.MALFORMED_ENDPOINT, "", now);
-    } else if (!dialer.submit(new Purpose.Identify(endpoint))) {
+    } else if (!dialer.submit(new Purpose.Identify(endpoint, endpoint.pinnedAddress()))) {
       context
           .listener()
           .identifyFailed(endpoint, Rejection.OVERLOADED, "too many pending dials", now);

@@ -38,8 +38,10 @@ final class Link {
     /**
      * A dial to learn the identity of the peer at an endpoint. The link is closed after the
      * handshake.
+     *
+     * @param address the pinned address, which distinguishes dials to equal endpoints
      */
-    record Identify(Endpoint endpoint) implements Dial {}
+    record Identify(Endpoint endpoint, String address) implements Dial {}
   }
 
   /** The states of a link, in lifecycle order. */

@@ -208,7 +208,10 @@ public final class Discovery implements MembershipView {
       case DiscoveryTimer.EarlyHeartbeatDue due -> heartbeats.earlyHeartbeatDue(now);
       case DiscoveryTimer.SyncDue due -> sync.roundDue(now);
       case DiscoveryTimer.EarlySyncDue due -> sync.earlyRoundDue(now);
-      case DiscoveryTimer.ReconnectDue due -> reconnector.roundDue(now);
+      case DiscoveryTimer.ReconnectDue due -> {
+        reconnector.roundDue(now);
+        seeds.lookUpNames();
+      }
       case DiscoveryTimer.SeedProbeDue due -> reconnector.seedProbeDue(due, now);
       case DiscoveryTimer.SeedRetryDue due -> seeds.retryDue(due, now);
       case DiscoveryTimer.SeedAnswerDue due -> seeds.answerDue(due);
@@ -220,6 +223,9 @@ public final class Discovery implements MembershipView {
         scheduleSweep();
         lifecycle.forgetExpiredMembers(now);
         seeds.reconnectForgotten(now);
+        if (table.isAlone()) {
+          seeds.lookUpNames();
+        }
       }
     }
   }
@@ -275,6 +281,13 @@ public final class Discovery implements MembershipView {
   public void identifyFailed(Endpoint endpoint, Rejection reason, String detail, Now now) {
     if (isRunning()) {
       seeds.identifyFailed(endpoint, reason, detail);
+    }
+  }
+
+  /** Handles the addresses of a seed's name. The list is empty if they are unknown. */
+  public void resolved(Endpoint name, List<String> addresses, Now now) {
+    if (isRunning()) {
+      seeds.resolved(name, addresses, now);
     }
   }
 

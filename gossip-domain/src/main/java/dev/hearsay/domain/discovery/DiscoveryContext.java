@@ -5,12 +5,14 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.trust.IdentityStore;
 import dev.hearsay.domain.trust.MessageVerificationQueue;
 import dev.hearsay.domain.trust.SigningQueue;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /**
  * Everything that {@link Discovery} needs from the local node: its description, settings and
@@ -22,6 +24,7 @@ import java.time.Duration;
  * @param verifications the queue that verifies incoming heartbeats
  * @param signatures the queue that signs this node's heartbeats
  * @param listener the listener for changes that other components need to know about immediately
+ * @param lookUp starts a lookup of a name, whose result goes to {@link Discovery#resolved}
  * @param heartbeatNonce the value for the nonce field of this node's heartbeat messages. The node
  *     uses this field to advertise the features that it supports
  */
@@ -34,6 +37,7 @@ public record DiscoveryContext(
     MessageVerificationQueue verifications,
     SigningQueue signatures,
     DiscoveryListener listener,
+    Consumer<Endpoint> lookUp,
     long heartbeatNonce) {
 
   /** Returns the rules for which peers may learn about which members. */

@@ -12,10 +12,15 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.time.Now;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The component that connects to bootstrap and anchor peers, for which only an endpoint is known.
@@ -25,16 +30,41 @@ import java.util.Optional;
  * that has been disconnected for a long time can rejoin the network only through its seeds. {@link
  * SeedBackOff} determines the delays.
  *
+ * <p>A name that no member advertises may stand for several nodes, which may have formed separate
+ * groups. Such a name is looked up periodically, and each of its addresses is called like a seed.
+ *
  * <p>A <i>contact</i> is a peer that is called in the same way but is not configured. The node
  * needs a contact only to find the network once.
  */
 final class SeedConnector {
 
-  /** The state of the connection attempts to one endpoint. Attempts are numbered from 1. */
+  /**
+   * How many unreached addresses of a name are called at a time. Each lookup chooses them again.
+   */
+  private static final int MAX_CALLS_PER_NAME = 8;
+
+  /**
+   * After this many lookups, one reached address is called again, because a load balancer or a
+   * proxy can lead to another node without any visible change.
+   */
+  private static final int LOOKUPS_PER_RECHECK = 10;
+
+  /** One address of a name, or the name as a whole if the address is empty. */
+  private record Target(Endpoint name, String address) {
+    static Target of(Endpoint endpoint) {
+      return new Target(endpoint, endpoint.pinnedAddress());
+    }
+  }
+
+  /** The state of the connection attempts to one target. Attempts are numbered from 1. */
   private sealed interface State {
     Seed seed();
 
     int attempt();
+
+    default Target target() {
+      return Target.of(seed().endpoint());
+    }
 
     /** A handshake is in progress to identify the peer at the endpoint. */
     record Identifying(Seed seed, int attempt) implements State {}
@@ -64,7 +94,9 @@ final class SeedConnector {
   private final SeedBackOff backOff;
   private final List<Endpoint> ownEndpoints;
   private final ConfiguredSeeds configured = new ConfiguredSeeds();
-  private final Map<Endpoint, State> states = new LinkedHashMap<>();
+  private final Map<Target, State> states = new LinkedHashMap<>();
+  private final Set<Endpoint> pendingLookups = new HashSet<>();
+  private final Map<Endpoint, Integer> completedLookups = new HashMap<>();
 
   SeedConnector(
       DiscoveryContext node,
@@ -111,13 +143,14 @@ final class SeedConnector {
     if (remaining.isEmpty()) {
       table.removeSeedEndpoint(endpoint);
     }
-    State state = states.get(endpoint);
-    if (state != null && !remaining.contains(state.seed())) {
-      states.remove(endpoint);
+    List<State> calls = callsTo(endpoint);
+    if (!calls.isEmpty() && !remaining.contains(calls.getFirst().seed())) {
+      calls.forEach(call -> states.remove(call.target()));
+      completedLookups.remove(endpoint);
       // Another entry for the same endpoint may expect a different organization.
       remaining.forEach(other -> connect(other, now));
-      if (!states.containsKey(endpoint)) {
-        node.services().metrics().seedRemoved(endpoint, kind(state.seed()));
+      if (callsTo(endpoint).isEmpty()) {
+        node.services().metrics().seedRemoved(endpoint, kind(calls.getFirst().seed()));
       }
     }
   }
@@ -151,16 +184,22 @@ final class SeedConnector {
   }
 
   private boolean isConnecting(Endpoint endpoint) {
-    State state = states.get(endpoint);
-    return state != null && !(state instanceof State.Done);
+    State state = states.get(Target.of(endpoint));
+    // A name has no state of its own while its addresses are called separately.
+    return state == null ? !callsTo(endpoint).isEmpty() : !(state instanceof State.Done);
+  }
+
+  private List<State> callsTo(Endpoint name) {
+    return states.values().stream().filter(call -> call.seed().endpoint().equals(name)).toList();
   }
 
   private boolean isDone(Endpoint endpoint) {
-    return states.get(endpoint) instanceof State.Done && isAliveAt(endpoint);
+    return states.get(Target.of(endpoint)) instanceof State.Done
+        && anyAt(table.aliveMembers(), endpoint);
   }
 
-  private boolean isAliveAt(Endpoint endpoint) {
-    return table.aliveMembers().stream()
+  private static boolean anyAt(List<NetworkMember> members, Endpoint endpoint) {
+    return members.stream()
         .anyMatch(member ->
             member.internalEndpoint().equals(endpoint)
                 || member.externalEndpoint().equals(endpoint));
@@ -177,6 +216,94 @@ final class SeedConnector {
                 state -> state instanceof State.Done done && done.peer().equals(member.pkiId()));
   }
 
+  // ---- Names with several addresses ----
+
+  private boolean mayBeShared(Seed seed) {
+    return isConfigured(seed)
+        && !anyAt(table.roster(), seed.endpoint())
+        && !anyAt(table.deadMembers(), seed.endpoint());
+  }
+
+  /** Looks up every name that may stand for several nodes, or did so at its last lookup. */
+  void lookUpNames() {
+    for (State call : states.values()) {
+      if (!call.target().address().isEmpty() || mayBeShared(call.seed())) {
+        lookUp(call.seed().endpoint());
+      }
+    }
+  }
+
+  /**
+   * Only the first lookup follows an attempt, so that lookups and attempts cannot drive each other.
+   */
+  private void lookUpOnce(Seed seed) {
+    if (!completedLookups.containsKey(seed.endpoint()) && mayBeShared(seed)) {
+      lookUp(seed.endpoint());
+    }
+  }
+
+  private void lookUp(Endpoint name) {
+    if (pendingLookups.add(name)) {
+      node.lookUp().accept(name);
+    }
+  }
+
+  /**
+   * Calls the addresses of a name at which no live member is known, and drops its former addresses.
+   */
+  void resolved(Endpoint name, List<String> addresses, Now now) {
+    pendingLookups.remove(name);
+    List<State> calls = callsTo(name);
+    if (calls.isEmpty() || !isConfigured(calls.getFirst().seed())) {
+      return;
+    }
+    Seed seed = calls.getFirst().seed();
+    Set<String> listed =
+        new LinkedHashSet<>(addresses.size() > 1 && mayBeShared(seed) ? addresses : List.of(""));
+    List<String> reached =
+        calls.stream()
+            .filter(this::leadsToOwnGroup)
+            .map(call -> call.target().address())
+            .filter(listed::contains)
+            .toList();
+    reached.forEach(listed::remove);
+    List<String> chosen = new ArrayList<>(atMost(MAX_CALLS_PER_NAME, List.copyOf(listed)));
+    if (completedLookups.merge(name, 1, Integer::sum) % LOOKUPS_PER_RECHECK == 0) {
+      chosen.addAll(atMost(1, reached));
+    }
+    for (State call : calls) {
+      String address = call.target().address();
+      if (!reached.contains(address) && !chosen.contains(address)) {
+        states.remove(call.target());
+      }
+    }
+    for (String address : chosen) {
+      State call = states.get(new Target(name, address));
+      if (call == null || call instanceof State.Done) {
+        identify(pinned(seed, address), 1, now);
+      }
+    }
+  }
+
+  private boolean leadsToOwnGroup(State call) {
+    return call instanceof State.Done done
+        && (node.isSelf(done.peer()) || table.isAlive(done.peer()));
+  }
+
+  private List<String> atMost(int count, List<String> addresses) {
+    return addresses.size() <= count
+        ? addresses
+        : node.services().randomness().choose(addresses, count, address -> true);
+  }
+
+  private static Seed pinned(Seed seed, String address) {
+    Endpoint endpoint = seed.endpoint().pinnedTo(address);
+    return switch (seed) {
+      case Seed.Bootstrap bootstrap -> new Seed.Bootstrap(endpoint);
+      case Seed.Anchor anchor -> new Seed.Anchor(endpoint, anchor.declaredOrg());
+    };
+  }
+
   // ---- Identifying the peer ----
 
   private void identify(Seed seed, int attempt, Now now) {
@@ -189,7 +316,7 @@ final class SeedConnector {
    * seed.
    */
   void identified(Endpoint endpoint, ValidatedIdentity identity, Now now) {
-    if (!(states.get(endpoint) instanceof State.Identifying(Seed seed, int attempt))) {
+    if (!(states.get(Target.of(endpoint)) instanceof State.Identifying(Seed seed, int attempt))) {
       return;
     }
     Optional<OrgId> expected = expectedOrg(seed).filter(org -> !org.equals(identity.org()));
@@ -199,6 +326,8 @@ final class SeedConnector {
       String cause = "belongs to %s, expected %s".formatted(identity.org(), expected.get());
       node.rejections().add(Rejection.WRONG_ORGANIZATION, identity.pkiId(), cause);
       fail(seed, attempt, cause);
+    } else if (table.isAlive(identity.pkiId()) && mayBeShared(seed)) {
+      reached(seed, attempt, identity.pkiId());
     } else {
       prepareRequest(seed, attempt, identity, now);
     }
@@ -215,7 +344,7 @@ final class SeedConnector {
    * Handles a failed handshake at an endpoint. Has no effect if the handshake was not for a seed.
    */
   void identifyFailed(Endpoint endpoint, Rejection reason, String detail) {
-    if (!(states.get(endpoint) instanceof State.Identifying(Seed seed, int attempt))) {
+    if (!(states.get(Target.of(endpoint)) instanceof State.Identifying(Seed seed, int attempt))) {
       return;
     }
     if (reason == Rejection.SELF_CONNECTION) {
@@ -235,7 +364,7 @@ final class SeedConnector {
         new DiscoveryTimer.SeedAnswerDue(seed.endpoint(), attempt));
     heartbeats.requestNew(
         (ownAlive, later) -> {
-          if (preparing.equals(states.get(seed.endpoint()))) {
+          if (preparing.equals(states.get(Target.of(seed.endpoint())))) {
             request(preparing, identity, ownAlive, later);
           }
         },
@@ -266,7 +395,7 @@ final class SeedConnector {
 
   /** Handles the deadline for receiving a seed's response and verifying its contents. */
   void answerDue(DiscoveryTimer.SeedAnswerDue due) {
-    State state = states.get(due.seed());
+    State state = states.get(Target.of(due.seed()));
     if (state == null || state.attempt() != due.attempt()) {
       return;
     }
@@ -290,8 +419,9 @@ final class SeedConnector {
     if (isConfigured(seed)) {
       enter(new State.Done(seed, attempt, peer));
       node.services().metrics().seedReached(seed.endpoint(), kind(seed), peer);
+      lookUpOnce(seed);
     } else {
-      states.remove(seed.endpoint());
+      states.remove(Target.of(seed.endpoint()));
     }
   }
 
@@ -307,7 +437,7 @@ final class SeedConnector {
    */
   void onMemberPurged(NetworkMember member, Now now) {
     for (Endpoint endpoint : List.of(member.internalEndpoint(), member.externalEndpoint())) {
-      State state = states.get(endpoint);
+      State state = states.get(Target.of(endpoint));
       if (state != null) {
         connect(state.seed(), now);
       }
@@ -335,14 +465,30 @@ final class SeedConnector {
     if (isConfigured(seed)) {
       boolean many = attempt >= node.settings().maxConnectionAttempts();
       String outcome = many ? cause + "; %s attempts failed".formatted(attempt) : cause;
-      node.emit(new SeedUnavailable(seed.endpoint(), kind(seed), outcome));
+      if (haveOtherAddressesFailed(seed)) {
+        node.emit(new SeedUnavailable(seed.endpoint(), kind(seed), outcome));
+      }
+      lookUpOnce(seed);
     } else if (attempt >= SeedBackOff.LAST_EARLY_ATTEMPT && !table.isAlone()) {
-      states.remove(seed.endpoint());
+      states.remove(Target.of(seed.endpoint()));
       return;
     }
     enter(new State.Pausing(seed, attempt));
     node.schedule(
         backOff.after(attempt), new DiscoveryTimer.SeedRetryDue(seed.endpoint(), attempt));
+  }
+
+  /** A name is available as long as any of its addresses is. */
+  private boolean haveOtherAddressesFailed(Seed seed) {
+    return callsTo(seed.endpoint()).stream()
+        .filter(call -> !call.target().equals(Target.of(seed.endpoint())))
+        .allMatch(call ->
+            switch (call) {
+              case State.Done done -> false;
+              case State.Answered answered -> false;
+              case State.Pausing pausing -> true;
+              case State running -> running.attempt() > 1;
+            });
   }
 
   private static SeedKind kind(Seed seed) {
@@ -354,13 +500,13 @@ final class SeedConnector {
 
   /** Starts the next attempt when the retry delay has elapsed. */
   void retryDue(DiscoveryTimer.SeedRetryDue due, Now now) {
-    if (states.get(due.seed()) instanceof State.Pausing(Seed seed, int attempt)
+    if (states.get(Target.of(due.seed())) instanceof State.Pausing(Seed seed, int attempt)
         && attempt == due.attempt()) {
       identify(seed, attempt + 1, now);
     }
   }
 
   private void enter(State state) {
-    states.put(state.seed().endpoint(), state);
+    states.put(state.target(), state);
   }
 }

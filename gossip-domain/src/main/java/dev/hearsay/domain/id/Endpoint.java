@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.id;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,14 +26,21 @@ public final class Endpoint implements Comparable<Endpoint> {
   /** Whether the text is empty. Cached because it is checked for every outgoing message. */
   private final boolean none;
 
+  private final String pinnedAddress;
+
   /**
    * Creates an endpoint without validating it.
    *
    * @param text {@code host:port}, or an empty string for no endpoint
    */
   public Endpoint(String text) {
+    this(text, "");
+  }
+
+  private Endpoint(String text, String pinnedAddress) {
     this.text = text;
     this.none = text.isEmpty();
+    this.pinnedAddress = pinnedAddress;
   }
 
   /** Returns the endpoint {@code host:port}. */
@@ -130,6 +138,27 @@ public final class Endpoint implements Comparable<Endpoint> {
   public int port() {
     requireDialable();
     return portAfter(text.lastIndexOf(':'));
+  }
+
+  /**
+   * Returns an equal endpoint that asks a transport to dial only one of the host's addresses. TLS
+   * still verifies the host name. A transport that ignores the request dials the name as usual.
+   */
+  @InternalApi
+  public Endpoint pinnedTo(String address) {
+    return new Endpoint(text, address);
+  }
+
+  /** Returns the address that was passed to {@link #pinnedTo}, or an empty string. */
+  @InternalApi
+  public String pinnedAddress() {
+    return pinnedAddress;
+  }
+
+  /** Returns the pinned address if there is one, and otherwise the {@link #host}. */
+  @InternalApi
+  public String hostToDial() {
+    return pinnedAddress.isEmpty() ? host() : pinnedAddress;
   }
 
   private void requireDialable() {

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.port;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
+import java.util.List;
 
 /**
  * A transport that carries streams of envelopes to and from other nodes.
@@ -117,4 +119,33 @@ public interface Comm extends AutoCloseable {
    */
   @Override
   void close();
+
+  /**
+   * A transport that can list the addresses of a name, and {@linkplain Endpoint#pinnedTo dial each
+   * one}.
+   */
+  @InternalApi
+  interface Resolver {
+
+    /** The offload lane on which a name is looked up. */
+    @InternalApi
+    record Lookup(Endpoint name) implements Offload.BlockingLane {}
+
+    /**
+     * Returns the addresses of a dialable endpoint's host, or an empty list if they are unknown,
+     * for example because a proxy resolves the name. Called outside the node loop, and may block.
+     */
+    List<String> addressesOf(Endpoint name);
+
+    /**
+     * Returns the resolver of a node's transport. An application that wraps a transport usually
+     * still passes the transport itself as the {@link TlsTrust}.
+     */
+    static Resolver of(Comm comm, TlsTrust tls) {
+      if (comm instanceof Resolver resolver) {
+        return resolver;
+      }
+      return tls instanceof Resolver wrapped ? wrapped : name -> List.of();
+    }
+  }
 }

@@ -65,6 +65,7 @@ final class DiscoveryFixture extends PartialMessenger implements IdentityStore, 
   final List<Sent> sent = new ArrayList<>();
   final List<Endpoint> probes = new ArrayList<>();
   final List<Endpoint> identifications = new ArrayList<>();
+  final List<Endpoint> lookups = new ArrayList<>();
   final List<PkiId> disconnected = new ArrayList<>();
   final RecordedEvents events = new RecordedEvents();
   final Map<Endpoint, PkiId> reachedSeeds = new LinkedHashMap<>();
@@ -103,6 +104,7 @@ final class DiscoveryFixture extends PartialMessenger implements IdentityStore, 
         FakeQueues.verifications(this::verify),
         FakeQueues.signatures(this::sign),
         this,
+        lookups::add,
         0);
   }
 

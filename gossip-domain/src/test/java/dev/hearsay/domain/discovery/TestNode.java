@@ -71,6 +71,7 @@ final class TestNode extends PartialMessenger implements IdentityStore, Discover
         FakeQueues.verifications(this::verify),
         FakeQueues.signatures(this::sign),
         this,
+        name -> {},
         0);
   }
 

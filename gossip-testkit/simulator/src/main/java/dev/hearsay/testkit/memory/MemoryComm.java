@@ -69,7 +69,7 @@ public final class MemoryComm implements Comm {
       if (isRunning()) {
         MemoryLinkEnd side = new MemoryLinkEnd(this, link, network.windowBytes());
         links.put(link, side);
-        network.dial(side, endpoint);
+        network.dial(side, network.route(endpoint));
       }
     });
   }
@@ -116,7 +116,7 @@ public final class MemoryComm implements Comm {
       if (isRunning()) {
         network.ping(
             this,
-            endpoint,
+            network.route(endpoint),
             obstacle -> report(to -> to.pinged(token, obstacle.isEmpty(), obstacle)));
       }
     });

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.memory;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.CommException;
 import dev.hearsay.domain.port.LinkInfo;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +46,7 @@ public final class MemoryNetwork {
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<Endpoint, MemoryComm> serving = new TreeMap<>();
   private final Map<String, MemoryComm> running = new TreeMap<>();
+  private final Map<Endpoint, Map<String, Endpoint>> names = new TreeMap<>();
   private final Set<Endpoint> unreachable = new TreeSet<>();
   private final Certificates certificates = new Certificates();
   private final LinkDirections directions = new LinkDirections(this);
@@ -86,6 +89,28 @@ public final class MemoryNetwork {
    */
   public MemoryComm join(String name, Endpoint... endpoints) {
     return new MemoryComm(this, name, List.of(endpoints));
+  }
+
+  // ---- names with several addresses
+
+  /** Sets the addresses of a name, in DNS order, along with the endpoint that each one leads to. */
+  @InternalApi
+  public void setAddresses(Endpoint name, Map<String, Endpoint> addresses) {
+    exclusively(() -> names.put(name, new LinkedHashMap<>(addresses)));
+  }
+
+  /** Returns the addresses that were set for a name. */
+  @InternalApi
+  public List<String> addressesOf(Endpoint name) {
+    return exclusively(() -> List.copyOf(names.getOrDefault(name, Map.of()).keySet()));
+  }
+
+  /** Returns where a dial leads: to the pinned address, or else to the first one that listens. */
+  Endpoint route(Endpoint dialed) {
+    Map<String, Endpoint> addresses = names.getOrDefault(dialed, Map.of());
+    return dialed.pinnedAddress().isEmpty()
+        ? addresses.values().stream().filter(serving::containsKey).findFirst().orElse(dialed)
+        : addresses.getOrDefault(dialed.pinnedAddress(), dialed);
   }
 
   // ---- TLS certificates

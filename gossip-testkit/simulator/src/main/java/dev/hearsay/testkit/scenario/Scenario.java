@@ -58,6 +58,7 @@ public final class Scenario {
   private final ScenarioSettings settings;
   private final Simulation simulation;
   private final ScenarioNodes nodes;
+  private final Consumer<SimulatedNode> starter;
   private final Map<ChannelId, ChannelUnderTest> channels = new LinkedHashMap<>();
   private final List<CommittingChannel> committing = new ArrayList<>();
   private final List<SimulatedHost> hosts = new ArrayList<>();
@@ -90,6 +91,7 @@ public final class Scenario {
         new Simulation(settings.simulation(), codec, ScenarioNodes.orgs(settings.size().orgs()));
     simulation.keepNoHistory();
     this.nodes = new ScenarioNodes(settings.size(), simulation);
+    this.starter = SeedNames.areUsedIn(settings) ? new SeedNames(simulation)::start : nodes::start;
     this.late = nodes.last(settings.size().late());
     this.plan = new BlockPlan(settings, simulation.randomness("block sizes"));
     this.meter = new UplinkMeter(simulation, settings, plan);
@@ -228,7 +230,7 @@ public final class Scenario {
    * @throws ScenarioTooShortException if the duration leaves no time for the faults
    */
   public ScenarioReport run() {
-    initialNodes().forEach(this::start);
+    startInitialNodes();
     boolean hasFormed = awaitMembership();
     if (hasFormed && settings.links().areLimited() && !settings.commits()) {
       // Wait for the channel to form. Blocks published any earlier would be pulled instead of
@@ -238,6 +240,9 @@ public final class Scenario {
     Duration formed = simulation.elapsed();
     Duration active = plan.length(activeTime());
     schedule = drawFaults(active);
+    if (SeedNames.areUsedIn(settings)) {
+      schedule = SeedNames.withRollingRestart(schedule, initialNodes(), active);
+    }
     activeFaults = new ActiveFaults(simulation, schedule.later(formed), aftermath());
     injector.inject(schedule);
     planBlocks(active);
@@ -282,6 +287,16 @@ public final class Scenario {
         .allMatch(other -> known.contains(other.pkiId()));
   }
 
+  private void startInitialNodes() {
+    if (SeedNames.areUsedIn(settings)) {
+      initialNodes().stream()
+          .filter(nodes.first(2, settings.size().orgs())::contains)
+          .forEach(this::start);
+      simulation.run(SeedNames.SCALE_UP_DELAY);
+    }
+    initialNodes().stream().filter(node -> node.starts() == 0).forEach(this::start);
+  }
+
   private List<SimulatedNode> initialNodes() {
     return simulation.nodes().stream().filter(node -> !late.contains(node)).toList();
   }
@@ -293,7 +308,7 @@ public final class Scenario {
   }
 
   private void start(SimulatedNode node) {
-    nodes.start(node);
+    starter.accept(node);
     channels.values().forEach(channel -> channel.join(node));
   }
 

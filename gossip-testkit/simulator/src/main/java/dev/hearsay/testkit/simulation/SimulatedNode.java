@@ -26,6 +26,7 @@ import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.Offload;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.testkit.crypto.KeylessCrypto;
@@ -199,15 +200,19 @@ public final class SimulatedNode {
         : new Endpoint[] {self.internalEndpoint(), self.externalEndpoint()};
   }
 
+  private Offload<Input> offload(Randomness delays, SimulatedProcess inputs) {
+    return new SimulatedOffload<>(
+        simulation.eventQueue(), delays, simulation.settings().longestOffload(), inputs::put);
+  }
+
   private GossipNode create(MemoryComm transport, SimulatedProcess inputs, KeylessCrypto keyless) {
     Randomness randomness = simulation.randomness(name + "/" + starts);
+    Offload<Input> jobs = offload(randomness.fork("offload"), inputs);
+    Offload<Input> lookups = offload(randomness.fork("lookups"), inputs);
     NodeEnvironment environment =
         new NodeEnvironment(
-            new SimulatedOffload<>(
-                simulation.eventQueue(),
-                randomness.fork("offload"),
-                simulation.settings().longestOffload(),
-                inputs::put),
+            (lane, job) ->
+                (lane instanceof Comm.Resolver.Lookup ? lookups : jobs).submit(lane, job),
             clock.into(inputs::put),
             randomness.fork("node"),
             this::told);
@@ -489,9 +494,14 @@ public final class SimulatedNode {
   }
 
   /** A transport that discards the envelopes matched by the outbound filters. */
-  private final class FilteredComm extends ForwardingComm {
+  private final class FilteredComm extends ForwardingComm implements Comm.Resolver {
     FilteredComm(Comm comm) {
       super(comm);
+    }
+
+    @Override
+    public List<String> addressesOf(Endpoint seed) {
+      return simulation.network().addressesOf(seed);
     }
 
     @Override

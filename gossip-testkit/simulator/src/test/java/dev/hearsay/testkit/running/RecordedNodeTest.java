@@ -20,9 +20,13 @@ import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.application.service.SendCriteria;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.MessageCodec;
+import dev.hearsay.testkit.memory.ForwardingComm;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -31,8 +35,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,6 +97,38 @@ class RecordedNodeTest {
     assertThat(report.ending()).isEqualTo(new Ending.Complete(EndReason.STOPPED, ""));
     assertThat(report.isSame()).isTrue();
     assertThat(report.kinds()).containsKey("BlocksRead");
+  }
+
+  @Test
+  void replayRetriesTheRecordedAddressesOfASeedName() {
+    AtomicInteger pinnedDials = new AtomicInteger();
+    class TwoAddresses extends ForwardingComm implements Comm.Resolver {
+      TwoAddresses(Comm comm) {
+        super(comm);
+      }
+
+      @Override
+      public List<String> addressesOf(Endpoint name) {
+        return List.of("a", "b");
+      }
+
+      @Override
+      public void dial(LinkId link, Endpoint endpoint) {
+        pinnedDials.addAndGet(endpoint.pinnedAddress().isEmpty() ? 0 : 1);
+        super.dial(link, endpoint);
+      }
+    }
+    Path file = folder.resolve("caller.rec");
+    try (Recorder recorder = Recorder.to(file);
+        RunningNodes nodes = new RunningNodes()) {
+      NodeMaker maker = with(TwoAddresses::new, codec -> codec, recorder);
+      RunningNode node = nodes.start("caller", ServiceSettings.defaults(), maker);
+      done(node.connect(new Seed.Bootstrap(RunningNodes.internal("group"))));
+      awaitUntil(() -> pinnedDials.get() > 2);
+    }
+
+    assertThat(RecordedNodes.replay(file).ending())
+        .isEqualTo(new Ending.Complete(EndReason.STOPPED, ""));
   }
 
   @Test
@@ -202,13 +241,18 @@ class RecordedNodeTest {
   }
 
   private static NodeMaker with(MessageCodec codec, NodeMaker maker) {
+    return with(comm -> comm, usual -> codec, maker);
+  }
+
+  private static NodeMaker with(
+      UnaryOperator<Comm> comm, UnaryOperator<MessageCodec> codec, NodeMaker maker) {
     return (settings, self, ports, environment, created) ->
         maker.make(
             settings,
             self,
             new NodePorts(
-                ports.comm(),
-                codec,
+                comm.apply(ports.comm()),
+                codec.apply(ports.codec()),
                 ports.crypto(),
                 ports.advisor(),
                 ports.channels(),

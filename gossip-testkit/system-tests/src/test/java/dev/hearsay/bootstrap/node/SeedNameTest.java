@@ -16,6 +16,7 @@ import dev.hearsay.fixtures.process.ChildProcess;
 import dev.hearsay.socket.StreamComm;
 import dev.hearsay.socket.StreamTransport;
 import dev.hearsay.socket.TcpTransport;
+import dev.hearsay.testkit.memory.ForwardingComm;
 import dev.hearsay.websocket.WebSocketTransport;
 import dev.hearsay.wire.ProtobufCodec;
 import java.io.IOException;
@@ -36,13 +37,16 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class SeedNameTest {
   private static final String OWN = "127.0.0.2";
-  private static final String OTHER = "127.0.0.3";
+  private static final String OTHER = "127.0.0.4";
+  private static final String HUNG = "127.0.0.3";
 
   @Test
-  void nodeThatIsFirstInItsSeedNameFindsALaterMemberOverEveryTransport(@TempDir Path directory)
-      throws IOException {
+  void nodeThatIsFirstInItsSeedNameFindsALaterMemberBehindAHungOneOverEveryTransport(
+      @TempDir Path directory) throws IOException {
     Path hosts =
-        Files.write(directory.resolve("hosts"), List.of(OWN + " app.test", OTHER + " app.test"));
+        Files.write(
+            directory.resolve("hosts"),
+            List.of(OWN + " app.test", HUNG + " app.test", OTHER + " app.test"));
     SampleNetwork keys =
         SampleNetwork.withOneOrganization(directory, KeyAlgorithm.P256.algorithm());
 
@@ -59,9 +63,9 @@ class SeedNameTest {
     private Nodes() {}
 
     public static void main(String[] keys) throws IOException {
-      for (String transport : List.of("grpc", "tcp", "websocket")) {
-        try (ServerSocket reserved = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-          meet(transport, keys, reserved.getLocalPort());
+      for (String transport : List.of("grpc", "tcp", "websocket", "wrapped")) {
+        try (ServerSocket hung = new ServerSocket(0, 1, InetAddress.getByName(HUNG))) {
+          meet(transport, keys, hung.getLocalPort());
         }
       }
     }
@@ -107,7 +111,7 @@ class SeedNameTest {
           transport.equals("tcp") ? new TcpTransport() : new WebSocketTransport(Map.of());
       StreamComm comm =
           new StreamComm(bytes, host, port, null, new ProtobufCodec(), bytes.settings());
-      return node.transport(comm, comm);
+      return node.transport(transport.equals("wrapped") ? new ForwardingComm(comm) : comm, comm);
     }
   }
 }

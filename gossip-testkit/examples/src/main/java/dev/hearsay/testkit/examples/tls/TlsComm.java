@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.examples.tls;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
@@ -17,7 +18,7 @@ import dev.hearsay.socket.TcpTransport;
 import java.util.List;
 
 /** A {@link StreamComm} over {@link TcpTransport} that is configured with {@link TlsSettings}. */
-public final class TlsComm implements Comm, TlsTrust {
+public final class TlsComm implements Comm, Comm.Resolver, TlsTrust {
 
   private final StreamComm comm;
 
@@ -64,6 +65,12 @@ public final class TlsComm implements Comm, TlsTrust {
   @Override
   public void start(CommListener listener) {
     comm.start(listener);
+  }
+
+  @InternalApi
+  @Override
+  public List<String> addressesOf(Endpoint name) {
+    return comm.addressesOf(name);
   }
 
   @Override
