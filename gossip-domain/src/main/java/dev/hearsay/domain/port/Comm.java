@@ -135,6 +135,7 @@ public interface Comm extends AutoCloseable {
      * Returns the addresses of a dialable endpoint's host, or an empty list if they are unknown,
      * for example because a proxy resolves the name. Called outside the node loop, and may block.
      */
+    @InternalApi
     List<String> addressesOf(Endpoint name);
 
     /**
