@@ -30,10 +30,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,8 +68,8 @@ public final class StallDetector implements GossipMetrics {
   private final Map<ChannelLifecycle, Watch> watches = new HashMap<>();
   private final Duration connectTimeout;
 
-  /** The node that last answered at each bootstrap endpoint, which may be this node. */
-  private final Map<Endpoint, PkiId> bootstrapPeers = new ConcurrentHashMap<>();
+  /** The nodes that have answered at bootstrap endpoints since the last observation. */
+  private final Queue<PkiId> bootstrapPeers = new ConcurrentLinkedQueue<>();
 
   private boolean mayStartFirst;
   private volatile List<Stall> stalls = List.of();
@@ -97,7 +98,7 @@ public final class StallDetector implements GossipMetrics {
   @Override
   public void seedReached(Endpoint seed, SeedKind kind, PkiId peer) {
     if (kind == SeedKind.BOOTSTRAP) {
-      bootstrapPeers.put(seed, peer);
+      bootstrapPeers.add(peer);
     }
   }
 
@@ -118,7 +119,9 @@ public final class StallDetector implements GossipMetrics {
    */
   public void observe(
       List<String> unusableBlocks, List<ChannelLifecycle> channels, NodeView node, Now now) {
-    mayStartFirst |= bootstrapPeers.containsValue(node.self().pkiId());
+    while (!bootstrapPeers.isEmpty()) {
+      mayStartFirst |= bootstrapPeers.remove().equals(node.self().pkiId());
+    }
     Map<ChannelId, Heights> heights = new HashMap<>();
     node.channels().forEach(view -> heights.put(view.channel(), Heights.of(view)));
     watches.keySet().retainAll(Set.copyOf(channels));

@@ -302,6 +302,7 @@ class StallDetectorTest extends ChannelFixture {
     assertThat(detector.awaitedSources()).singleElement().asString().contains("a peer");
 
     detector.seedReached(Endpoint.of("alias", 443), SeedKind.BOOTSTRAP, self);
+    detector.seedReached(Endpoint.of("alias", 443), SeedKind.BOOTSTRAP, PEER);
     observe(channel);
 
     assertThat(detector.awaitedSources()).isEmpty();
