@@ -2,13 +2,13 @@
 package dev.hearsay.application.node;
 
 import dev.hearsay.application.node.Input.Command;
-import dev.hearsay.domain.channel.BlockSupply;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.HeartbeatFlags;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.time.Now;
 import java.util.Collection;
@@ -100,7 +100,7 @@ final class CommandHandler {
           components.channels.requireEveryBlock(channel, required);
       case Command.ListInServiceDiscovery(boolean listed) ->
           components.channels.listInServiceDiscovery(listed, now);
-      case Command.StandBy ignored -> components.discovery.advertise(BlockSupply.STANDS_BY);
+      case Command.StandBy ignored -> components.discovery.advertise(HeartbeatFlags.STANDS_BY);
       case Command.DisableCompression ignored -> components.compression.disable();
       case Command.Send(var envelope, var lane, var targets) ->
           targets.forEach(target -> components.connections.send(target, envelope, lane, now));

@@ -21,7 +21,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.identity.CertStore;
 import dev.hearsay.domain.identity.IdentityMapper;
-import dev.hearsay.domain.parts.PartPeers;
+import dev.hearsay.domain.message.HeartbeatFlags;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.Compressor;
@@ -168,7 +168,7 @@ final class NodeComponents {
                         .submit(
                             new Comm.Resolver.Lookup(name),
                             () -> new Input.Resolved(name, resolver.addressesOf(name))),
-                push.strategy().splitsLargeBlocks() ? PartPeers.HEARTBEAT_NONCE : 0),
+                push.strategy().splitsLargeBlocks() ? HeartbeatFlags.SPLITS_BLOCKS : 0),
             created);
     certStore =
         new CertStore(

@@ -12,8 +12,4 @@ import java.util.List;
  * @param standbys the local organization's other peers in the channel that would stand in too
  */
 @InternalApi
-public record BlockSupply(boolean isArriving, List<PkiId> standbys) {
-
-  /** The bit in a heartbeat's nonce that shows that its author stands in for failed leaders. */
-  public static final long STANDS_BY = 8;
-}
+public record BlockSupply(boolean isArriving, List<PkiId> standbys) {}

@@ -5,6 +5,7 @@ import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.message.HeartbeatFlags;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.parts.PartPeers;
@@ -39,21 +40,22 @@ final class ChannelPartPeers implements PartPeers {
   /** Checks the latest heartbeats, because a member may have restarted with a different version. */
   @Override
   public List<Reachable> members() {
-    return node.signals(self(), ACCEPTS_PARTS)
+    return node.signals(self(), HeartbeatFlags.ACCEPTS_PARTS)
         ? peers.inTree().stream()
-            .filter(member -> node.signals(member.pkiId(), ACCEPTS_PARTS))
+            .filter(member -> node.signals(member.pkiId(), HeartbeatFlags.ACCEPTS_PARTS))
             .toList()
         : List.of();
   }
 
   @Override
   public boolean acceptLargeParts() {
-    return members().stream().allMatch(member -> node.signals(member.pkiId(), ACCEPTS_LARGE_PARTS));
+    return members().stream()
+        .allMatch(member -> node.signals(member.pkiId(), HeartbeatFlags.ACCEPTS_LARGE_PARTS));
   }
 
   @Override
   public boolean acceptsCompression(PkiId member) {
-    return node.signals(member, ACCEPTS_COMPRESSION);
+    return node.signals(member, HeartbeatFlags.ACCEPTS_COMPRESSION);
   }
 
   @Override

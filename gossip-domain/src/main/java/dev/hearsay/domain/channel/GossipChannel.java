@@ -18,6 +18,7 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.StateInfo;
+import dev.hearsay.domain.message.HeartbeatFlags;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
@@ -381,7 +382,7 @@ final class GossipChannel implements ChannelAudience {
         blocks.fetcher().isSupplying(number, exists, now),
         peers.ofOwnOrg().stream()
             .map(Reachable::pkiId)
-            .filter(peer -> node.signals(peer, BlockSupply.STANDS_BY))
+            .filter(peer -> node.signals(peer, HeartbeatFlags.STANDS_BY))
             .toList());
   }
 

@@ -17,22 +17,6 @@ import java.util.function.BiConsumer;
  */
 public interface PartPeers {
 
-  /**
-   * The bit that a node sets in the nonce of its heartbeat messages to show that it accepts parts.
-   * Fabric peers and older Hearsay nodes send 0. They ignore the nonce in the heartbeats that they
-   * receive, and relay those heartbeats unchanged.
-   */
-  long ACCEPTS_PARTS = 1;
-
-  /** The bit in the same nonce that shows that a node accepts parts of more than 64 KiB. */
-  long ACCEPTS_LARGE_PARTS = 2;
-
-  /** The bit that shows that a node accepts compressed blocks, in parts and in pull responses. */
-  long ACCEPTS_COMPRESSION = 4;
-
-  /** The nonce in the heartbeat messages of a node that accepts parts. */
-  long HEARTBEAT_NONCE = ACCEPTS_PARTS | ACCEPTS_LARGE_PARTS | ACCEPTS_COMPRESSION;
-
   /** Returns this node's PKI-ID. */
   PkiId self();
 
