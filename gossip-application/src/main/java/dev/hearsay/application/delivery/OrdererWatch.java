@@ -45,7 +45,6 @@ final class OrdererWatch implements OrdererListener {
   private final OrdererClient client;
   private final OrdererSelector selector;
   private final DeliverRequest request;
-  private final Duration untilConnected;
 
   private @Nullable Orderer asked;
   private long delivery;
@@ -64,7 +63,6 @@ final class OrdererWatch implements OrdererListener {
     this.client = source.clients().get();
     this.selector = new OrdererSelector(source.settings(), scope.randomness());
     this.request = new DeliverRequest(gossip.channel(), number, OrdererClient.Content.HEADERS);
-    this.untilConnected = source.settings().connectTimeout().plusSeconds(1);
   }
 
   void start(List<Orderer> orderers) {
@@ -94,7 +92,7 @@ final class OrdererWatch implements OrdererListener {
     client.deliver(number, orderer, request);
     client.request(number, 1);
     scope.after(
-        untilConnected,
+        selector.untilReached(),
         () -> {
           if (delivery == number) {
             selector.served(orderer);
@@ -127,7 +125,7 @@ final class OrdererWatch implements OrdererListener {
       reportConnected(false);
       // Proxies close idle connections, which is not a failure of the orderer.
       if (cause != DeliveryEnd.CONNECTION_LOST
-          || !scope.now().hasPassed(untilConnected, askedNanos)) {
+          || !scope.now().hasPassed(selector.untilReached(), askedNanos)) {
         selector.failed(Objects.requireNonNull(asked), cause, scope.now());
       }
       askNext();

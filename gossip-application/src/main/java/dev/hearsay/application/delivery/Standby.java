@@ -69,21 +69,23 @@ final class Standby {
   private final LoopScope scope;
   private LoopScope state;
 
-  /** The ledger's height, its last append and the number of pushes when the silence began. */
-  private long height;
-
-  private long appendedNanos;
-  private long pushed;
+  private Supplied supplied = new Supplied(0, 0, 0, 0);
   private int turnsWithoutPush;
-
-  /** The height that peers advertised at that time. A ledger that is still lower is catching up. */
-  private long advertised;
 
   /** The standbys whose turns come before this node's. */
   private List<PkiId> ahead = List.of();
 
   /** The size from which blocks are slow to download, or 0 unless the latest block was slow. */
   private long slowBytes;
+
+  /**
+   * What peers had supplied when the silence began.
+   *
+   * @param appendedNanos the time of the ledger's last append
+   * @param pushed the number of pushed blocks
+   * @param advertised the height of the peers. A ledger that is still lower is catching up
+   */
+  private record Supplied(long height, long appendedNanos, long pushed, long advertised) {}
 
   Standby(
       ChannelDelivery.Source source,
@@ -134,10 +136,9 @@ final class Standby {
 
   private void follow(long silentSinceNanos) {
     nextState();
-    height = ledger.height();
-    pushed = pushedBlocks();
-    appendedNanos = ledger.appendedNanos();
-    advertised = gossip.advertisedHeight();
+    supplied =
+        new Supplied(
+            ledger.height(), ledger.appendedNanos(), pushedBlocks(), gossip.advertisedHeight());
     long timeout = slowBytes > 0 ? perTurn(source.settings().lagTimeout()) : TURN.toNanos();
     unlessSupplied(silentSinceNanos + timeout, () -> awaitTurn(silentSinceNanos));
   }
@@ -178,7 +179,8 @@ final class Standby {
         nowNanos() + grace + Math.max(0, backoff),
         () ->
             unlessArriving(
-                ledger.height() == height, () -> new StandIn().start(/* afterDeath= */ false)));
+                ledger.height() == supplied.height(),
+                () -> new StandIn().start(/* afterDeath= */ false)));
   }
 
   /** One period of fetching. It is reported once the node has a block that no peer delivered. */
@@ -187,6 +189,7 @@ final class Standby {
     /** Whether the blocks that arrive may be the last ones of a dead leader. */
     private boolean ignoresPeers;
 
+    private long pushed = pushedBlocks();
     private long downloadedBytes;
     private boolean hasAdded;
     private int probes;
@@ -195,7 +198,6 @@ final class Standby {
     void start(boolean afterDeath) {
       nextState();
       ignoresPeers = afterDeath;
-      pushed = pushedBlocks();
       ChannelDelivery delivery = new ChannelDelivery(source, ledger, gossip, orderers);
       state.onClose(delivery::stop);
       state.after(TURN, this::check);
@@ -287,23 +289,33 @@ final class Standby {
     state.after(
         Duration.ofNanos(Math.clamp(deadlineNanos - nowNanos(), 0, TURN.toNanos())),
         () -> {
-          boolean needsPushes =
-              source.gossipsBlocks() && !BlockNumbers.isBelow(ledger.height(), advertised);
-          boolean isPushed = pushedBlocks() != pushed || !needsPushes;
-          if (ledger.height() != height
-              && (isPushed || turnsWithoutPush < MAX_TURNS_WITHOUT_PUSH)) {
-            turnsWithoutPush = isPushed ? 0 : turnsWithoutPush + 1;
-            long interval = (ledger.appendedNanos() - appendedNanos) / (ledger.height() - height);
-            if (interval < TURN.toNanos() || ledger.appendedBytes() < slowBytes) {
-              slowBytes = 0;
-            }
-            follow(ledger.appendedNanos());
+          if (ledger.height() != supplied.height()
+              && (!lacksPushes() || turnsWithoutPush < MAX_TURNS_WITHOUT_PUSH)) {
+            endSilence();
           } else if (nowNanos() < deadlineNanos) {
             unlessSupplied(deadlineNanos, action);
           } else {
             action.run();
           }
         });
+  }
+
+  /** Returns whether no block was pushed, although the node is not catching up. */
+  private boolean lacksPushes() {
+    return source.gossipsBlocks()
+        && pushedBlocks() == supplied.pushed()
+        && !BlockNumbers.isBelow(ledger.height(), supplied.advertised());
+  }
+
+  /** Starts over. Blocks that have become more frequent or smaller are no longer slow. */
+  private void endSilence() {
+    turnsWithoutPush = lacksPushes() ? turnsWithoutPush + 1 : 0;
+    long blocks = ledger.height() - supplied.height();
+    long interval = (ledger.appendedNanos() - supplied.appendedNanos()) / blocks;
+    if (interval < TURN.toNanos() || ledger.appendedBytes() < slowBytes) {
+      slowBytes = 0;
+    }
+    follow(ledger.appendedNanos());
   }
 
   private void untilSupplied() {

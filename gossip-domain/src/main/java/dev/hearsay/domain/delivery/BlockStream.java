@@ -310,8 +310,7 @@ public final class BlockStream {
    * exist.
    */
   private void check(Source current, Now now) {
-    boolean isReached =
-        now.hasPassed(settings.connectTimeout().plus(CHECK_INTERVAL), current.openedNanos);
+    boolean isReached = now.hasPassed(selector.untilReached(), current.openedNanos);
     if (isReached) {
       problem = "";
       selector.reached(current.orderer);

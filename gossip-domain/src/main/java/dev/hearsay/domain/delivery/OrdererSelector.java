@@ -114,6 +114,11 @@ public final class OrdererSelector {
     }
   }
 
+  /** Returns the time after which a request that has not failed must have reached its orderer. */
+  public Duration untilReached() {
+    return settings.connectTimeout().plusSeconds(1);
+  }
+
   /** Records that an orderer has accepted a connection, even though it may have nothing to send. */
   void reached(Orderer orderer) {
     if (known.containsKey(orderer)) {
