@@ -110,6 +110,16 @@ class ChannelDeliveryTest extends ChannelFixture {
   }
 
   @Test
+  void staticLeaderKeepsItsOrdererClientOpenThroughAnyOutage() {
+    orderer.isUnreachable = true;
+    start(Leadership.STATIC);
+
+    loop.advance(3_630);
+
+    assertThat(orderer.isOpen).isTrue();
+  }
+
+  @Test
   void leaderThatHasGivenUpStandsInOnceAnOrdererIsBack() {
     orderer.isUnreachable = true;
     ChannelLifecycle channel = start(Leadership.ELECTED);
