@@ -2,10 +2,12 @@
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectPackage;
 
-import java.io.PrintWriter;
 import java.util.Map;
+import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.TagFilter;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
@@ -29,6 +31,17 @@ public final class FabricTests {
           "junit.jupiter.execution.parallel.mode.classes.default", "concurrent",
           "junit.jupiter.execution.parallel.config.dynamic.max-pool-size-factor", "1");
 
+  /** Prints each failure immediately, because a run can take half an hour. */
+  private static final class FailurePrinter implements TestExecutionListener {
+    @Override
+    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+      if (result.getStatus() == TestExecutionResult.Status.FAILED) {
+        System.out.println("FAILED: " + test.getUniqueId());
+        result.getThrowable().ifPresent(failure -> failure.printStackTrace(System.out));
+      }
+    }
+  }
+
   private FabricTests() {}
 
   public static void main(String[] args) {
@@ -39,9 +52,8 @@ public final class FabricTests {
             .configurationParameters(PARALLEL)
             .build();
     SummaryGeneratingListener listener = new SummaryGeneratingListener();
-    LauncherFactory.create().execute(request, listener);
+    LauncherFactory.create().execute(request, listener, new FailurePrinter());
     TestExecutionSummary summary = listener.getSummary();
-    summary.printFailuresTo(new PrintWriter(System.out, true), 50);
     System.out.printf(
         "%s: %d tests passed, %d failed in %d s%n",
         args[0],
