@@ -7,13 +7,14 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.lang.classfile.ClassFile;
-import java.lang.classfile.CodeModel;
-import java.lang.classfile.MethodModel;
-import java.lang.classfile.instruction.MonitorInstruction;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Finds synchronized blocks, which only the instructions of a method show.
@@ -36,15 +37,14 @@ record SynchronizedBlocks(int scanned, List<String> findings) {
   }
 
   private static void scan(JavaClass candidate, List<String> findings) {
-    for (MethodModel method : ClassFile.of().parse(bytes(candidate)).methods()) {
-      if (method.code().map(SynchronizedBlocks::locks).orElse(false)) {
-        findings.add(candidate.getName() + "." + method.methodName().stringValue());
+    ClassNode type = new ClassNode();
+    new ClassReader(bytes(candidate)).accept(type, ClassReader.SKIP_DEBUG);
+    for (MethodNode method : type.methods) {
+      if (Stream.of(method.instructions.toArray())
+          .anyMatch(instruction -> instruction.getOpcode() == Opcodes.MONITORENTER)) {
+        findings.add(candidate.getName() + "." + method.name);
       }
     }
-  }
-
-  private static boolean locks(CodeModel code) {
-    return code.elementStream().anyMatch(MonitorInstruction.class::isInstance);
   }
 
   private static byte[] bytes(JavaClass candidate) {

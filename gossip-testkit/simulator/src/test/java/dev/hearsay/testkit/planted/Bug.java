@@ -12,23 +12,19 @@ import static dev.hearsay.testkit.planted.Change.withoutAdding;
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.invariant.CommitInvariants;
 import dev.hearsay.testkit.invariant.FailoverInvariant;
-import java.lang.classfile.ClassFile;
-import java.lang.classfile.ClassTransform;
-import java.lang.classfile.CodeBuilder;
-import java.lang.classfile.CodeModel;
-import java.lang.classfile.MethodModel;
-import java.lang.classfile.MethodTransform;
-import java.lang.classfile.Opcode;
-import java.lang.classfile.TypeKind;
-import java.lang.constant.ClassDesc;
-import java.lang.constant.ConstantDescs;
-import java.lang.constant.MethodTypeDesc;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.commons.GeneratorAdapter;
+import org.objectweb.asm.commons.Method;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /** A bug in one method of the production code, and the invariant that must report it. */
 enum Bug {
@@ -57,7 +53,7 @@ enum Bug {
   EQUAL_TIMESTAMP_ACCEPTED(
       "domain.id.PeerTime",
       "isAfter",
-      comparing(Opcode.IFLT, Opcode.IFLE),
+      comparing(Opcodes.IFLT, Opcodes.IFLE),
       "no alive message is relayed twice"),
 
   /** Membership responses are accepted with any nonce. */
@@ -198,7 +194,7 @@ enum Bug {
   CONFIGURATION_NOT_APPLIED(
       "application.commit.ConfigurationTracker",
       "apply",
-      toAnswer(TypeKind.REFERENCE, Bug::noChange),
+      toAnswer(Bug::noChange),
       CommitInvariants.RIGHT_CONFIGURATION),
 
   /**
@@ -222,7 +218,7 @@ enum Bug {
   CREATOR_NOT_CHECKED(
       "domain.configupdate.ConfigUpdateValidator",
       "validate",
-      withCall("count", code -> code.loadConstant(1)),
+      withCall("count", code -> code.push(1)),
       CommitInvariants.PROVEN_CONFIGURATION),
 
   /** Blocks are never forced. */
@@ -266,7 +262,10 @@ enum Bug {
   BLOCKS_COUNTED_INSTEAD_OF_BYTES(
       "application.delivery.SharedOrdererClient$View",
       "request",
-      first(code -> code.loadConstant(256).istore(code.parameterSlot(1))),
+      first(code -> {
+        code.push(256);
+        code.storeArg(1);
+      }),
       CommitInvariants.WITHIN_BUDGET,
       2),
   /** A leader publishes blocks, but never makes them durable. */
@@ -313,53 +312,53 @@ enum Bug {
   }
 
   /** Puts the verdict on the stack that a block is valid. */
-  private static void valid(CodeBuilder code) {
-    ClassDesc valid = nameOf("domain.port.MessageCryptoService$BlockVerdict$Valid");
-    code.new_(valid).dup();
-    code.invokespecial(valid, "<init>", MethodTypeDesc.of(ConstantDescs.CD_void));
+  private static void valid(GeneratorAdapter code) {
+    Type valid = nameOf("domain.port.MessageCryptoService$BlockVerdict$Valid");
+    code.newInstance(valid);
+    code.dup();
+    code.invokeConstructor(valid, Method.getMethod("void <init>()"));
   }
 
   /** Adds the number of the block in the first argument to the delivered ones. */
-  private static void countAsDelivered(CodeBuilder code) {
-    ClassDesc numbers = nameOf("domain.block.state.DeliveredBlocks");
-    MethodTypeDesc isPast = MethodTypeDesc.of(ConstantDescs.CD_boolean, ConstantDescs.CD_long);
-    MethodTypeDesc add = MethodTypeDesc.of(ConstantDescs.CD_long, ConstantDescs.CD_long);
-    numberOfBlock(code).invokevirtual(numbers, "isPast", isPast);
-    code.ifThen(
-        Opcode.IFEQ, missing -> numberOfBlock(missing).invokevirtual(numbers, "add", add).pop2());
+  private static void countAsDelivered(GeneratorAdapter code) {
+    Label done = code.newLabel();
+    callDeliveredBlocks(code, "boolean isPast(long)");
+    code.ifZCmp(GeneratorAdapter.NE, done);
+    callDeliveredBlocks(code, "long add(long)");
+    code.pop2();
+    code.mark(done);
   }
 
-  /** Puts the delivered numbers and the number of the block on the stack. */
-  private static CodeBuilder numberOfBlock(CodeBuilder code) {
-    ClassDesc blocks = nameOf("domain.block.accept.ChannelBlocks");
-    ClassDesc copy = nameOf("domain.block.state.PendingBlocks$Copy");
-    return code.aload(code.receiverSlot())
-        .getfield(blocks, "delivered", nameOf("domain.block.state.DeliveredBlocks"))
-        .aload(code.parameterSlot(0))
-        .invokevirtual(copy, "number", MethodTypeDesc.of(ConstantDescs.CD_long));
+  /** Passes the number of the block in the first argument to a method of the delivered numbers. */
+  private static void callDeliveredBlocks(GeneratorAdapter code, String method) {
+    Type numbers = nameOf("domain.block.state.DeliveredBlocks");
+    code.loadThis();
+    code.getField(nameOf("domain.block.accept.ChannelBlocks"), "delivered", numbers);
+    code.loadArg(0);
+    code.invokeVirtual(
+        nameOf("domain.block.state.PendingBlocks$Copy"), Method.getMethod("long number()"));
+    code.invokeVirtual(numbers, Method.getMethod(method));
   }
 
   /** Puts the ledger height on the stack at which the committer has failed to append. */
-  private static void heightOfFailedAppend(CodeBuilder code) {
-    code.aload(code.receiverSlot())
-        .getfield(nameOf("application.commit.Committer"), "unstoredAt", ConstantDescs.CD_long);
+  private static void heightOfFailedAppend(GeneratorAdapter code) {
+    code.loadThis();
+    code.getField(nameOf("application.commit.Committer"), "unstoredAt", Type.LONG_TYPE);
   }
 
   /** Makes the committer forget which blocks its listeners have seen. */
-  private static void rewindConsumer(CodeBuilder code) {
-    code.aload(code.receiverSlot())
-        .loadConstant(0L)
-        .putfield(nameOf("application.commit.Committer"), "nextCommitting", ConstantDescs.CD_long);
+  private static void rewindConsumer(GeneratorAdapter code) {
+    code.loadThis();
+    code.push(0L);
+    code.putField(nameOf("application.commit.Committer"), "nextCommitting", Type.LONG_TYPE);
   }
 
   /** Puts a completed stage on the stack, as if the node had applied a change. */
-  private static void noChange(CodeBuilder code) {
-    code.aconst_null()
-        .invokestatic(
-            ClassDesc.of(CompletableFuture.class.getName()),
-            "completedStage",
-            MethodTypeDesc.of(
-                ClassDesc.of(CompletionStage.class.getName()), ConstantDescs.CD_Object));
+  private static void noChange(GeneratorAdapter code) {
+    code.visitInsn(Opcodes.ACONST_NULL);
+    code.invokeStatic(
+        Type.getType(CompletableFuture.class),
+        Method.getMethod("java.util.concurrent.CompletionStage completedStage(Object)"));
   }
 
   /** Whether the bug is in the commit path, which only scenarios with commits run. */
@@ -386,8 +385,8 @@ enum Bug {
   }
 
   /** The class of a name below {@code dev.hearsay}. */
-  static ClassDesc nameOf(String type) {
-    return ClassDesc.of("dev.hearsay." + type);
+  static Type nameOf(String type) {
+    return Type.getObjectType("dev/hearsay/" + type.replace('.', '/'));
   }
 
   /** The name of the class with the bug. */
@@ -411,29 +410,20 @@ enum Bug {
    * @throws IllegalStateException if the method does not exist, or has nothing to change
    */
   byte[] plant(byte[] code) {
-    AtomicInteger places = new AtomicInteger();
-    MethodTransform planting =
-        (method, element) -> {
-          if (element instanceof CodeModel body) {
-            places.addAndGet(change.write(method, body));
-          } else {
-            method.with(element);
-          }
-        };
-    byte[] planted =
-        ClassFile.of()
-            .transformClass(
-                ClassFile.of().parse(code),
-                ClassTransform.transformingMethods(this::isChanged, planting));
-    if (places.get() == 0) {
+    ClassNode type = new ClassNode();
+    new ClassReader(code).accept(type, ClassReader.SKIP_FRAMES);
+    int places = type.methods.stream().filter(this::isChanged).mapToInt(change::apply).sum();
+    if (places == 0) {
       throw new IllegalStateException("no place for " + this + " in " + owner + "." + method);
     }
-    return planted;
+    ClassWriter planted = new ClassWriter(ClassWriter.COMPUTE_FRAMES);
+    type.accept(planted);
+    return planted.toByteArray();
   }
 
   /** Whether the bug is in this method, or with a star also in a lambda of it. */
-  private boolean isChanged(MethodModel candidate) {
-    String name = candidate.methodName().stringValue();
+  private boolean isChanged(MethodNode candidate) {
+    String name = candidate.name;
     String bare = method.replace("*", "");
     return name.equals(bare) || (method.endsWith("*") && name.startsWith("lambda$" + bare + "$"));
   }

@@ -1,139 +1,121 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.planted;
 
-import java.lang.classfile.CodeBuilder;
-import java.lang.classfile.CodeElement;
-import java.lang.classfile.CodeModel;
-import java.lang.classfile.CodeTransform;
-import java.lang.classfile.MethodBuilder;
-import java.lang.classfile.Opcode;
-import java.lang.classfile.TypeKind;
-import java.lang.classfile.instruction.BranchInstruction;
-import java.lang.classfile.instruction.InvokeInstruction;
-import java.lang.classfile.instruction.OperatorInstruction;
-import java.lang.constant.ClassDesc;
-import java.lang.constant.MethodTypeDesc;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiPredicate;
+import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.commons.GeneratorAdapter;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /** A change to the bytecode of a method. */
 @FunctionalInterface
 interface Change {
 
   /**
-   * Writes the changed code.
+   * Changes a method.
    *
    * @return the number of changed places; 0 if there was nothing to change
    */
-  int write(MethodBuilder method, CodeModel code);
+  int apply(MethodNode method);
 
   /** Replaces the whole method; {@code result} puts its result on the stack. */
-  static Change toAnswer(TypeKind type, Consumer<CodeBuilder> result) {
-    return (method, _) -> {
-      method.withCode(code -> {
-        result.accept(code);
-        code.return_(type);
-      });
-      return 1;
-    };
+  static Change toAnswer(Consumer<GeneratorAdapter> result) {
+    return first(result.andThen(GeneratorAdapter::returnValue));
+  }
+
+  /** Makes the method return a constant. */
+  static Change toAnswer(boolean result) {
+    return toAnswer(constant(result));
   }
 
   /** Runs additional code at the start of the method. */
-  static Change first(Consumer<CodeBuilder> added) {
-    return (method, code) -> {
-      method.transformCode(
-          code,
-          new CodeTransform() {
-            @Override
-            public void atStart(CodeBuilder to) {
-              added.accept(to);
-            }
-
-            @Override
-            public void accept(CodeBuilder to, CodeElement element) {
-              to.with(element);
-            }
-          });
+  static Change first(Consumer<GeneratorAdapter> added) {
+    return method -> {
+      method.instructions.insert(generate(method, added));
       return 1;
     };
   }
 
   /** Makes the method do nothing. */
   static Change toNothing() {
-    return toAnswer(TypeKind.VOID, _ -> {});
-  }
-
-  /** Makes the method return a constant. */
-  static Change toAnswer(boolean result) {
-    return toAnswer(TypeKind.BOOLEAN, constant(result));
+    return toAnswer(code -> {});
   }
 
   /** Puts a boolean on the stack. */
-  static Consumer<CodeBuilder> constant(boolean value) {
-    return code -> code.loadConstant(value ? 1 : 0);
+  static Consumer<GeneratorAdapter> constant(boolean value) {
+    return code -> code.push(value);
   }
 
   /** Puts an enum constant on the stack. */
-  static Consumer<CodeBuilder> constant(String type, String name) {
-    ClassDesc owner = Bug.nameOf(type);
-    return code -> code.getstatic(owner, name, owner);
+  static Consumer<GeneratorAdapter> constant(String type, String name) {
+    Type owner = Bug.nameOf(type);
+    return code -> code.getStatic(owner, name, owner);
   }
 
   /** Replaces the result of each call of {@code callee}. */
-  static Change withCall(String callee, Consumer<CodeBuilder> result) {
+  static Change withCall(String callee, Consumer<GeneratorAdapter> result) {
     return replacing(
-        (_, element) ->
-            element instanceof InvokeInstruction call && call.name().equalsString(callee),
-        (to, element) -> {
-          drop(to, (InvokeInstruction) element);
-          result.accept(to);
+        instruction -> instruction instanceof MethodInsnNode call && call.name.equals(callee),
+        (code, call) -> {
+          drop(code, (MethodInsnNode) call);
+          result.accept(code);
         });
   }
 
-  private static void drop(CodeBuilder to, InvokeInstruction call) {
-    MethodTypeDesc type = call.typeSymbol();
-    for (int i = type.parameterCount() - 1; i >= 0; i--) {
-      if (TypeKind.from(type.parameterType(i)).slotSize() == 2) {
-        to.pop2();
-      } else {
-        to.pop();
-      }
+  private static void drop(GeneratorAdapter code, MethodInsnNode call) {
+    for (Type argument : List.of(Type.getArgumentTypes(call.desc)).reversed()) {
+      code.visitInsn(argument.getSize() == 2 ? Opcodes.POP2 : Opcodes.POP);
     }
-    if (call.opcode() != Opcode.INVOKESTATIC) {
-      to.pop();
+    if (call.getOpcode() != Opcodes.INVOKESTATIC) {
+      code.pop();
     }
   }
 
   /** Removes the second operand of each sum of longs. */
   static Change withoutAdding() {
     return replacing(
-        (_, element) -> element instanceof OperatorInstruction sum && sum.opcode() == Opcode.LADD,
-        (to, _) -> to.pop2());
+        instruction -> instruction.getOpcode() == Opcodes.LADD, (code, sum) -> code.pop2());
   }
 
   /** Replaces the condition of branches. */
-  static Change comparing(Opcode wrong, Opcode right) {
-    return replacing(
-        (_, element) -> element instanceof BranchInstruction branch && branch.opcode() == right,
-        (to, element) -> to.branch(wrong, ((BranchInstruction) element).target()));
+  static Change comparing(int wrong, int right) {
+    return method -> {
+      List<AbstractInsnNode> branches = find(method, branch -> branch.getOpcode() == right);
+      branches.forEach(branch -> ((JumpInsnNode) branch).setOpcode(wrong));
+      return branches.size();
+    };
   }
 
   private static Change replacing(
-      BiPredicate<CodeModel, CodeElement> place, CodeTransform replacement) {
-    return (method, code) -> {
-      AtomicInteger places = new AtomicInteger();
-      method.transformCode(
-          code,
-          (to, element) -> {
-            if (place.test(code, element)) {
-              places.incrementAndGet();
-              replacement.accept(to, element);
-            } else {
-              to.with(element);
-            }
-          });
-      return places.get();
+      Predicate<AbstractInsnNode> isPlace,
+      BiConsumer<GeneratorAdapter, AbstractInsnNode> replacement) {
+    return method -> {
+      List<AbstractInsnNode> places = find(method, isPlace);
+      for (AbstractInsnNode place : places) {
+        method.instructions.insert(
+            place, generate(method, code -> replacement.accept(code, place)));
+        method.instructions.remove(place);
+      }
+      return places.size();
     };
+  }
+
+  private static List<AbstractInsnNode> find(
+      MethodNode method, Predicate<AbstractInsnNode> isPlace) {
+    return Stream.of(method.instructions.toArray()).filter(isPlace).toList();
+  }
+
+  private static InsnList generate(MethodNode method, Consumer<GeneratorAdapter> code) {
+    MethodNode generated = new MethodNode();
+    code.accept(new GeneratorAdapter(generated, method.access, method.name, method.desc));
+    return generated.instructions;
   }
 }

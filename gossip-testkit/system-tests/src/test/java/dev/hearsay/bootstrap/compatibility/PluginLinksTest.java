@@ -7,9 +7,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.classfile.ClassFile;
-import java.lang.classfile.constantpool.MemberRefEntry;
-import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
@@ -22,6 +19,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.commons.ClassRemapper;
+import org.objectweb.asm.commons.Remapper;
+import org.objectweb.asm.tree.ClassNode;
 
 /**
  * Operators keep the WebSocket plugin when they replace the installation, so every member that a
@@ -52,21 +54,26 @@ class PluginLinksTest {
 
   private static Set<String> linksOfTheCurrentPlugin() throws IOException {
     Set<String> links = new TreeSet<>();
+    // A remapper sees every member that a class refers to, including method references.
+    Remapper collector =
+        new Remapper(Opcodes.ASM9) {
+          @Override
+          public String mapMethodName(String owner, String name, String descriptor) {
+            return mapFieldName(owner, name, descriptor);
+          }
+
+          @Override
+          public String mapFieldName(String owner, String name, String descriptor) {
+            links.add(String.join(" ", owner.replace('/', '.'), name, descriptor));
+            return name;
+          }
+        };
     for (JavaClass type : new ClassFileImporter().importPackages(PLUGIN)) {
       if (type.getName().contains("Test")) {
         continue;
       }
       try (InputStream in = type.getSource().orElseThrow().getUri().toURL().openStream()) {
-        for (PoolEntry entry : ClassFile.of().parse(in.readAllBytes()).constantPool()) {
-          if (entry instanceof MemberRefEntry link) {
-            links.add(
-                String.join(
-                    " ",
-                    link.owner().asInternalName().replace('/', '.'),
-                    link.name(),
-                    link.type()));
-          }
-        }
+        new ClassReader(in).accept(new ClassRemapper(new ClassNode(), collector), 0);
       }
     }
     links.removeIf(link -> !link.startsWith("dev.hearsay.") || link.startsWith(PLUGIN));
