@@ -55,11 +55,10 @@
 
     <!-- The minimum Java version for running Hearsay and its libraries. -->
     <java.release>21</java.release>
-    <!-- The JDK used to compile and test. Maven itself may run on an older JDK. -->
-    <java.testRelease>25</java.testRelease>
-    <java.toolchain>[25,)</java.toolchain>
-    <toolchain.jdk.mode>Never</toolchain.jdk.mode>
-    <maven.compiler.fork>true</maven.compiler.fork>
+    <!-- The minimum JDK for this build. If Maven runs on an older JDK, the build looks for a newer one. -->
+    <jdk.minimum>${java.release}</jdk.minimum>
+    <!-- The launcher for build tools. A plain name refers to the JDK that the build has found. -->
+    <jdk.launcher>java</jdk.launcher>
     <!-- Set to true to build only the artifacts, skipping tests and style checks. -->
     <maven.test.skip>false</maven.test.skip>
 
@@ -164,7 +163,7 @@
     <test.without>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</test.without>
     <!-- Additional JVM options for a specific module's tests. -->
     <test.options/>
-    <test.jvm>${test.options} -Xmx1g -XX:+UseSerialGC ${test.compiler} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm>
+    <test.jvm>${test.options} -Xmx1g -XX:+UseSerialGC ${test.compiler} --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</test.jvm>
 
     <!-- The table of allowed dependencies. Each row lists, for one artifact ID, the direct dependencies that the
          module may have outside of its tests. Every module may also use JSpecify and gossip-domain. -->
@@ -549,8 +548,6 @@
           <version>${maven-compiler-plugin.version}</version>
           <configuration>
             <release>${java.release}</release>
-            <testRelease>${java.testRelease}</testRelease>
-            <fork>${maven.compiler.fork}</fork>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <failOnWarning>true</failOnWarning>
@@ -573,6 +570,15 @@
                 <compilerArgs combine.children="append">
                   <!-- Finds the errors that would otherwise only fail the release profile's Javadoc. -->
                   <arg>-Xdoclint:all/protected,-missing</arg>
+                </compilerArgs>
+              </configuration>
+            </execution>
+            <execution>
+              <id>default-testCompile</id>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <!-- Tests often keep a node or server running without referring to it. -->
+                  <arg>-Xlint:-try</arg>
                 </compilerArgs>
               </configuration>
             </execution>
@@ -659,21 +665,26 @@
 
     <plugins>
       <plugin>
-        <!-- Selects the JDK for compiling and testing, regardless of which JDK runs Maven. -->
+        <!-- Looks for a suitable JDK, unless Maven runs on one. Another JDK costs a compiler process per module. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>${maven-toolchains-plugin.version}</version>
+        <configuration>
+          <version>[${jdk.minimum},)</version>
+        </configuration>
         <executions>
+          <execution>
+            <!-- The plugin's own error only asks for a toolchains.xml file, but Maven adds this ID to it. -->
+            <id>if this fails, install JDK ${jdk.minimum} or newer and set JAVA_HOME</id>
+            <inherited>false</inherited>
+            <goals>
+              <goal>select-jdk-toolchain</goal>
+            </goals>
+          </execution>
           <execution>
             <goals>
               <goal>select-jdk-toolchain</goal>
             </goals>
-            <configuration>
-              <version>${java.toolchain}</version>
-              <!-- Registers the JDK with the other plugins even if Maven runs on it, because the java on the PATH
-                   may be older. -->
-              <useJdk>${toolchain.jdk.mode}</useJdk>
-            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -750,7 +761,7 @@
             </goals>
             <configuration>
               <skip>${source.checks.skip}</skip>
-              <executable>java</executable>
+              <executable>${jdk.launcher}</executable>
               <includeProjectDependencies>false</includeProjectDependencies>
               <includePluginDependencies>true</includePluginDependencies>
               <arguments>
@@ -814,7 +825,17 @@
       </build>
     </profile>
     <profile>
-      <!-- Everything that CI checks. -->
+      <!-- The java on the PATH may be older than Maven's JDK. Later profiles override earlier ones. -->
+      <id>maven-on-jdk-21</id>
+      <activation>
+        <jdk>[21,)</jdk>
+      </activation>
+      <properties>
+        <jdk.launcher>${java.home}/bin/java</jdk.launcher>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Everything that CI checks. The tests of the image's startup cache need JDK 25. -->
       <id>full</id>
       <activation>
         <property>
@@ -823,11 +844,22 @@
         </property>
       </activation>
       <properties>
+        <jdk.minimum>25</jdk.minimum>
+        <jdk.launcher>java</jdk.launcher>
         <test.excluded>nightly</test.excluded>
         <test.simulationCompiler>${test.optimizingCompiler}</test.simulationCompiler>
         <source.checks.skip>false</source.checks.skip>
         <distribution.skip>false</distribution.skip>
         <invoker.skip>false</invoker.skip>
+      </properties>
+    </profile>
+    <profile>
+      <id>maven-on-jdk-25</id>
+      <activation>
+        <jdk>[25,)</jdk>
+      </activation>
+      <properties>
+        <jdk.launcher>${java.home}/bin/java</jdk.launcher>
       </properties>
     </profile>
     <profile>

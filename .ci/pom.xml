@@ -180,7 +180,7 @@
             </goals>
             <configuration>
               <skip>${source.checks.skip}</skip>
-              <executable>java</executable>
+              <executable>${jdk.launcher}</executable>
               <includeProjectDependencies>false</includeProjectDependencies>
               <includePluginDependencies>true</includePluginDependencies>
               <arguments>

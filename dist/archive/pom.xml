@@ -71,7 +71,7 @@
             </goals>
             <configuration>
               <skip>${distribution.skip}</skip>
-              <executable>java</executable>
+              <executable>${jdk.launcher}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-classpath</argument>

@@ -84,8 +84,8 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
-              <commandlineArgs>-XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -classpath %classpath org.openjdk.jmh.Main -rf json -rff ${project.build.directory}/benchmarks.json ${benchmarks}</commandlineArgs>
+              <executable>${jdk.launcher}</executable>
+              <commandlineArgs>-XX:+UseSerialGC -Dsun.misc.unsafe.memory.access=allow --enable-native-access=ALL-UNNAMED -classpath %classpath org.openjdk.jmh.Main -rf json -rff ${project.build.directory}/benchmarks.json ${benchmarks}</commandlineArgs>
             </configuration>
           </execution>
         </executions>

@@ -52,7 +52,7 @@ class EndpointResolverTest {
   private static InetAddress[] lookUp(String host) throws UnknownHostException {
     List<InetAddress> found = new ArrayList<>();
     for (String address : HOSTS.getOrDefault(host, List.of(host))) {
-      found.add(InetAddress.getByAddress(host, InetAddress.ofLiteral(address).getAddress()));
+      found.add(InetAddress.getByAddress(host, InetAddress.getByName(address).getAddress()));
     }
     return found.toArray(InetAddress[]::new);
   }
@@ -92,7 +92,7 @@ class EndpointResolverTest {
     CommStation server = nodes.startedPlaintext();
     CommStation client = nodes.startedPlaintext(settings -> settings.withTimeouts(timeouts));
 
-    try (SilentAddress _ = new SilentAddress(server.endpoint().port())) {
+    try (SilentAddress ignored = new SilentAddress(server.endpoint().port())) {
       client.comm().dial(LINK, at("two.addresses", server));
       client.recorder().awaitUp(LINK);
     }

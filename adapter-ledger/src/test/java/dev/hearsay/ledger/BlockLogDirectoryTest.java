@@ -63,7 +63,7 @@ class BlockLogDirectoryTest {
     return Committer.open(
         genesis,
         new CommitPorts(crypto.service(), format, new BlockLogDirectory(folder, crypto, format)),
-        _ -> {});
+        ignored -> {});
   }
 
   @Test

@@ -40,7 +40,7 @@ class ChannelFileTest {
   static void writeGenesisBlock() {
     network = new SampleNetwork(folder);
     genesis = folder.resolve("genesis.block");
-    var _ =
+    var ignored =
         ChannelFile.create(genesis, network.newChannel("mychannel", network.firstOrgInChannel()));
   }
 

@@ -37,10 +37,10 @@ final class LedgerWithHistoryTest extends BackfillableLedgerContract {
 
   @Override
   protected BackfillableLedger open() {
-    BlockLog recent = BlockLog.openLedger(log(), 0, (_, _) -> false);
-    DiskReserve reserve = _ -> DiskReserve.require(isDiskLow ? 1 : 100, 100);
+    BlockLog recent = BlockLog.openLedger(log(), 0, (ledger, block) -> false);
+    DiskReserve reserve = ignored -> DiskReserve.require(isDiskLow ? 1 : 100, 100);
     return new LedgerWithHistory(
-        "blocks", recent, new HistoryLog(log(), recent.first(), _ -> precedesLog, reserve));
+        "blocks", recent, new HistoryLog(log(), recent.first(), ignored -> precedesLog, reserve));
   }
 
   /** Stores block 10, and backfills blocks 9 to 5. */
@@ -177,7 +177,7 @@ final class LedgerWithHistoryTest extends BackfillableLedgerContract {
 
   @Test
   void closedHistoryStoresNothing() {
-    HistoryLog history = new HistoryLog(log(), 1, _ -> true, _ -> {});
+    HistoryLog history = new HistoryLog(log(), 1, ignored -> true, ignored -> {});
     history.close();
 
     assertThat(history.prepend(1, 0, BLOCK)).isFalse();

@@ -115,7 +115,7 @@ class LongChannelNameTest {
     String name = "a".repeat(249);
     Path file = ledgers.resolve(name + ".block");
 
-    var _ = ChannelFile.create(file, network.newChannel(name, network.firstOrgInChannel()));
+    var ignored = ChannelFile.create(file, network.newChannel(name, network.firstOrgInChannel()));
 
     assertThat(ChannelFile.read(file).channel()).hasToString(name);
   }

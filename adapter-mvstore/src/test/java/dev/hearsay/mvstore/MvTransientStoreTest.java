@@ -166,7 +166,7 @@ final class MvTransientStoreTest extends TransientStoreContract {
 
   @Test
   void otherProcessesAreKeptOutAfterASecondAttemptToOpenTheFileInThisOne() {
-    try (TransientStore _ = open(SPACE)) {
+    try (TransientStore ignored = open(SPACE)) {
       assertCannotOpen("another node has it open");
 
       CommandResult other = writer().separateErrors().timeout(Duration.ofMinutes(1)).run();

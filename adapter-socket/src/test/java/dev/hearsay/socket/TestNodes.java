@@ -70,7 +70,7 @@ final class TestNodes implements AutoCloseable {
   }
 
   Socket connect(CommStation server) throws IOException {
-    clients.add(new Socket(InetAddress.ofLiteral(HOST), server.endpoint().port()));
+    clients.add(new Socket(InetAddress.getByName(HOST), server.endpoint().port()));
     return clients.getLast();
   }
 
@@ -86,7 +86,7 @@ final class TestNodes implements AutoCloseable {
   }
 
   static CommReport.Refused awaitRefused(CommStation server) {
-    return server.recorder().await(CommReport.Refused.class, _ -> true);
+    return server.recorder().await(CommReport.Refused.class, ignored -> true);
   }
 
   @Override

@@ -82,7 +82,7 @@ class WebSocketChannelTest {
 
   @Test
   void requestForAnotherPathGetsNotFound() throws IOException {
-    try (Socket client = new Socket(InetAddress.ofLiteral(HOST), node.port())) {
+    try (Socket client = new Socket(InetAddress.getByName(HOST), node.port())) {
       send(client, Bytes.utf8("GET / HTTP/1.1\r\nHost: node\r\n\r\n"));
 
       assertThat(client.getInputStream())
@@ -104,7 +104,7 @@ class WebSocketChannelTest {
   void healthCheckIsNotReported(String request) throws IOException {
     for (boolean waits : List.of(false, !request.isEmpty())) {
       for (boolean resets : List.of(true, false)) {
-        try (Socket check = new Socket(InetAddress.ofLiteral(HOST), node.port())) {
+        try (Socket check = new Socket(InetAddress.getByName(HOST), node.port())) {
           check.setSoLinger(resets, 0);
           send(check, Bytes.utf8(request));
           if (waits) {
@@ -128,7 +128,7 @@ class WebSocketChannelTest {
             start(
                 StreamSettings.defaults()
                     .with(values -> values.openTimeout = Duration.ofMillis(200)));
-        Socket client = new Socket(InetAddress.ofLiteral(HOST), impatient.port())) {
+        Socket client = new Socket(InetAddress.getByName(HOST), impatient.port())) {
       send(client, Bytes.utf8("GET /gossip HTTP/1.1\r\n"));
 
       assertThat(awaitRefused().detail()).isEqualTo("timeout after 200 ms");
@@ -137,7 +137,7 @@ class WebSocketChannelTest {
 
   @Test
   void dialReportsTheStatusWithWhichAProxyRefusesTheUpgrade() throws IOException {
-    try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.ofLiteral(HOST))) {
+    try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
       node.dial(LinkId.outbound(1), Endpoint.of(HOST, proxy.getLocalPort()));
       try (Socket accepted = proxy.accept()) {
         skipHeader(accepted);
@@ -174,7 +174,7 @@ class WebSocketChannelTest {
   }
 
   private Socket upgradedClient() throws IOException {
-    Socket client = new Socket(InetAddress.ofLiteral(HOST), node.port());
+    Socket client = new Socket(InetAddress.getByName(HOST), node.port());
     send(client, Bytes.utf8(UPGRADE));
     skipHeader(client);
     return client;
@@ -194,6 +194,6 @@ class WebSocketChannelTest {
   }
 
   private CommReport.Refused awaitRefused() {
-    return recorder.await(CommReport.Refused.class, _ -> true);
+    return recorder.await(CommReport.Refused.class, ignored -> true);
   }
 }

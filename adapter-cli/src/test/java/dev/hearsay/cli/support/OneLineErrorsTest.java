@@ -54,7 +54,7 @@ class OneLineErrorsTest {
   }
 
   private int runFailingWith(Throwable failure) {
-    OneLineErrors errors = new OneLineErrors(_ -> false, _ -> false);
+    OneLineErrors errors = new OneLineErrors(ignored -> false, ignored -> false);
     return new CommandLine(new FailingCommand(failure))
         .setExecutionStrategy(errors)
         .setParameterExceptionHandler(errors)

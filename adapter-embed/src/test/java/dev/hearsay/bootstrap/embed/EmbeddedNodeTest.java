@@ -90,7 +90,8 @@ class EmbeddedNodeTest {
                 .first()
                 .channel(network.genesis(), block -> published.add(block.payloads().toString()))
                 .start();
-        EmbeddedNode _ = network.second(first).channel(network.genesis(), this::receive).start()) {
+        EmbeddedNode ignored =
+            network.second(first).channel(network.genesis(), this::receive).start()) {
       Bytes one = block("one");
       Bytes two = block("two");
       first.publish(two);
@@ -122,7 +123,7 @@ class EmbeddedNodeTest {
     });
     try (EmbeddedNode first = source.channel(network.genesis()).start()) {
       first.publish(block);
-      try (EmbeddedNode _ =
+      try (EmbeddedNode ignored =
           network.second(first).channel(network.genesis(), this::receive).start()) {
         received.take();
       }
@@ -167,7 +168,7 @@ class EmbeddedNodeTest {
           }
         };
     try (EmbeddedNode first = network.first().channel(network.genesis()).start();
-        EmbeddedNode _ =
+        EmbeddedNode ignored =
             network
                 .second(first)
                 .channel(network.genesis(), log, this::receive)
@@ -338,8 +339,8 @@ class EmbeddedNodeTest {
   void otherAdaptersReplaceTheDefaults() {
     MemoryNetwork links = new MemoryNetwork(Delivery.immediate());
     CompletableFuture<Endpoint> found = new CompletableFuture<>();
-    try (EmbeddedNode _ = inMemory(links, 0).start();
-        EmbeddedNode _ =
+    try (EmbeddedNode first = inMemory(links, 0).start();
+        EmbeddedNode second =
             inMemory(links, 1)
                 .bootstrap("node0:7051")
                 .metrics(event -> {
@@ -367,7 +368,7 @@ class EmbeddedNodeTest {
   @Test
   void nodeThatReachesNoPeerSaysWhy() {
     try (LogCapture log = new LogCapture("hearsay.node.peer0-org1");
-        EmbeddedNode _ = network.first().bootstrap("localhost:1").start()) {
+        EmbeddedNode ignored = network.first().bootstrap("localhost:1").start()) {
       await().atMost(TIMEOUT).until(() -> log.contains("WARN bootstrap peer localhost:1: ", 1));
     }
   }
@@ -457,7 +458,7 @@ class EmbeddedNodeTest {
   @Test
   void builderStartsOneNode() {
     NodeBuilder builder = network.first();
-    try (EmbeddedNode _ = builder.start()) {
+    try (EmbeddedNode ignored = builder.start()) {
       assertThatThrownBy(builder::start)
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining("create a new builder");

@@ -35,7 +35,8 @@ class SkippedConfigurationTest {
                 .settings(fast)
                 .channel(network.genesis(), block -> received.add(block.number()))
                 .start();
-        EmbeddedNode _ = network.second(node).settings(fast).channel(network.genesis()).start()) {
+        EmbeddedNode ignored =
+            network.second(node).settings(fast).channel(network.genesis()).start()) {
       node.publish(orderer.next("two").serialized());
       assertThat(received.poll(60, SECONDS)).isEqualTo(2);
 

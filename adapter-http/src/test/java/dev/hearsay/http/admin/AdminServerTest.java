@@ -84,7 +84,7 @@ class AdminServerTest {
 
     @Override
     public boolean leave(ChannelId channel) {
-      var _ = ledger(channel).orElseThrow(() -> new SetupException("not joined"));
+      var ignored = ledger(channel).orElseThrow(() -> new SetupException("not joined"));
       return true;
     }
   }

@@ -56,7 +56,7 @@ class OperationsServerTest {
         null,
         timeLimit,
         handlers,
-        (_, _) -> {});
+        (request, failure) -> {});
   }
 
   private static HttpHandler responding(String text) {
@@ -194,7 +194,8 @@ class OperationsServerTest {
     InetSocketAddress unknown = InetSocketAddress.createUnresolved("absent.invalid", 0);
 
     assertThatIOException()
-        .isThrownBy(() -> OperationsServer.start(unknown, null, LONG, Map.of(), (_, _) -> {}))
+        .isThrownBy(
+            () -> OperationsServer.start(unknown, null, LONG, Map.of(), (request, failure) -> {}))
         .withMessage("unknown host absent.invalid");
   }
 }

@@ -386,10 +386,10 @@ class BlockLogTest {
   @Test
   void firstBlockIsKnownWithoutReadingTheDiskAgain(@TempDir Path directory) throws IOException {
     Path path = directory.resolve("first.log");
-    try (BlockLog log = BlockLog.openLedger(path, 1, (_, _) -> false)) {
+    try (BlockLog log = BlockLog.openLedger(path, 1, (ledger, block) -> false)) {
       List.of(1L, 5L, 6L).forEach(number -> log.append(number, Bytes.utf8("block")));
     }
-    try (BlockLog log = BlockLog.openLedger(path, 1, (_, _) -> false)) {
+    try (BlockLog log = BlockLog.openLedger(path, 1, (ledger, block) -> false)) {
       assertThat(log.first()).isEqualTo(5);
       log.append(7, Bytes.utf8("block"));
 

@@ -39,7 +39,7 @@ class SharedFileTest {
     private OtherProcess() {}
 
     public static void main(String[] file) throws IOException {
-      try (SharedFile _ = SharedFile.locked(Path.of(file[0]))) {
+      try (SharedFile ignored = SharedFile.locked(Path.of(file[0]))) {
         System.exit(1);
       } catch (BlockLogInUseException expected) {
         System.exit(0);
@@ -50,7 +50,7 @@ class SharedFileTest {
   @Test
   void otherProcessesAreKeptOutAfterASecondAttemptInThisOne() throws Exception {
     Path link = Files.createSymbolicLink(folder.resolve("link"), path());
-    try (SharedFile _ = SharedFile.locked(path())) {
+    try (SharedFile ignored = SharedFile.locked(path())) {
       assertInUse(path());
       assertInUse(link);
 
@@ -71,12 +71,12 @@ class SharedFileTest {
 
   @Test
   void earlierVersionsLockAllOfTheFileAndAreKeptOut() throws IOException {
-    try (SharedFile _ = SharedFile.locked(path());
+    try (SharedFile ignored = SharedFile.locked(path());
         FileChannel earlier = open()) {
       assertThatThrownBy(earlier::tryLock).isInstanceOf(OverlappingFileLockException.class);
     }
     try (FileChannel earlier = open();
-        FileLock _ = earlier.tryLock()) {
+        FileLock ignored = earlier.tryLock()) {
       assertInUse(path());
     }
   }

@@ -336,7 +336,7 @@ class SubscribersTest {
     ConnectionInfo sender =
         new ConnectionInfo(
             LinkId.inbound(1), identity(from), Envelope.unsigned(Bytes.EMPTY), "10.0.0.1:5");
-    var _ = subscribers.passThrough(new ReceivedMessage(stateInfo().signed(), sender));
+    var ignored = subscribers.passThrough(new ReceivedMessage(stateInfo().signed(), sender));
   }
 
   private void deliverBlocks(int count) {

@@ -29,7 +29,7 @@ class ThreadPoolTest {
 
   private Thread newThread(Runnable task) {
     Thread thread = Threads.unstarted("test", task);
-    thread.setUncaughtExceptionHandler((_, thrown) -> uncaught.add(thrown));
+    thread.setUncaughtExceptionHandler((failed, thrown) -> uncaught.add(thrown));
     started.add(thread);
     return thread;
   }
@@ -37,7 +37,7 @@ class ThreadPoolTest {
   @Test
   void blockedTasksDelayNoOtherTaskBelowTheLimit() throws Exception {
     try (ThreadPool pool = new ThreadPool(this::newThread, 21, NEVER)) {
-      IntStream.range(0, 20).forEach(_ -> pool.execute(gate::join));
+      IntStream.range(0, 20).forEach(ignored -> pool.execute(gate::join));
 
       assertThat(pool.submit(() -> gate.complete(null)).get()).isTrue();
     }
@@ -65,7 +65,7 @@ class ThreadPoolTest {
               work.run();
             });
     try (ThreadPool pool = new ThreadPool(slowToStart, 100, NEVER)) {
-      IntStream.range(0, 100).forEach(_ -> pool.execute(() -> {}));
+      IntStream.range(0, 100).forEach(ignored -> pool.execute(() -> {}));
       int threads = started.size();
       gate.complete(null);
 
@@ -145,7 +145,8 @@ class ThreadPoolTest {
   @Test
   void applicationThatBlocksEveryThreadDoesNotDeadlock() throws Exception {
     try (ThreadPool pool = Threads.applicationPool("test")) {
-      IntStream.range(0, Threads.MAX_APPLICATION_THREADS).forEach(_ -> pool.execute(gate::join));
+      IntStream.range(0, Threads.MAX_APPLICATION_THREADS)
+          .forEach(ignored -> pool.execute(gate::join));
       try {
         assertThat(pool.submit(Thread::currentThread).get().isVirtual()).isTrue();
       } finally {

@@ -43,7 +43,7 @@ class RecordCodecTest {
     List<Class<?>> seen = new ArrayList<>();
     for (Input sample : samples) {
       seen.add(
-          sample instanceof Input.Commanded(long _, Input.Command command)
+          sample instanceof Input.Commanded(long ignored, Input.Command command)
               ? command.getClass()
               : sample.getClass());
     }

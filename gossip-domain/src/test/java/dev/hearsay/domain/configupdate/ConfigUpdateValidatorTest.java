@@ -299,7 +299,7 @@ class ConfigUpdateValidatorTest {
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {MessageCryptoService.class},
-            (_, _, arguments) ->
+            (proxy, method, arguments) ->
                 knowsRoles ? Optional.of(signers((List<?>) arguments[1])) : Optional.empty());
     return new ConfigUpdateValidator(format, (MessageCryptoService) crypto);
   }

@@ -55,7 +55,7 @@ class DirectoriesTest {
     Map<String, String> directories = new HashMap<>();
     Map<String, Set<String>> artifacts = new HashMap<>();
     try (Stream<Path> files =
-        Files.find(Repository.ROOT, 3, (file, _) -> file.endsWith("pom.xml"))) {
+        Files.find(Repository.ROOT, 3, (file, ignored) -> file.endsWith("pom.xml"))) {
       for (Path file : files.toList()) {
         String directory = Repository.ROOT.relativize(file).getName(0).toString();
         Document pom =
@@ -64,7 +64,7 @@ class DirectoriesTest {
         NodeList used = (NodeList) xpath.evaluate(DEPENDENCIES, pom, XPathConstants.NODESET);
         for (int i = 0; i < used.getLength(); i++) {
           artifacts
-              .computeIfAbsent(directory, _ -> new TreeSet<>())
+              .computeIfAbsent(directory, ignored -> new TreeSet<>())
               .add(used.item(i).getTextContent());
         }
       }

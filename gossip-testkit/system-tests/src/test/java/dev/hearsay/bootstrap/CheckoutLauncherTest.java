@@ -15,6 +15,8 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script of a checkout, in one with a single source, whose build fails. */
 class CheckoutLauncherTest {
@@ -92,6 +94,27 @@ class CheckoutLauncherTest {
 
     assertThat(run("hearsay", "HOME", "JAVA_HOME", "JAVA25_HOME"))
         .matches("(?s)started\n|hearsay requires JDK.*");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        ".jdks/temurin-99", "Library/Java/JavaVirtualMachines/temurin-99/Contents/Home",
+        "brew/opt/openjdk@99/libexec", "brew/opt/openjdk/libexec/openjdk.jdk/Contents/Home"
+      })
+  void jdkIsFoundWhereInstallersPutIt(String home) throws IOException {
+    write(home + "/bin/javac", "");
+    write(home + "/release", "JAVA_VERSION=\"99.0.1\"\n");
+
+    assertThat(findJdk("99")).isEqualTo(root.resolve(home) + "\n");
+    assertThat(findJdk("100")).contains("requires JDK 100 or newer", "JDK 99 in " + root);
+  }
+
+  private String findJdk(String minimum) {
+    return ChildProcess.of(Repository.file(".ci/find-jdk").toString(), minimum)
+        .environment(Map.of("HOME", root.toString(), "HOMEBREW_PREFIX", root + "/brew"))
+        .run()
+        .text();
   }
 
   private void makeNewerThanTheJar(Path file) throws IOException {

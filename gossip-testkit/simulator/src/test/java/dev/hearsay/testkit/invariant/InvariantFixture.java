@@ -54,7 +54,7 @@ final class InvariantFixture implements ExpectedState, ExpectedChannel {
   private final List<String> violations = new ArrayList<>();
 
   ViolationReporter reporter() {
-    return (rule, _, _) -> violations.add(rule);
+    return (rule, detail, nodes) -> violations.add(rule);
   }
 
   /** The names of the violated invariants. */

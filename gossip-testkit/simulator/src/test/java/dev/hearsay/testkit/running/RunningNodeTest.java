@@ -176,7 +176,7 @@ class RunningNodeTest {
   @Test
   void commandsFailAfterABugEndedTheNode() {
     RunningNode carol = start("carol", throwingWhenItDials(new IllegalStateException("planted")));
-    var _ = carol.connect(new Seed.Bootstrap(internal("alice")));
+    var ignored = carol.connect(new Seed.Bootstrap(internal("alice")));
     awaitUntil(() -> carol.termination().toCompletableFuture().isDone());
 
     List<CompletionStage<?>> late =

@@ -31,7 +31,7 @@ class ExampleCryptoAllocationTest {
   @BeforeAll
   static void generateKeys(@TempDir Path folder) {
     Path keys = folder.resolve("keys");
-    var _ =
+    var ignored =
         Cli.run(
             "crypto",
             "generate",

@@ -118,10 +118,10 @@ class LedgerFilesFuzzTest {
   /** Damage in blocks that the index covers is found only when they are read. */
   private static boolean isReadable(BlockLog log) {
     try {
-      var _ = log.configuration();
-      var _ = log.read(log.first());
+      var unusedConfiguration = log.configuration();
+      var unusedFirst = log.read(log.first());
       for (long back = 1; back <= 8; back++) {
-        var _ = log.read(log.height() - back);
+        var ignored = log.read(log.height() - back);
       }
       return true;
     } catch (UncheckedIOException damaged) {

@@ -57,9 +57,9 @@ class BehindAProxyTest {
         new LocalNetwork(
             NetworkPlan.uniform(2, NODES / 2, TestTimers.shortIntervals()),
             new LocalWiring(new ProxiedLinks(proxyTls.resolve("ca.crt")), new BcCryptoSource()),
-            _ -> List.of(),
+            ignored -> List.of(),
             null)) {
-      long _ = network.start();
+      long ignored = network.start();
       var blocks = network.blockMaker();
       await().atMost(TIMEOUT).until(() -> network.channelProgress().isComplete());
       network.publish(blocks.apply(3 << 20)).toCompletableFuture().join();

@@ -78,7 +78,7 @@ class MissingChecksTest {
   @Test
   void aServiceThatCannotServeALedgerSaysSo() {
     try (LogCapture log = new LogCapture(GossipService.class.getName())) {
-      new ForwardingService().serveBlocks(ChannelId.of("trade"), _ -> Optional.empty());
+      new ForwardingService().serveBlocks(ChannelId.of("trade"), ignored -> Optional.empty());
 
       assertThat(log.lines())
           .singleElement()
@@ -104,12 +104,12 @@ class MissingChecksTest {
             crypto,
             bc.advisor(),
             bc.channels(),
-            _ -> {},
-            _ -> {});
+            ignored -> {},
+            ignored -> {});
     SelfDescription self = new SelfDescription(endpoint, endpoint, Bytes.EMPTY, crypto.self());
     try (LogCapture log = new LogCapture(RunningNode.class.getName());
         NodeRuntime runtime = new NodeRuntime();
-        GossipService _ = RunningNode.start(NodeSettings.defaults(), self, ports, runtime)) {
+        GossipService ignored = RunningNode.start(NodeSettings.defaults(), self, ports, runtime)) {
       return log.lines();
     }
   }

@@ -75,7 +75,7 @@ class MapPicturesTest {
                 plan, new LocalWiring(links, new BcCryptoSource()), slot -> List.of(), feed);
         MapServer server =
             MapServer.start(0, MapRoutes.of("demo", new ObservedNodes(network::observed), feed))) {
-      long _ = network.start();
+      long ignored = network.start();
       await().atMost(Duration.ofMinutes(1)).until(() -> network.channelProgress().isComplete());
       var blocks = network.blockMaker();
       for (int i = 0; i < EARLIER_BLOCKS; i++) {
@@ -85,7 +85,7 @@ class MapPicturesTest {
       await().atMost(Duration.ofMinutes(1)).until(() -> network.membershipProgress().isComplete());
       page.open(URI.create(server.url()));
       page.awaitText("connection", "Live");
-      var _ = network.publish(blocks.apply(1024));
+      var unusedBlock = network.publish(blocks.apply(1024));
       page.awaitText("nodes", " ms");
 
       save("demo");

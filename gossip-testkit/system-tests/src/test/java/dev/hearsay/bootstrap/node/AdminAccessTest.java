@@ -70,7 +70,7 @@ class AdminAccessTest {
 
   @Test
   void commandsOnTheSameMachineNeedNoCredentials() {
-    try (CommandInThread _ = node()) {
+    try (CommandInThread ignored = node()) {
       assertThat(askAt("127.0.0.1", "channels")).contains("mychannel");
       assertThat(askAt("0.0.0.0", "channels")).contains("mychannel");
       assertThat(askAt("127.0.0.1", "channel", "join", blockOf("other"))).contains("other: joined");
@@ -91,7 +91,7 @@ class AdminAccessTest {
   /** Behind a sidecar proxy, every client has a loopback address. */
   @Test
   void loopbackAddressIsNotEnough() throws Exception {
-    try (CommandInThread _ = node();
+    try (CommandInThread ignored = node();
         HttpClient client = HttpClient.newHttpClient()) {
       String forAnotherAddress =
           AdminProof.fromFile(
@@ -123,7 +123,7 @@ class AdminAccessTest {
   @EnabledOnOs({OS.LINUX, OS.MAC})
   void tokenIsPrivateAndLastsAsLongAsTheNode() throws IOException {
     Path token;
-    try (CommandInThread _ = node()) {
+    try (CommandInThread ignored = node()) {
       token = token();
       assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(token)))
           .isEqualTo("rw-------");
@@ -133,7 +133,7 @@ class AdminAccessTest {
 
   @Test
   void withoutTlsOrTheTokenOnlyPublishingIsPossible() throws IOException {
-    try (CommandInThread _ = node()) {
+    try (CommandInThread ignored = node()) {
       Files.delete(token());
       assertThat(ask("channel", "leave", "mychannel")).contains("requires hearsay.adminTls");
       assertThat(ask("channel", "join", blockOf("other"))).contains("requires hearsay.adminTls");
@@ -145,7 +145,7 @@ class AdminAccessTest {
   @Test
   void publicInterfaceShowsTheStateWithoutTls() {
     folder.with("hearsay.adminPublic", "true");
-    try (CommandInThread _ = node()) {
+    try (CommandInThread ignored = node()) {
       assertThat(ask("status")).startsWith("peer0.org1 (");
     }
   }
@@ -157,7 +157,7 @@ class AdminAccessTest {
         .with("operations.tls.cert.file", tls.resolve("server.crt").toString())
         .with("operations.tls.key.file", tls.resolve("server.key").toString())
         .with("operations.tls.clientRootCAs.files", "[" + tls.resolve("ca.crt") + "]");
-    try (CommandInThread _ = node()) {
+    try (CommandInThread ignored = node()) {
       assertThat(ask("status")).startsWith("hearsay: ");
       assertThat(askWithCertificate("status")).startsWith("peer0.org1 (");
       assertThat(ask("channel", "leave", "mychannel")).startsWith("hearsay: ");

@@ -67,7 +67,7 @@ class BlockGossipTest {
           BlockMaker.open(
               "OrdererMSP", keys.orderer().resolveSibling(""), genesis, keys.signatures());
       try (EmbeddedNode leader = role.apply(node(keys, 0, genesis)).metrics(ofLeader).start();
-          EmbeddedNode _ =
+          EmbeddedNode ignored =
               node(keys, 1, genesis).bootstrap(leader.endpoint()).metrics(ofPeer).start()) {
         await().atMost(TIMEOUT).until(() -> !leader.service().peersOfChannel(CHANNEL).isEmpty());
         for (int i = 0; i < BLOCKS; i++) {

@@ -124,7 +124,7 @@ class HsmKeysTest extends NodeFixture {
     folder.with("metrics.address", "127.0.0.1:" + port).with("peer.gossip.orgLeader", "true");
     useSilentOrderer();
     try (LogCapture log = new LogCapture("dev.hearsay.application.delivery");
-        NodeProcess _ = start(genesis("mychannel"))) {
+        NodeProcess ignored = start(genesis("mychannel"))) {
       // Wait for the signatures of the start, so that the failure below is not one of theirs.
       awaitLog(log, "is not sending blocks", 1);
       SoftHsm.setConnected(false);

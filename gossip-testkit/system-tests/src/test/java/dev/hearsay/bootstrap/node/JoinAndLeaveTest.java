@@ -128,7 +128,7 @@ class JoinAndLeaveTest extends NodeFixture {
   void leaveOverridesTheConfigurationUntilTheNextJoin() throws IOException {
     folder.with("hearsay.channelDirectory", "blocks");
     Files.copy(genesis("listed").file(), Files.createDirectory(directory).resolve("listed"));
-    try (NodeProcess _ = start(genesis, genesis("other"))) {
+    try (NodeProcess ignored = start(genesis, genesis("other"))) {
       assertThat(leave("mychannel").exitCode()).isZero();
       assertThat(leave("listed").exitCode()).isZero();
     }
@@ -145,7 +145,7 @@ class JoinAndLeaveTest extends NodeFixture {
 
   @Test
   void commandsCanBeRepeated() {
-    try (NodeProcess _ = start(genesis)) {
+    try (NodeProcess ignored = start(genesis)) {
       assertThat(join(genesis.file()).out()).contains("already joined");
     }
     try (NodeProcess node = start()) {
@@ -192,7 +192,7 @@ class JoinAndLeaveTest extends NodeFixture {
 
   @Test
   void damagedStoredBlockCostsOnlyItsChannel() throws IOException {
-    try (NodeProcess _ = start()) {
+    try (NodeProcess ignored = start()) {
       join(genesis.file());
       join(genesis("other").file());
     }
@@ -209,7 +209,7 @@ class JoinAndLeaveTest extends NodeFixture {
 
   @Test
   void blockLogAdmitsNoOtherChannel() {
-    try (NodeProcess _ = start(withBlockLog(genesis, temporary.resolve("log")))) {
+    try (NodeProcess ignored = start(withBlockLog(genesis, temporary.resolve("log")))) {
       leave("mychannel");
 
       assertRefused(join(genesis("other").file()), 1, "--block-log");
@@ -220,7 +220,7 @@ class JoinAndLeaveTest extends NodeFixture {
   @Test
   void newerBlockFromACommandReplacesTheConfiguredOne() throws IOException {
     folder.with("hearsay.ledger", "off");
-    try (NodeProcess _ = start(genesis)) {
+    try (NodeProcess ignored = start(genesis)) {
       leave("mychannel");
       join(after(genesis, NewConfigurations::addPolicy).file());
     }
@@ -275,7 +275,7 @@ class JoinAndLeaveTest extends NodeFixture {
   void blockOfAnotherChannelWithTheSameNameIsRefused() {
     Path other = temporary.resolve("namesake");
     ChannelFile.create(other, folder.newChannel("mychannel", folder.firstOrgInChannel()));
-    try (NodeProcess _ = start(genesis)) {
+    try (NodeProcess ignored = start(genesis)) {
       assertRefused(join(other), 1, "already in a different channel named 'mychannel'");
     }
   }
@@ -283,7 +283,7 @@ class JoinAndLeaveTest extends NodeFixture {
   @Test
   void configuredFileCanBeOverwrittenWithTheBlockForAJoin() throws IOException {
     Bytes newer = after(genesis, NewConfigurations::addPolicy).block();
-    try (NodeProcess _ = start(genesis)) {
+    try (NodeProcess ignored = start(genesis)) {
       Files.write(genesis.file(), newer.toArray());
 
       assertThat(join(genesis.file()).text()).contains("mychannel: joined");
@@ -313,7 +313,7 @@ class JoinAndLeaveTest extends NodeFixture {
     useSilentOrderer();
     electQuickly();
     RecordingMetrics events = new RecordingMetrics();
-    try (NodeProcess _ = start(NodeOptions.joining(List.of()), events)) {
+    try (NodeProcess ignored = start(NodeOptions.joining(List.of()), events)) {
       for (int round = 0; round < 2; round++) {
         join(genesis.file());
         await()
@@ -421,7 +421,7 @@ class JoinAndLeaveTest extends NodeFixture {
     Files.writeString(directory.resolve("README"), "not a block");
     useSilentOrderer();
     String config = config();
-    try (NodeProcess _ = start(genesis("gone"))) {
+    try (NodeProcess ignored = start(genesis("gone"))) {
       join(genesis.file());
       leave("gone");
 

@@ -29,7 +29,7 @@ class LeaderDeliveryTest extends NodeFixture {
   @Test
   void nodeThatNeverLeadsNamesTheKeysThatWouldChangeThat() {
     try (LogCapture log = new LogCapture("hearsay.node");
-        NodeProcess _ = startObserved()) {
+        NodeProcess ignored = startObserved()) {
       assertThat(log.lines())
           .filteredOn(line -> line.contains("orderer"))
           .containsExactly(
@@ -62,7 +62,7 @@ class LeaderDeliveryTest extends NodeFixture {
 
   private void assertAsksOrderer() {
     try (LogCapture log = new LogCapture("dev.hearsay.application.delivery");
-        NodeProcess _ = startObserved()) {
+        NodeProcess ignored = startObserved()) {
       awaitLog(log, "orderer " + orderer + " is not sending blocks", 1);
     }
   }

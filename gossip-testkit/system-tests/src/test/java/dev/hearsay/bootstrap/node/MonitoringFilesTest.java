@@ -90,7 +90,7 @@ class MonitoringFilesTest {
             .with("hearsay.channelDirectory", "blocks")
             .with("peer.gossip.orgLeader", "true");
     List<ChannelFile> channels = folder.channels("mychannel");
-    try (TestOrderer _ = SampleOrderer.sending(folder, channels.getFirst().block());
+    try (TestOrderer orderer = SampleOrderer.sending(folder, channels.getFirst().block());
         NodeProcess ignored =
             NodeProcess.start(
                 new PeerSettingsReader().read(folder.write("core.yaml")),

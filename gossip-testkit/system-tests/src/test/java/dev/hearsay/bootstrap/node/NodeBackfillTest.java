@@ -77,13 +77,13 @@ class NodeBackfillTest extends NodeFixture {
   @Test
   void progressIsReportedUntilASourceAppears() {
     try (LogCapture log = new LogCapture("hearsay.node");
-        NodeProcess _ = start(latest)) {
+        NodeProcess ignored = start(latest)) {
       awaitChannels("mychannel cannot be backfilled right now: no peer or orderer can be asked");
       assertThat(channels()).contains("mychannel is being backfilled: 21 to go");
       assertThat(remaining()).isEqualTo(21);
       assertThat(log.contains("backfilling old blocks, 21 to go", 1)).isTrue();
 
-      try (NodeProcess _ = startSource()) {
+      try (NodeProcess source = startSource()) {
         awaitLog(log, "backfill is complete", 1);
       }
 
@@ -95,7 +95,7 @@ class NodeBackfillTest extends NodeFixture {
   /** With backfill off, a node writes exactly the files that earlier versions wrote. */
   @Test
   void ledgerWithoutHistoryIsBackfilledOnceTheSettingIsOn() throws IOException {
-    try (NodeProcess _ = startSource()) {
+    try (NodeProcess ignored = startSource()) {
       folder.with("hearsay.backfill", "off");
       try (NodeProcess late = start(latest)) {
         await().atMost(TIMEOUT).until(() -> !late.service().peersOfChannel(CHANNEL).isEmpty());
@@ -108,12 +108,12 @@ class NodeBackfillTest extends NodeFixture {
       }
 
       folder.without("hearsay.backfill");
-      try (NodeProcess _ = start(latest)) {
+      try (NodeProcess restarted = start(latest)) {
         awaitChannels("is stored starting at block 0");
       }
     }
     folder.with("hearsay.backfill", "off");
-    try (NodeProcess _ = start(latest)) {
+    try (NodeProcess ignored = start(latest)) {
       assertThat(channels()).contains("is stored starting at block 0");
     }
   }

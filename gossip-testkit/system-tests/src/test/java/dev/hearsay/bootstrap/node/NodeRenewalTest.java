@@ -208,7 +208,7 @@ class NodeRenewalTest extends NodeFixture {
         };
     try (NodeProcess node = start(NodeOptions.joining(folder.channels("mychannel")), failing)) {
       RenewedFiles.renewIdentity(folder.peer(0), folder.firstOrg());
-      var _ = node.renew();
+      var ignored = node.renew();
 
       assertThat(node.termination().toCompletableFuture())
           .failsWithin(TIMEOUT)

@@ -181,7 +181,7 @@ class OverrideTest {
   @Test
   void everyDrivenPortOnTheArchitecturePageHasABinding() throws IOException {
     Injector node = Assembly.injector(node(Leadership.NONE));
-    Injector process = Guice.createInjector(new ParticipationModule(ledgers, null, _ -> {}));
+    Injector process = Guice.createInjector(new ParticipationModule(ledgers, null, ignored -> {}));
 
     assertThat(Stream.concat(PORTS.stream(), PROCESS_PORTS.stream()).map(Binding::toString))
         .containsExactlyInAnyOrderElementsOf(documentedPorts("Driven"));
@@ -250,7 +250,7 @@ class OverrideTest {
         Modules.override(node(Leadership.STATIC))
             .with(binder -> {
               binder.bind(OrdererClient.class).toInstance(orderers.newClient());
-              binder.bind(LedgerStore.class).toInstance(_ -> ledger);
+              binder.bind(LedgerStore.class).toInstance(ignored -> ledger);
             }));
 
     await().atMost(TIMEOUT).untilAsserted(() -> assertThat(ledger.read(1)).contains(block));
@@ -359,7 +359,7 @@ class OverrideTest {
         Proxy.newProxyInstance(
             type.getClassLoader(),
             new Class<?>[] {type},
-            (_, method, arguments) -> {
+            (proxy, method, arguments) -> {
               called.add(method.getDeclaringClass());
               try {
                 Object result = method.invoke(adapter, arguments);

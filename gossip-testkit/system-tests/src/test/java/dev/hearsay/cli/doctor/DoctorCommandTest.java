@@ -155,7 +155,8 @@ class DoctorCommandTest {
 
   @Test
   void findsAJoinBlockThatPredatesTheOrganization() {
-    try (TestOrderer _ = SampleOrderer.sending(configuration(), "earlier", genesis(), ordered())) {
+    try (TestOrderer ignored =
+        SampleOrderer.sending(configuration(), "earlier", genesis(), ordered())) {
       String earlier = configuration().channel("earlier", network.otherOrg());
 
       network.examine(earlier).assertFound(Problem.OTHER_CONFIGURATION, "does not list Org1MSP");
@@ -308,7 +309,7 @@ class DoctorCommandTest {
   @Tag("smoke")
   void acceptsAnOrdererThatSendsBlocks() {
     configuration().with("peer.gossip.orgLeader", "true");
-    try (TestOrderer _ = SampleOrderer.sending(configuration(), genesis(), ordered())) {
+    try (TestOrderer ignored = SampleOrderer.sending(configuration(), genesis(), ordered())) {
       network.examine(channel).assertHealthy();
     }
   }
@@ -316,7 +317,7 @@ class DoctorCommandTest {
   @Test
   void acceptsAnOrdererWithoutNewBlocks() {
     configuration().with("peer.gossip.orgLeader", "true");
-    try (TestOrderer _ = SampleOrderer.sending(configuration(), genesis())) {
+    try (TestOrderer ignored = SampleOrderer.sending(configuration(), genesis())) {
       network.examine(channel).assertHealthy();
     }
   }
@@ -340,7 +341,7 @@ class DoctorCommandTest {
   @Test
   void findsThatTheOrderersHaveAnotherLedger() {
     configuration().with("peer.gossip.orgLeader", "true");
-    try (TestOrderer _ = SampleOrderer.sending(configuration(), genesis(), genesis())) {
+    try (TestOrderer ignored = SampleOrderer.sending(configuration(), genesis(), genesis())) {
       assertFound(
           channel, Problem.BLOCKS_REJECTED, "block 1: it does not extend the node's ledger");
     }
@@ -383,7 +384,7 @@ class DoctorCommandTest {
   })
   void findsOrderersThatRefuseTheNode(DeliveryEnd status, String evidence) {
     configuration().with("peer.gossip.orgLeader", "true");
-    try (TestOrderer _ = SampleOrderer.answering(configuration(), status)) {
+    try (TestOrderer ignored = SampleOrderer.answering(configuration(), status)) {
       network.examine(channel).assertFound(Problem.ORDERERS_REFUSE, evidence);
     }
   }
@@ -391,7 +392,7 @@ class DoctorCommandTest {
   @Test
   void findsThatNobodyFetchesBlocks() {
     configuration().with("hearsay.adminAddress", "127.0.0.1:" + TestPorts.next());
-    try (TestOrderer _ = SampleOrderer.sending(configuration(), genesis(), ordered())) {
+    try (TestOrderer ignored = SampleOrderer.sending(configuration(), genesis(), ordered())) {
       assertFoundWhileTheNodeRuns(Problem.NOBODY_FETCHES_BLOCKS, "the orderers have block 1");
     }
   }

@@ -207,7 +207,7 @@ class ChannelCreateCommandTest {
             .curve("brainpoolP256r1")
             .signature("SHA256withECDSA")
             .build();
-    var _ = SampleNetwork.withOneOrganization(keys, algorithm);
+    var ignored = SampleNetwork.withOneOrganization(keys, algorithm);
 
     assertError(
         createFor(keys.resolve("crypto"), "a"),

@@ -48,7 +48,7 @@ class HeapMonitorTest {
   static final class GrowthOfAnArray {
     private GrowthOfAnArray() {}
 
-    static void main(String[] args) {
+    public static void main(String[] args) {
       try (HeapMonitor monitor = HeapMonitor.start(1)) {
         byte[] kept = new byte[64 * MIB];
         try {

@@ -62,7 +62,7 @@ class RunTimelineTest {
     List<String> causes =
         OBSERVATIONS.stream()
             .filter(observation ->
-                observation.subject() instanceof Observation.Reported(GossipEvent.Rejected _))
+                observation.subject() instanceof Observation.Reported(GossipEvent.Rejected ignored))
             .map(observation -> {
               var rejected =
                   (GossipEvent.Rejected) ((Observation.Reported) observation.subject()).event();
