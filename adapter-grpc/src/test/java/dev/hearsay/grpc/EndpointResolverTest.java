@@ -26,6 +26,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -84,6 +86,7 @@ class EndpointResolverTest {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
   void secondAddressIsReachedIfTheFirstIsSilent() throws IOException {
     Duration dial = Duration.ofSeconds(4);
     GrpcTimeouts timeouts =
@@ -99,6 +102,7 @@ class EndpointResolverTest {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
   void onlyThePinnedAddressIsDialedAndTheCertificateIsCheckedForTheName(@TempDir Path folder) {
     TestAuthority authority = new TestAuthority(folder, "authority");
     Endpoint named = at("two.addresses", nodes.secured(authority, "two.addresses"));
@@ -126,6 +130,7 @@ class EndpointResolverTest {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
   void reasonIsReportedIfNoAddressAcceptsTheConnection() {
     CommStation client = nodes.startedPlaintext();
 

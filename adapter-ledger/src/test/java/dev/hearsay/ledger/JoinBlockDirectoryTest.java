@@ -125,7 +125,9 @@ class JoinBlockDirectoryTest {
   }
 
   @Test
-  @EnabledOnOs({OS.LINUX, OS.MAC})
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "needs symbolic links")
   void configMapUpdateChangesOnlyWhatIsNew() throws IOException {
     byte[] notes = {'h', 'i'};
     updateConfigMap("..v1", Map.of("a", first, "notes", notes));
@@ -139,7 +141,9 @@ class JoinBlockDirectoryTest {
   }
 
   @Test
-  @EnabledOnOs({OS.LINUX, OS.MAC})
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "needs symbolic links")
   void configMapKeyCanChangeItsContent() throws IOException {
     updateConfigMap("..v1", Map.of("key", first));
     assertThat(channels()).containsExactly("first");
@@ -150,7 +154,9 @@ class JoinBlockDirectoryTest {
   }
 
   @Test
-  @EnabledOnOs({OS.LINUX, OS.MAC})
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "needs symbolic links")
   void brokenLinkIsAProblem() throws IOException {
     Files.createSymbolicLink(directory.resolve("link"), Path.of("nowhere"));
 
@@ -186,7 +192,9 @@ class JoinBlockDirectoryTest {
   }
 
   @Test
-  @EnabledOnOs({OS.LINUX, OS.MAC})
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "needs symbolic links")
   void directoryOnAVolumeThatIsNotMountedIsAProblem() throws IOException {
     Path link = Files.createSymbolicLink(temporary.resolve("data"), temporary.resolve("volume"));
 

@@ -39,6 +39,8 @@ import org.h2.mvstore.type.DataType;
 import org.h2.mvstore.type.StringDataType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -91,6 +93,9 @@ final class MvTransientStoreTest extends TransientStoreContract {
   }
 
   @Test
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "needs POSIX permissions")
   void onlyTheOwnerCanReadTheFile() throws IOException {
     open(SPACE).close();
     assertThat(permissions(file())).isEqualTo("rw-------");
@@ -105,6 +110,9 @@ final class MvTransientStoreTest extends TransientStoreContract {
 
   /** Without the capability FOWNER, even root cannot change the mode of another user's file. */
   @Test
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "needs POSIX permissions")
   void storeOfAnotherUserInTheSameGroupIsUsed() throws IOException {
     List<String> unprivileged = List.of("/usr/bin/setpriv", "--bounding-set=-fowner");
     assumeTrue(Files.isExecutable(Path.of(unprivileged.getFirst())), "requires setpriv");
@@ -434,6 +442,9 @@ final class MvTransientStoreTest extends TransientStoreContract {
   }
 
   @Test
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "needs POSIX permissions")
   void purgedDataLeaveTheFile() throws IOException {
     try (TransientStore store = open(SPACE)) {
       putWrites(store, 5, "tx1", "alice=classified bob=public");

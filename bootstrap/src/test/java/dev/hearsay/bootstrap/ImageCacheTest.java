@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** In these tests, a shell script plays the JVM of the training run. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs the OS of the image")
 final class ImageCacheTest {
   private static final Duration AMPLE = Duration.ofMinutes(1);
   private static final String WRITE_CACHE =

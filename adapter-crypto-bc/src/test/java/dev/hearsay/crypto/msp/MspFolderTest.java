@@ -32,6 +32,8 @@ import java.util.List;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -126,6 +128,9 @@ final class MspFolderTest {
         "tlsintermediatecerts",
         "crls"
       })
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "needs symbolic links")
   void filesWithoutPemAreSkippedBesideTheRightOnes(String name) throws IOException {
     MspFolder clean = MspFolder.member(msp, "Org1MSP");
     Path directory = msp.resolve(name);
@@ -165,6 +170,9 @@ final class MspFolderTest {
   }
 
   @Test
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "needs symbolic links")
   void linkToAMissingRevocationListIsReported() throws IOException {
     Path link = msp.resolve("crls/list.pem");
     write("crls/README", "Revocation lists\n");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** Finds the addresses of a machine that has several, in a network namespace of its own. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs network namespaces")
 class AddressSectionTest {
   private static final String INTERFACES =
       """

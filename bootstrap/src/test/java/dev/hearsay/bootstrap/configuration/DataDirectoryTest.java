@@ -168,8 +168,8 @@ class DataDirectoryTest {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs mkfifo")
   void pipeInPlaceOfTheOwnerFileCountsAsNone() throws IOException {
     Path owner = stored(7051, "").resolve("owner");
     Files.delete(owner);

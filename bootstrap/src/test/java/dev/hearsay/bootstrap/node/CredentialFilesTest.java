@@ -17,6 +17,8 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** How changes in a node's own files are found. */
 class CredentialFilesTest extends NodeFixture {
@@ -66,6 +68,9 @@ class CredentialFilesTest extends NodeFixture {
 
   /** Kubernetes mounts a volume like this, and replaces the link {@code ..data} to change it. */
   @Test
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "needs symbolic links")
   void filesBehindReplacedLinksAreChanges() throws IOException {
     Path first = Files.createDirectory(signcerts.resolve("..first"));
     Path second = Files.createDirectory(signcerts.resolve("..second"));

@@ -27,7 +27,7 @@ final class ServingCheckTest {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX) // where 127.0.0.2 exists, and where the image runs
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
   void nodeMayListenAtItsOwnAddressOnly() throws IOException {
     InetAddress own = InetAddress.getByName("127.0.0.2");
     try (ServerSocket node = new ServerSocket(0, 1, own)) {

@@ -16,6 +16,8 @@ import java.nio.file.StandardOpenOption;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class SharedFileTest {
@@ -48,6 +50,9 @@ class SharedFileTest {
   }
 
   @Test
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "needs symbolic links")
   void otherProcessesAreKeptOutAfterASecondAttemptInThisOne() throws Exception {
     Path link = Files.createSymbolicLink(folder.resolve("link"), path());
     try (SharedFile ignored = SharedFile.locked(path())) {

@@ -42,6 +42,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with its own thread is recorded, and does the same when it is replayed. */
@@ -143,6 +145,9 @@ class RecordedNodeTest {
   }
 
   @Test
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "needs POSIX permissions")
   void onlyTheOwnerMayReadARecording() throws IOException {
     Path file = folder.resolve("private.rec");
     try (Recorder recorder = Recorder.to(file)) {

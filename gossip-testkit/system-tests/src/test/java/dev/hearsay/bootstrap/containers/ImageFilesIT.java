@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Lays out the image's files as on a machine with a strict umask, whose {@code env} is a script for
  * a multi-call binary that needs more libraries than the C library. Bash plays that binary.
  */
-@EnabledOnOs(OS.LINUX)
 @Tag("slow")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs the OS of the image")
 final class ImageFilesIT {
   private static final Path BASH = Path.of("/bin/bash");
 

@@ -120,7 +120,9 @@ class AdminAccessTest {
   }
 
   @Test
-  @EnabledOnOs({OS.LINUX, OS.MAC})
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "needs POSIX permissions")
   void tokenIsPrivateAndLastsAsLongAsTheNode() throws IOException {
     Path token;
     try (CommandInThread ignored = node()) {

@@ -211,7 +211,7 @@ class DefaultLedgerTest extends NodeFixture {
 
   /** The process may write no larger files for a while, which is like a full disk. */
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs prlimit")
   void channelStallsWhileItsBlocksCannotBeStored() throws Exception {
     folder.with("peer.gossip.orgLeader", "true"); // at whose orderer nobody answers
     try (LogCapture log = new LogCapture("hearsay.node");
@@ -240,7 +240,7 @@ class DefaultLedgerTest extends NodeFixture {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs prlimit")
   void nodeWithAnExplicitBlockLogExitsIfItCannotStoreABlock() throws Exception {
     Path log = temporary.resolve("blocks.log");
     try (CommandInThread node = node("--block-log", log.toString())) {

@@ -41,6 +41,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -207,6 +209,9 @@ class HsmKeysTest extends NodeFixture {
   /** SoftHSM blocks in {@code C_Initialize} while its configuration file is an empty pipe. */
   @Test
   @SuppressWarnings("try") // the pipe only has to stay open
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "needs mkfifo")
   void nodeCanBeStoppedWhileItsHsmBlocksTheStart() throws Exception {
     Path pipe = temporary.resolve("softhsm2.conf");
     ChildProcess.of("mkfifo", pipe.toString()).run().expectSuccess();

@@ -149,7 +149,7 @@ class NodeCommandTest extends NodeFixture {
 
   /** The node waits for its configuration, which is a pipe, when the signal comes. */
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs mkfifo")
   void endsWithoutAnErrorAfterASignalDuringTheStart() throws IOException {
     Path config = folder.write("core.yaml");
     byte[] content = Files.readAllBytes(config);
@@ -168,8 +168,8 @@ class NodeCommandTest extends NodeFixture {
 
   /** The pipe of standard error is full before the node logs its first line. */
   @Test
-  @EnabledOnOs(OS.LINUX)
   @Tag("slow")
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
   void endsAfterASignalAlthoughNobodyReadsItsLog() {
     String fill = "dd if=/dev/zero of=/proc/self/fd/3 bs=4096 oflag=nonblock 3>&2 2>/dev/null";
     try (ChildProcess node =
@@ -186,8 +186,10 @@ class NodeCommandTest extends NodeFixture {
   }
 
   @Test
-  @EnabledOnOs({OS.LINUX, OS.MAC})
   @Tag("slow")
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "needs SIGHUP")
   void hangUpSignalAsksForRenewedFilesInsteadOfEndingTheNode() throws IOException {
     assumeFalse(isHangUpIgnored(), "this process was started with nohup, and so are its children");
     try (ChildProcess node =

@@ -31,10 +31,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs nodes in a new JVM, which resolves names from a hosts file instead of DNS. */
 @Tag("slow")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
 class SeedNameTest {
   private static final String OWN = "127.0.0.2";
   private static final String OTHER = "127.0.0.4";

@@ -23,8 +23,10 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
-@EnabledOnOs({OS.LINUX, OS.MAC})
 @Tag("slow")
+@EnabledOnOs(
+    value = {OS.LINUX, OS.MAC},
+    disabledReason = "needs Unix processes")
 class CompareCommandTest {
   /**
    * Creates a file and runs until it is ended; the process that creates it is the one that runs.

@@ -71,7 +71,9 @@ class DisseminationCommandTest {
   }
 
   @Test
-  @EnabledOnOs({OS.LINUX, OS.MAC})
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "needs SIGSTOP")
   void othersGetAllBlocksBesideAStoppedMember() throws IOException {
     assertThat(bench.result("--stopped-member"))
         .containsEntry("stoppedMember", true)

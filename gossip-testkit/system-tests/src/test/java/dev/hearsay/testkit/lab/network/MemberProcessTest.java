@@ -20,8 +20,8 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 @Timeout(300)
-@EnabledOnOs(OS.LINUX)
 @Tag("slow")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
 class MemberProcessTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
