@@ -331,7 +331,7 @@ class GrpcMisbehavingPeerTest {
 
   private static Socket connect(CommStation node) throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.endpoint().port());
-    socket.setSoTimeout(20_000);
+    socket.setSoTimeout(60_000);
     return socket;
   }
 

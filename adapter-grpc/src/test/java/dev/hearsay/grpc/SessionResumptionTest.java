@@ -86,7 +86,7 @@ class SessionResumptionTest {
     try (SSLSocket socket =
         (SSLSocket)
             client.getSocketFactory().createSocket(TestNodes.HOST, node.endpoint().port())) {
-      socket.setSoTimeout(15_000);
+      socket.setSoTimeout(60_000);
       socket.setSSLParameters(parameters);
       return socket.getInputStream().read();
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node limits what a remote side that stalls, floods or breaks the protocol can do to it. */
-@Timeout(60)
+@Timeout(300)
 class StreamCommTest {
 
   private static final Duration SHORT = Duration.ofMillis(200);

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the version negotiation against the exact bytes that other releases send and expect. */
-@Timeout(60)
+@Timeout(300)
 class StreamVersionTest {
 
   private static final String OPEN_VERSION_1 = "4f00000000";

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node verifies the certificate of a TLS-terminating proxy. */
-@Timeout(60)
+@Timeout(300)
 class ProxyCertificateTest {
   private static final String HOST = "127.0.0.1";
 

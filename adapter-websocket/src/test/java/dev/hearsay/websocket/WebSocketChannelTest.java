@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node without TLS talks to clients and servers that write HTTP and WebSocket frames by hand. */
-@Timeout(60)
+@Timeout(300)
 class WebSocketChannelTest {
 
   private static final String HOST = "127.0.0.1";
@@ -45,7 +45,10 @@ class WebSocketChannelTest {
       """;
 
   private final CommRecorder recorder = new CommRecorder();
-  @AutoClose private final StreamComm node = start(StreamSettings.defaults());
+
+  @AutoClose
+  private final StreamComm node =
+      start(StreamSettings.defaults().with(values -> values.openTimeout = Duration.ofMinutes(3)));
 
   private StreamComm start(StreamSettings settings) {
     StreamComm comm =

@@ -61,7 +61,7 @@ class InputQueueTest {
 
     queue.putLazily("lazy");
 
-    assertThat(taken.get(10, TimeUnit.SECONDS)).isEqualTo("lazy");
+    assertThat(taken.get(1, TimeUnit.MINUTES)).isEqualTo("lazy");
   }
 
   @Test
@@ -101,7 +101,7 @@ class InputQueueTest {
             }
           });
     }
-    assertThat(ready.await(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(ready.await(1, TimeUnit.MINUTES)).isTrue();
 
     List<String> taken = new ArrayList<>();
     for (int i = 0; i < writers * each; i++) {

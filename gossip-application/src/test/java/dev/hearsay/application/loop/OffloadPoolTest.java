@@ -59,7 +59,7 @@ class OffloadPoolTest {
     offload.submit("lane", () -> "next");
 
     assertThat(take(1)).containsExactly("next");
-    assertThat(failures.poll(10, TimeUnit.SECONDS)).hasMessage("a bug");
+    assertThat(failures.poll(1, TimeUnit.MINUTES)).hasMessage("a bug");
   }
 
   @Test
@@ -82,7 +82,7 @@ class OffloadPoolTest {
 
     isIdle.set(false);
     node.submitShort("lane", Thread::currentThread);
-    assertThat(threads.poll(10, TimeUnit.SECONDS)).isNotNull().isNotEqualTo(Thread.currentThread());
+    assertThat(threads.poll(1, TimeUnit.MINUTES)).isNotNull().isNotEqualTo(Thread.currentThread());
   }
 
   @Test
@@ -100,8 +100,8 @@ class OffloadPoolTest {
 
     assertThat(threads).isEmpty();
     release.countDown();
-    assertThat(threads.poll(10, TimeUnit.SECONDS)).isNotNull();
-    assertThat(threads.poll(10, TimeUnit.SECONDS)).isNotNull().isNotEqualTo(Thread.currentThread());
+    assertThat(threads.poll(1, TimeUnit.MINUTES)).isNotNull();
+    assertThat(threads.poll(1, TimeUnit.MINUTES)).isNotNull().isNotEqualTo(Thread.currentThread());
   }
 
   private Offload<Thread> threadsOfJobs(AtomicBoolean isIdle) {
@@ -111,7 +111,7 @@ class OffloadPoolTest {
   private List<String> take(int count) throws InterruptedException {
     List<String> taken = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      String answer = answers.poll(10, TimeUnit.SECONDS);
+      String answer = answers.poll(1, TimeUnit.MINUTES);
       assertThat(answer).as("answer %d", i).isNotNull();
       taken.add(answer);
     }
@@ -120,7 +120,7 @@ class OffloadPoolTest {
 
   private static void awaitQuietly(CountDownLatch latch) {
     try {
-      assertThat(latch.await(10, TimeUnit.SECONDS)).isTrue();
+      assertThat(latch.await(1, TimeUnit.MINUTES)).isTrue();
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

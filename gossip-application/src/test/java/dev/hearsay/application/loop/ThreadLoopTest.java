@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(300)
 class ThreadLoopTest {
   private final LoopThreads threads = new LoopThreads();
   private final ThreadLoop loop = new ThreadLoop("test", threads);

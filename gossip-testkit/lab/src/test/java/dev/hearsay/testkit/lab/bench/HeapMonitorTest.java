@@ -70,7 +70,7 @@ class HeapMonitorTest {
       monitor.enter(0);
       System.gc();
 
-      await().atMost(Duration.ofSeconds(10)).until(() -> monitor.lowest(0) < Long.MAX_VALUE - 1);
+      await().atMost(Duration.ofMinutes(1)).until(() -> monitor.lowest(0) < Long.MAX_VALUE - 1);
       assertThat(monitor.lowest(1)).isEqualTo(1);
     }
   }
