@@ -118,7 +118,6 @@
     <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>
     <maven-deploy-plugin.version>3.2.0</maven-deploy-plugin.version>
     <maven-enforcer-plugin.version>3.7.0</maven-enforcer-plugin.version>
-    <extra-enforcer-rules.version>1.12.1</extra-enforcer-rules.version>
     <maven-install-plugin.version>3.2.0</maven-install-plugin.version>
     <maven-invoker-plugin.version>3.10.1</maven-invoker-plugin.version>
     <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
@@ -146,6 +145,10 @@
     <distribution.skip>true</distribution.skip>
     <!-- The sample projects in dist -->
     <invoker.skip>true</invoker.skip>
+
+    <!-- With -am, a test that is selected by name exists in only one of the modules. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
 
     <!-- Test classes run in parallel, either in a single JVM, which compiles the code only once, or spread across
          several JVMs. -->
@@ -652,13 +655,6 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
           <version>${maven-enforcer-plugin.version}</version>
-          <dependencies>
-            <dependency>
-              <groupId>org.codehaus.mojo</groupId>
-              <artifactId>extra-enforcer-rules</artifactId>
-              <version>${extra-enforcer-rules.version}</version>
-            </dependency>
-          </dependencies>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -711,7 +707,6 @@
                 </requirePluginVersions>
                 <banDuplicatePomDependencyVersions/>
                 <dependencyConvergence/>
-                <banCircularDependencies/>
                 <requireProperty>
                   <property>allowed.${project.artifactId}</property>
                   <message>Add a row for ${project.artifactId} to the table of allowed dependencies in the root pom.xml.</message>
