@@ -146,6 +146,8 @@
     <!-- The sample projects in dist -->
     <invoker.skip>true</invoker.skip>
 
+    <!-- The output of each test class, such as node logs, goes to a file next to its report. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- With -am, a test that is selected by name exists in only one of the modules. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
@@ -873,7 +875,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- A test that is selected by name runs even if it is slow. -->
+      <!-- A test that is selected by name runs whatever its tags are, and prints its output. -->
       <id>selected-tests</id>
       <activation>
         <property>
@@ -882,7 +884,8 @@
       </activation>
       <properties>
         <distribution.skip>false</distribution.skip>
-        <test.excluded>nightly</test.excluded>
+        <test.excluded>none</test.excluded>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
     </profile>
     <profile>
@@ -893,7 +896,8 @@
         </property>
       </activation>
       <properties>
-        <test.excluded>nightly</test.excluded>
+        <test.excluded>none</test.excluded>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
     </profile>
     <profile>
