@@ -33,11 +33,22 @@ class PrefixTreeInteropTest {
 
   private final List<HearsayPeer> nodes = new ArrayList<>();
 
+  /**
+   * A Fabric peer that has just restarted has no identities, so it warns about the StateInfo
+   * messages that other peers, including Fabric peers, forward to it.
+   */
+  private final List<String> warningsAfterRestarts = new ArrayList<>();
+
   /** Starts the nodes for the first test, and waits until all know each other in the channel. */
   private void join(FabricNetwork network) {
     while (nodes.size() < NODES) {
       nodes.add(HearsayPeer.of(network, 1, "prefix-tree"));
     }
+    List<FabricLog> restarted =
+        network.peers().stream()
+            .filter(peer -> !peer.isAlive())
+            .map(peer -> peer.log().fromNow())
+            .toList();
     network.restore();
     int all = network.peers().size() + NODES;
     await("all peers know each other in the channel")
@@ -45,6 +56,8 @@ class PrefixTreeInteropTest {
         .until(() ->
             nodes.stream().allMatch(node -> node.peers().size() == all - 1)
                 && network.peers().stream().allMatch(peer -> peer.members().size() == all));
+    restarted.forEach(
+        log -> warningsAfterRestarts.addAll(log.warningsAbout(List.of("state_info_message"))));
   }
 
   @AfterAll
@@ -56,6 +69,7 @@ class PrefixTreeInteropTest {
     List<String> names = nodes.stream().flatMap(node -> node.names().stream()).toList();
     return Stream.of(network.peer(1, 0), network.peer(1, 1))
         .flatMap(peer -> peer.log().warningsAbout(names).stream())
+        .filter(warning -> !warningsAfterRestarts.contains(warning))
         .toList();
   }
 
