@@ -39,6 +39,7 @@ import org.h2.mvstore.type.DataType;
 import org.h2.mvstore.type.StringDataType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -185,6 +186,9 @@ final class MvTransientStoreTest extends TransientStoreContract {
   }
 
   @Test
+  @EnabledForJreRange(
+      minVersion = 25,
+      disabledReason = "JFR in Java 21 does not record every force")
   void aNewFileIsForcedToTheDiskWithItsName() throws IOException {
     try (Recording recording = new Recording()) {
       recording.enable("jdk.FileForce").withoutThreshold();

@@ -16,6 +16,7 @@ import java.nio.file.StandardOpenOption;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,6 +121,9 @@ class SharedFileTest {
   }
 
   @Test
+  @EnabledForJreRange(
+      minVersion = 25,
+      disabledReason = "JFR in Java 21 does not record every force")
   void newFilesAndFoldersAreForcedToTheDiskWithTheirNames() throws IOException {
     Path inner = folder.resolve("outer/inner");
     Path events = folder.resolve("events");
