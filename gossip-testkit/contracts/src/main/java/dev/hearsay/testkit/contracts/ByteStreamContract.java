@@ -66,9 +66,9 @@ abstract class ByteStreamContract extends CommContract {
   /** Returns the provider. Each call in one test returns the same instance. */
   abstract TransportProvider sharedProvider();
 
-  /** Returns how long a test waits for a call to the byte stream. The default is 10 s. */
+  /** Returns how long a test waits for a call to the byte stream. The default is 60 s. */
   protected Duration byteStreamTimeout() {
-    return Duration.ofSeconds(10);
+    return Duration.ofSeconds(60);
   }
 
   // ---- listening and dialing

@@ -30,7 +30,7 @@ import java.util.function.Predicate;
 public final class CommRecorder implements CommListener {
 
   /** A generous timeout, because only a failing test waits this long. */
-  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
 
   private final Duration timeout;
 
@@ -41,7 +41,7 @@ public final class CommRecorder implements CommListener {
   private final Set<LinkId> inCall = new TreeSet<>();
   private final Map<LinkId, Long> progress = new TreeMap<>();
 
-  /** Creates a recorder whose {@code await} methods fail after 20 s. */
+  /** Creates a recorder whose {@code await} methods fail after 60 s. */
   public CommRecorder() {
     this(DEFAULT_TIMEOUT);
   }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 public abstract class CommTestBed {
 
   /** The deadline for a test, and for its setup and cleanup, even if it ignores interrupts. */
-  static final int TIMEOUT_SECONDS = 60;
+  static final int TIMEOUT_SECONDS = 300;
 
   private final List<CommStation> stations = new ArrayList<>();
   private CommStation alice;

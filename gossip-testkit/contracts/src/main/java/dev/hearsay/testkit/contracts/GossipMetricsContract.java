@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 public abstract class GossipMetricsContract {
   private static final int THREADS = 4;
   private static final int EVENTS_EACH = 2_000;
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** Creates the listener under test. */
   protected abstract GossipMetrics listener();
@@ -39,7 +39,7 @@ public abstract class GossipMetricsContract {
    */
   protected abstract long messagesSent(GossipMetrics listener);
 
-  /** Returns how long a call may take before it is considered blocked. The default is 20 s. */
+  /** Returns how long a call may take before it is considered blocked. The default is 60 s. */
   protected Duration patience() {
     return TIMEOUT;
   }

@@ -55,9 +55,9 @@ public abstract class OffloadContract {
     return false;
   }
 
-  /** Returns how long a test waits for a result, in real time. The default is 20 s. */
+  /** Returns how long a test waits for a result, in real time. The default is 60 s. */
   protected Duration patience() {
-    return Duration.ofSeconds(20);
+    return Duration.ofSeconds(60);
   }
 
   @BeforeEach

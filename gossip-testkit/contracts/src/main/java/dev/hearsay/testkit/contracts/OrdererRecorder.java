@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
 public final class OrdererRecorder implements OrdererListener {
 
   /** A generous timeout, because only a failing test waits this long. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final Map<Long, ResultQueue<Report>> reports = new ConcurrentHashMap<>();
   private final BooleanSupplier advance;

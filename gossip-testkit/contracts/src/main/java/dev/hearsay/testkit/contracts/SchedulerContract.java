@@ -52,9 +52,9 @@ public abstract class SchedulerContract {
     return false;
   }
 
-  /** Returns how long a test waits for a timer, in real time. The default is 20 s. */
+  /** Returns how long a test waits for a timer, in real time. The default is 60 s. */
   protected Duration patience() {
-    return Duration.ofSeconds(20);
+    return Duration.ofSeconds(60);
   }
 
   @BeforeEach

@@ -41,8 +41,11 @@ final class PlantedBug implements BeforeEachCallback {
 
   static void assertPassesWithoutABug(Class<?> contract, Stream<String> tests) {
     List<String> distinct = tests.distinct().toList();
-    assertThat(run(contract, null, distinct.stream()).getTestsSucceededCount())
-        .isEqualTo(distinct.size());
+    TestExecutionSummary summary = run(contract, null, distinct.stream());
+    assertThat(summary.getFailures())
+        .extracting(TestExecutionSummary.Failure::getException)
+        .isEmpty();
+    assertThat(summary.getTestsSucceededCount()).isEqualTo(distinct.size());
   }
 
   static TestExecutionSummary run(Class<?> contract, @Nullable Enum<?> bug, Stream<String> tests) {
