@@ -75,7 +75,7 @@ final class Signatures {
 
   private void add(Class<?> type) {
     put(type, "", kind(type));
-    Stream.concat(superclasses(type), Arrays.stream(type.getAnnotatedInterfaces()))
+    Stream.concat(superclasses(type), interfaces(type))
         .map(AnnotatedType::toString)
         .filter(parent -> !parent.matches("java\\.lang\\.(Object|Record|Enum<.*)"))
         .forEach(parent -> put(type, " is a " + parent, ""));
@@ -108,6 +108,15 @@ final class Signatures {
         .filter(nested -> Modifier.isPublic(nested.getModifiers()))
         .filter(nested -> !nested.isAnnotationPresent(InternalApi.class))
         .forEach(this::add);
+  }
+
+  /** The direct interfaces, and what Hearsay's interfaces without type parameters extend. */
+  private static Stream<AnnotatedType> interfaces(Class<?> type) {
+    return Arrays.stream(type.getAnnotatedInterfaces())
+        .flatMap(direct ->
+            direct.getType() instanceof Class<?> parent && parent.getName().startsWith(HEARSAY)
+                ? Stream.concat(Stream.of(direct), interfaces(parent))
+                : Stream.of(direct));
   }
 
   /** The superclass, and what that extends if it is a class of Hearsay without type parameters. */
