@@ -19,9 +19,9 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.policy.Peers;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.BlockVerifier;
-import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
+import dev.hearsay.domain.port.StrictCryptoService;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +33,7 @@ import java.util.function.Function;
  * the {@link TrustRegistry}, and signs with the node's own key. The first validation of an identity
  * takes milliseconds; valid identities are then cached. Thread-safe.
  */
-public final class BcMessageCryptoService implements MessageCryptoService {
+public final class BcMessageCryptoService implements StrictCryptoService {
 
   /**
    * This cache size is enough for the signers of one block. Signers that do not fit in the cache

@@ -13,8 +13,8 @@ import dev.hearsay.domain.message.Rejection;
  * However, an idle node loop verifies blocks of up to 32 KiB itself, so {@link #verifyBlock} and
  * {@link #linkOf} should not wait for a disk or the network.
  *
- * <p>An adapter implements this interface. Callers depend on the narrowest of the six role
- * interfaces that it extends.
+ * <p>A new adapter should implement {@link StrictCryptoService}. Callers depend on the narrowest of
+ * the six role interfaces that this interface extends.
  *
  * <p>The eight methods of Fabric's {@code MessageCryptoService} map to this interface as follows:
  *
@@ -30,8 +30,8 @@ import dev.hearsay.domain.message.Rejection;
  *   <li>{@code VerifyBlockAttestation}: {@link #verifyHeader}
  * </ul>
  *
- * <p>Some methods have a default implementation that disables a {@link SecurityCheck}. At startup,
- * a node logs a warning for each missing check.
+ * <p>For compatibility with existing adapters, some methods have a default implementation that
+ * disables a {@link SecurityCheck}. At startup, a node logs a warning for each missing check.
  *
  * <p>Not promised: constant-time execution, or that signing the same bytes twice produces the same
  * signature.

@@ -14,11 +14,13 @@ import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class SecurityCheckTest {
@@ -26,6 +28,16 @@ final class SecurityCheckTest {
   @Test
   void anAdapterWithOnlyTheRequiredMethodsLacksEveryCheck() {
     assertThat(SecurityCheck.missingFrom(new Minimal())).containsExactly(SecurityCheck.values());
+  }
+
+  @Test
+  void strictAdapterInheritsOnlyMethodsThatDisableNoCheck() {
+    assertThat(StrictCryptoService.class.getMethods())
+        .filteredOn(Method::isDefault)
+        .extracting(Method::getName)
+        .containsExactlyInAnyOrder("isReader", "nameOf", "verifiableFrom", "verifyContent")
+        .doesNotContainAnyElementsOf(
+            Stream.of(SecurityCheck.values()).map(SecurityCheck::method).toList());
   }
 
   @Test

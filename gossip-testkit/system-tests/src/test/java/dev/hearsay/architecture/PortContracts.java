@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Which ports have a contract test, and how many modules extend it. Ports are the top-level
@@ -38,7 +39,7 @@ public final class PortContracts {
         .filter(type -> type.getPackageName().equals(root + ".domain.port"))
         .filter(JavaClass::isInterface)
         .filter(JavaClass::isTopLevelClass)
-        .filter(type -> !isRole(type))
+        .filter(type -> !isRole(type) && !onlyRedeclaresMethods(type))
         .map(JavaClass::getSimpleName)
         .filter(name -> !name.equals("package-info") && !NOT_DRIVEN.contains(name))
         .sorted()
@@ -52,6 +53,19 @@ public final class PortContracts {
 
   private boolean hasContract(String port) {
     return classes.contain(root + ".testkit.contracts." + port + "Contract");
+  }
+
+  /** Such an interface is a stricter form of the port that it extends, and shares its contract. */
+  private static boolean onlyRedeclaresMethods(JavaClass type) {
+    return type.getRawInterfaces().stream()
+        .filter(port -> port.getPackageName().equals(type.getPackageName()))
+        .anyMatch(port -> methodsOf(port).equals(methodsOf(type)));
+  }
+
+  private static Set<String> methodsOf(JavaClass type) {
+    return type.getAllMethods().stream()
+        .map(method -> method.getName() + method.getDescriptor())
+        .collect(Collectors.toSet());
   }
 
   private boolean isRole(JavaClass type) {

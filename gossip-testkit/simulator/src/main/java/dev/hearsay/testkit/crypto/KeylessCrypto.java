@@ -16,10 +16,10 @@ import dev.hearsay.domain.policy.Peers;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.BlockVerifier;
 import dev.hearsay.domain.port.ChannelConfigurations;
-import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.port.SecurityAdvisor;
+import dev.hearsay.domain.port.StrictCryptoService;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -44,7 +44,7 @@ import java.util.stream.Stream;
  */
 @InternalApi
 public final class KeylessCrypto
-    implements MessageCryptoService, SecurityAdvisor, ChannelConfigurations {
+    implements StrictCryptoService, SecurityAdvisor, ChannelConfigurations {
 
   private final KeylessAuthority authority;
   private final ValidatedIdentity self;

@@ -15,8 +15,8 @@ import dev.hearsay.domain.policy.Principal;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.BlockVerifier;
 import dev.hearsay.domain.port.ChannelConfigurations;
-import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SecurityAdvisor;
+import dev.hearsay.domain.port.StrictCryptoService;
 import dev.hearsay.testkit.examples.ed25519.Ed25519Settings.TrustedFolder;
 import dev.hearsay.testkit.examples.pem.UnusableMaterialException;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ import java.util.function.Function;
  * Thread-safe.
  */
 public final class Ed25519Crypto
-    implements MessageCryptoService, SecurityAdvisor, ChannelConfigurations {
+    implements StrictCryptoService, SecurityAdvisor, ChannelConfigurations {
 
   private final Ed25519SigningIdentity signer;
   private final ValidatedIdentity self;
