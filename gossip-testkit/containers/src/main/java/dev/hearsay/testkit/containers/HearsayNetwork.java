@@ -397,6 +397,15 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
     running().publisher().publish(randomPayloads(blocks), through);
   }
 
+  /**
+   * Publishes one block with the given payload through the given nodes.
+   *
+   * @throws IllegalStateException if the network has an orderer
+   */
+  public void publish(String payload, List<HearsayContainer> through) {
+    running().publisher().publish(List.of(Bytes.utf8(payload)), through);
+  }
+
   private static List<Bytes> randomPayloads(int count) {
     if (count < 0) {
       throw new IllegalArgumentException("cannot publish " + count + " blocks");
@@ -444,6 +453,16 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
    */
   public void partition(Collection<HearsayContainer> one, Collection<HearsayContainer> other) {
     running().connections().interrupt(names(one), names(other));
+  }
+
+  /**
+   * Blocks all connections between a group of nodes and the given members, such as your
+   * application's node. The members are identified as in {@link #isolate}. A member that is on
+   * neither side can still reach both.
+   */
+  public void partition(Collection<HearsayContainer> nodes, String member, String... others) {
+    List<String> members = find(Stream.concat(Stream.of(member), Stream.of(others)));
+    running().connections().interrupt(names(nodes), members);
   }
 
   /**

@@ -82,6 +82,30 @@ final class ApplicationIT {
   }
 
   @Test
+  void partitionedApplicationReceivesABlockThatTheOtherSideLacks() throws IOException {
+    try (EmbeddedNode app = application()) {
+      network.publish("united");
+      awaitBlock("united");
+      network.awaitBlocks();
+      HearsayContainer near = network.node("peer1.org1");
+      List<HearsayContainer> far =
+          network.nodes().stream()
+              .filter(node -> !node.getNodeName().equals("peer1.org1"))
+              .toList();
+      long height = near.height("mychannel");
+
+      network.partition(far, app.endpoint(), "peer1.org1");
+      network.awaitMembership();
+      network.publish("near side", List.of(near));
+      awaitBlock("near side");
+
+      for (HearsayContainer node : far) {
+        assertThat(node.height("mychannel")).isEqualTo(height);
+      }
+    }
+  }
+
+  @Test
   void blocksReachASlowApplicationLater() {
     try (EmbeddedNode app = application()) {
       network.publish("fast");
