@@ -41,11 +41,11 @@ public final class ImageFiles {
   /**
    * The JDK modules that Hearsay uses. The XML module supports Logback configuration files. Two
    * other modules support the agents and remote JMX access that some platforms add to every Java
-   * process.
+   * process, and Flight Recorder lets operators profile a node.
    */
   private static final String MODULES =
       "java.base,java.instrument,java.logging,java.management,java.net.http,java.xml,"
-          + "jdk.management,jdk.management.agent,jdk.httpserver,jdk.unsupported";
+          + "jdk.jfr,jdk.management,jdk.management.agent,jdk.httpserver,jdk.unsupported";
 
   /**
    * Resources that Hearsay does not need: legacy East Asian character sets, translations, and
@@ -180,7 +180,8 @@ public final class ImageFiles {
       strip(library);
     }
     for (String unused :
-        List.of("bin/keytool", "bin/jwebserver", "lib/jrt-fs.jar", "lib/libsimdsort.so")) {
+        List.of(
+            "bin/jfr", "bin/keytool", "bin/jwebserver", "lib/jrt-fs.jar", "lib/libsimdsort.so")) {
       Files.deleteIfExists(runtime.resolve(unused));
     }
     providers(runtime.resolve("conf/security/java.security"));
@@ -204,6 +205,7 @@ public final class ImageFiles {
             + " -XX:NewRatio=7 -XX:MetaspaceSize=64m -XX:CompileThresholdScaling=3"
             + " -XX:MaxInlineLevel=6 -XX:FreqInlineSize=150 -XX:InlineSmallCode=1000"
             + " -Dio.grpc.netty.shaded.io.netty.leakDetection.level=disabled"
+            + " -Dio.grpc.netty.shaded.io.netty.jfr.enabled=false"
             + " -Dcom.amazon.corretto.crypto.provider.useExternalLib=true"
             + " -Djna.boot.library.path=/usr/lib";
     if (VERSION == 25 || VERSION == 26) {

@@ -13,6 +13,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -116,6 +117,18 @@ final class ImageFilesIT {
             .text();
 
     assertThat(flags.replaceAll(" +", " ")).contains(" " + flag + " = " + (megabytes << 20) + " ");
+  }
+
+  @Test
+  void flightRecorderWritesARecording() throws IOException {
+    Path recording = directory.resolve("node.jfr");
+
+    ChildProcess.of(root().resolve("opt/hearsay/runtime/bin/java").toString(), "-version")
+        .environment(Map.of("JAVA_TOOL_OPTIONS", "-XX:StartFlightRecording=filename=" + recording))
+        .run()
+        .expectSuccess();
+
+    assertThat(RecordingFile.readAllEvents(recording)).isNotEmpty();
   }
 
   private static List<Path> files() throws IOException {

@@ -58,6 +58,7 @@ final class NodeImageIT {
       strings = {
         "-XX:+UseG1GC",
         "-XX:+UseZGC",
+        "-XX:StartFlightRecording=filename=node.jfr",
         "-Dcom.sun.management.jmxremote",
         "--add-modules=java.instrument"
       })
