@@ -43,41 +43,48 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help;
 import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** The entry point of the CLI. {@link dev.hearsay.cli.support.ExitCodes} defines the exit codes. */
 @Command(
     name = "hearsay",
     description = "Hyperledger Fabric's gossip layer, reimplemented in Java.",
+    commandListHeading = "",
     mixinStandardHelpOptions = true,
     versionProvider = Main.Version.class)
 public final class Main extends CommandGroup {
-  private static final List<Class<?>> COMMANDS =
+  /** The commands, grouped and ordered as in the help. */
+  private static final List<Section> COMMANDS =
       List.of(
-          NodeCommand.class,
-          CheckCommand.class,
-          DoctorCommand.class,
-          ReplayCommand.class,
-          DemoCommand.class,
-          SimulateCommand.class,
-          BenchCommand.class,
-          CryptoCommand.class,
-          ChannelCommand.class,
-          PublishCommand.class,
-          StatusCommand.class,
-          MembersCommand.class,
-          WhyCommand.class,
-          ChannelsCommand.class,
-          TailCommand.class,
-          IdentitiesCommand.class,
-          LinksCommand.class,
-          RejectionsCommand.class,
-          LogCommand.class,
-          MapCommand.class);
+          new Section(
+              "Try Hearsay", List.of(DemoCommand.class, SimulateCommand.class, BenchCommand.class)),
+          new Section(
+              "Set up a network",
+              List.of(CryptoCommand.class, ChannelCommand.class, PublishCommand.class)),
+          new Section(
+              "Run a node", List.of(NodeCommand.class, CheckCommand.class, DoctorCommand.class)),
+          new Section(
+              "Inspect running nodes",
+              List.of(
+                  StatusCommand.class,
+                  MembersCommand.class,
+                  WhyCommand.class,
+                  ChannelsCommand.class,
+                  TailCommand.class,
+                  IdentitiesCommand.class,
+                  LinksCommand.class,
+                  RejectionsCommand.class,
+                  LogCommand.class,
+                  MapCommand.class)),
+          new Section("Other commands", List.of(ReplayCommand.class, GenerateCompletion.class)));
 
   /**
    * The system property that limits the number of connections, including idle ones, to each HTTP
@@ -162,10 +169,15 @@ public final class Main extends CommandGroup {
                 new FabricBlockFiles(),
                 new HttpMapHost(),
                 new Lab()));
-    List<Class<?>> named = COMMANDS.stream().filter(command -> isNamed(command, args)).toList();
+    List<Class<?>> all = COMMANDS.stream().flatMap(section -> section.commands().stream()).toList();
+    // The completion script needs all other commands.
+    List<Class<?>> named =
+        all.stream()
+            .filter(command -> command != GenerateCompletion.class && isNamed(command, args))
+            .toList();
     if (named.isEmpty() && !isVersion(args)) {
-      COMMANDS.forEach(line::addSubcommand);
-      line.addSubcommand(GenerateCompletion.class);
+      all.forEach(line::addSubcommand);
+      line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Main::commandList);
     } else {
       named.forEach(line::addSubcommand);
     }
@@ -184,8 +196,25 @@ public final class Main extends CommandGroup {
   }
 
   private static boolean isNamed(Class<?> command, String... args) {
-    return args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0]);
+    return args.length > 0 && nameOf(command).equals(args[0]);
   }
+
+  private static String nameOf(Class<?> command) {
+    return command.getAnnotation(Command.class).name();
+  }
+
+  private static String commandList(Help help) {
+    StringBuilder text = new StringBuilder();
+    for (Section section : COMMANDS) {
+      Map<String, Help> commands = new LinkedHashMap<>(help.subcommands());
+      commands.keySet().retainAll(section.commands().stream().map(Main::nameOf).toList());
+      text.append(help.createHeading("%n%s:%n", section.heading()))
+          .append(help.commandList(commands));
+    }
+    return text.toString();
+  }
+
+  private record Section(String heading, List<Class<?>> commands) {}
 
   /** Provides the version and the commit from which Hearsay was built. */
   static final class Version implements IVersionProvider {

@@ -83,6 +83,24 @@ class MainTest {
   }
 
   @Test
+  void helpGroupsAllCommandsAndStartsWithTheDemo() {
+    assertThat(run("--help")).isZero();
+
+    assertThat(out.toString())
+        .containsSubsequence("Try Hearsay:", "  demo ", "Run a node:", "  node ");
+    assertThat(out.toString().lines().filter(line -> line.matches("  [a-z].*")))
+        .map(line -> line.strip().split(" ", 2)[0])
+        .startsWith("demo")
+        .containsExactlyElementsOf(Main.commandLine().getSubcommands().keySet());
+  }
+
+  @Test
+  void completionScriptCoversTheOtherCommands() {
+    assertThat(run("generate-completion")).isZero();
+    assertThat(out.toString()).contains("hearsay_demo", "hearsay_channel_join");
+  }
+
+  @Test
   void unknownCommandIsWrongUsage() {
     assertThat(run("nodes")).isEqualTo(2);
     assertThat(err.toString()).contains("Unmatched argument").contains("'nodes'");
