@@ -13,7 +13,6 @@ import dev.hearsay.domain.id.ChannelId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.function.Function;
 
 /**
@@ -73,12 +72,8 @@ public final class ParticipationFiles implements ParticipationStore {
   }
 
   private void replace(Path former, Path next, Bytes content) {
-    Path unfinished = directory.resolve("command.part");
     try {
-      DurableFiles.createFolders(directory);
-      Files.write(unfinished, content.toArray());
-      DurableFiles.force(unfinished);
-      Files.move(unfinished, next, StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.writeAtomically(next, "command.part", content);
 
     } catch (IOException e) {
       throw new SetupException(

@@ -5,6 +5,7 @@ package dev.hearsay.bootstrap.configuration;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.platform.DurableFiles;
 import dev.hearsay.crypto.x509.Certificate;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.ledger.BlockLogDirectory;
 import dev.hearsay.ledger.NumberedFile;
 import dev.hearsay.wire.der.PemFile;
@@ -14,7 +15,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -172,11 +172,7 @@ public final class DataDirectory {
           owner.get());
     }
     try {
-      DurableFiles.createFolders(folder);
-      Path unfinished = folder.resolve(OWNER + ".part");
-      Files.writeString(unfinished, node.get());
-      DurableFiles.force(unfinished);
-      Files.move(unfinished, folder.resolve(OWNER), StandardCopyOption.REPLACE_EXISTING);
+      DurableFiles.writeAtomically(folder.resolve(OWNER), OWNER + ".part", Bytes.utf8(node.get()));
       DurableFiles.forceDirectoryEntry(folder.resolve(OWNER));
     } catch (IOException unwritable) {
       // Any component that writes to the directory will report the problem.

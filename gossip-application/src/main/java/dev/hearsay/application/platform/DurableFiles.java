@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.platform;
 
+import dev.hearsay.domain.id.Bytes;
 import java.io.IOException;
 import java.nio.channels.AsynchronousFileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
@@ -31,6 +33,21 @@ public final class DurableFiles {
    */
   public static AsynchronousFileChannel openForForcing(Path file) throws IOException {
     return AsynchronousFileChannel.open(file, StandardOpenOption.WRITE);
+  }
+
+  /**
+   * Creates or replaces a file atomically, so that a crash leaves either the old or the new
+   * content. If this method fails, the file is unchanged. Call {@link #forceDirectoryEntry}
+   * afterward to make the change durable.
+   *
+   * @param temporaryName the name of a file in the same directory that may be overwritten
+   */
+  public static void writeAtomically(Path file, String temporaryName, Bytes content)
+      throws IOException {
+    createFolders(file.toAbsolutePath().resolveSibling(""));
+    Path temporary = Files.write(file.resolveSibling(temporaryName), content.toArray());
+    force(temporary);
+    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
   /** Forces the content and the directory entry of a closed file to disk. */

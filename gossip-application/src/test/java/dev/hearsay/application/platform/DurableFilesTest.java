@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.hearsay.domain.id.Bytes;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -58,5 +59,26 @@ class DurableFilesTest {
 
     assertThat(Thread.interrupted()).isTrue();
     assertThat(thrown).isNull();
+  }
+
+  @Test
+  void atomicWriteCreatesAndReplacesAFile() throws IOException {
+    Path file = directory.resolve("new/file");
+
+    DurableFiles.writeAtomically(file, "part", Bytes.utf8("first"));
+    DurableFiles.writeAtomically(file, "part", Bytes.utf8("last"));
+
+    assertThat(file).hasContent("last");
+    assertThat(file.resolveSibling("part")).doesNotExist();
+  }
+
+  @Test
+  void failedAtomicWriteKeepsTheOldContent() throws IOException {
+    Path file = Files.writeString(directory.resolve("file"), "old");
+    Files.createDirectory(directory.resolve("part"));
+
+    assertThatThrownBy(() -> DurableFiles.writeAtomically(file, "part", Bytes.utf8("new")))
+        .isInstanceOf(IOException.class);
+    assertThat(file).hasContent("old");
   }
 }
