@@ -74,7 +74,7 @@ export class Actions {
     setText($("publish"), this.#isRunning ? "Publish a block" : `Publish a block from ${this.#publisher}`);
     setText($("stop"), this.#isRunning ? "Stop" : "Start");
     $("hang").disabled = !this.#isRunning;
-    setText($("hang"), this.#isHanging ? "Resume" : "Freeze");
+    setText($("hang"), this.#isHanging ? "Resume" : "Pause node");
     setText($("cut"), cutOff.includes(this.node) ? "Rejoin" : "Isolate");
     $("heal").hidden = cutOff.length === 0;
   }

@@ -110,14 +110,14 @@ function copiesText({ all, parts, flying, ...kinds }) {
 function timeoutsTopic(network, name) {
   const member = network.idOf(name);
   const beliefs = beliefsAbout(network, member);
-  const isFrozen = network.hanging.has(name);
-  const isSending = network.state.views.has(member) && !isFrozen;
+  const isPaused = network.hanging.has(name);
+  const isSending = network.state.views.has(member) && !isPaused;
   const isMistake = verdicts(network).some(({ to, isFalse }) => to === member && isFalse);
   const kindOf = (isDead) => (!isSending ? "silent" : isDead ? "missed" : "heard");
   const dead = beliefs.filter(({ isDead }) => isDead).length;
   const timeout = `the timeout is ${timeoutMillis(network) / 1000} s`;
-  const [condition, detail] = isFrozen
-    ? ["frozen", `It sends no heartbeats; ${timeout}`]
+  const [condition, detail] = isPaused
+    ? ["paused", `It sends no heartbeats; ${timeout}`]
     : isSending
       ? ["running", `${["It sends heartbeats", ...conditionsText(network.settings)].join(", ")}; ${timeout}`]
       : ["stopped", "Its links are closed, so its peers do not have to wait for the timeout"];
@@ -161,7 +161,7 @@ function partitionsOf(network) {
   return cut && last.action === "heal" ? [{ names: cut.value.split(","), isHealed: true }] : [];
 }
 
-/** Returns how much is left of each node's timeout for a member. A frozen node's timers stand still, so it has none. */
+/** Returns how much is left of each node's timeout for a member. A paused node's timers stand still, so it has none. */
 function timeoutsOf(network, member, showsSeconds) {
   const left = new Map();
   for (const { id, name } of network.running) {

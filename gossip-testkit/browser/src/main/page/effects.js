@@ -43,7 +43,7 @@ const EFFECTS = {
   pause: {
     ...TIMEOUTS_OF_TARGET,
     look: (network, { value }) =>
-      `${value} is frozen and sends no heartbeats. Peers will declare it dead after ${timeout(network)} of silence.`,
+      `${value} is paused and sends no heartbeats. Peers will declare it dead after ${timeout(network)} of silence.`,
     why: (network, { value, millis }) =>
       isDeadForOthers(network, value)
         ? `Every peer declared ${value} dead within ${seconds(network.millis - millis)}. A ` +

@@ -32,7 +32,7 @@ export function hasSettled(network, number) {
   return allHave(network, number) && !network.messages.isUnderway("block");
 }
 
-/** Returns the running, unfrozen nodes on the same side of the partition as the given node. */
+/** Returns the running, unpaused nodes on the same side of the partition as the given node. */
 export function reachable(network, name) {
   const isBeyond = (other) => network.cutOff.includes(other) !== network.cutOff.includes(name);
   return network.running.filter((node) => !network.hanging.has(node.name) && !isBeyond(node.name));
@@ -72,7 +72,7 @@ export function spreadOf(network, number) {
 
 const isAwake = (network, id) => !network.hanging.has(nameOf(network.state, id));
 
-/** Returns the IDs of the nodes that consider the given node alive or dead, excluding frozen nodes. */
+/** Returns the IDs of the nodes that consider the given node alive or dead, excluding paused nodes. */
 function observers(network, id, opinion) {
   return opinions(network.state, id)[opinion].filter((observer) => isAwake(network, observer));
 }
@@ -91,7 +91,7 @@ function knowEachOther(network) {
   return awake.every(({ id }) => observers(network, id, "alive").length === awake.length - 1);
 }
 
-/** Whether all nodes, except frozen ones, know each other and have the same blocks. */
+/** Whether all nodes, except paused ones, know each other and have the same blocks. */
 export function areUnited(network) {
   const heights = new Set(awakeNodes(network).map(({ id }) => network.heightOf(id)));
   return heights.size === 1 && knowEachOther(network);
@@ -161,7 +161,7 @@ export function verdicts(network) {
     );
 }
 
-/** Returns what the running, unfrozen nodes that know a member believe about it, as a list of {id, isDead}. */
+/** Returns what the running, unpaused nodes that know a member believe about it, as a list of {id, isDead}. */
 export function beliefsAbout(network, member) {
   return ["alive", "dead"].flatMap((opinion) =>
     observers(network, member, opinion).map((id) => ({ id, isDead: opinion === "dead" })),

@@ -33,7 +33,7 @@ export class Network {
   script;
   steps = [];
   settings = {};
-  /** The names of the nodes that are cut off by a partition, and of the frozen nodes. */
+  /** The names of the nodes that are cut off by a partition, and of the paused nodes. */
   cutOff = [];
   hanging = new Set();
   /** The number of script steps that have not run yet at `end`. */

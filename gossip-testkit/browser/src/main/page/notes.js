@@ -74,12 +74,12 @@ export function notesOfForgery(forger, victim, rejected) {
   ];
 }
 
-/** Names the frozen nodes, and the nodes behind a partition about which there is no other note. */
+/** Names the paused nodes, and the nodes behind a partition about which there is no other note. */
 export function notesOfFaults({ running, cutOff, hanging }, otherNotes) {
   return [
     ...running
       .filter(({ id, name }) => cutOff.includes(name) && !otherNotes.has(id))
       .map(({ id }) => [id, [fault("cut off")]]),
-    ...running.filter(({ name }) => hanging.has(name)).map(({ id }) => [id, [fault("frozen")]]),
+    ...running.filter(({ name }) => hanging.has(name)).map(({ id }) => [id, [fault("paused")]]),
   ];
 }

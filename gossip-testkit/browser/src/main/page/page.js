@@ -106,7 +106,7 @@ function redraw() {
 
 function draw(now) {
   frame = undefined;
-  player.isPatient = !stillness.matches;
+  player.slowsDown = !stillness.matches;
   const { isMoving: wasMoving, isStepping: wasStepping } = player;
   session.advance(now);
   kinds.suggest(guide.caption.kinds);

@@ -36,7 +36,7 @@ export class Player {
   /** The speed multiplier, or undefined for automatic speed. */
   speed;
   /** Whether automatic speed slows down so that the user can follow the animation. */
-  isPatient = true;
+  slowsDown = true;
   #network;
   #guide;
   #last;
@@ -98,13 +98,13 @@ export class Player {
     }
     const { messages, millis, planned, steps } = this.#network;
     const { scene, isWaiting } = this.#guide.caption;
-    if (this.isPatient && scene?.isResult?.(this.#network)) {
+    if (this.slowsDown && scene?.isResult?.(this.#network)) {
       return RESULT;
     }
-    if (this.isPatient && messages.visible.length > 0) {
+    if (this.slowsDown && messages.visible.length > 0) {
       return scene?.slow ?? this.#slow;
     }
-    if (this.isPatient && millis - steps.at(-1)?.millis < STEP_MILLIS) {
+    if (this.slowsDown && millis - steps.at(-1)?.millis < STEP_MILLIS) {
       return AFTER_STEP;
     }
     return isWaiting || planned > 0 ? (scene?.soon ?? SOON) : REAL;

@@ -69,10 +69,10 @@ function isAtCut(network) {
 /** Returns the step in which the scene about large blocks turns splitting on. */
 const splitting = (network) => network.steps.find(({ action, millis }) => action === "strategy" && millis > 0);
 
-/** Returns a running node that has been declared dead, but not before all nodes have detected the frozen one. */
+/** Returns a running node that has been declared dead, but not before all nodes have detected the paused one. */
 function wronglyDead(network) {
-  const frozen = network.step("pause")?.value;
-  const mistake = frozen && isDeadForOthers(network, frozen) && verdicts(network).find(({ isFalse }) => isFalse);
+  const paused = network.step("pause")?.value;
+  const mistake = paused && isDeadForOthers(network, paused) && verdicts(network).find(({ isFalse }) => isFalse);
   return mistake ? nameOf(network.state, mistake.to) : undefined;
 }
 
@@ -237,7 +237,7 @@ export const SCENES = [
     steps: [{ action: "pause", value: (network) => network.running.at(-2).name, isDue: AT_ONCE }],
     otherMember: (network) => wronglyDead(network) && network.step("pause").value,
     look: (network) =>
-      `${network.step("pause")?.value ?? "A node"} is frozen, and ${network.settings.loss}% of messages are lost. ` +
+      `${network.step("pause")?.value ?? "A node"} is paused, and ${network.settings.loss}% of messages are lost. ` +
       "The failure detector declares a node dead when its timeout runs out. Watch the rings.",
     why: (network) => {
       const { value } = network.step("pause");

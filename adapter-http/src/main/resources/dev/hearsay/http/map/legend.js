@@ -58,7 +58,7 @@ const ENTRIES = {
   },
   dead: { ...node({ body: "dead" }), text: () => "stopped or dead" },
   unknown: { ...node({ body: "unknown" }), text: () => "unknown" },
-  paused: { ...node({ icon: "paused", isFaulty: true }), text: () => "frozen" },
+  paused: { ...node({ icon: "paused", isFaulty: true }), text: () => "paused" },
   forging: { ...node({ body: "forging" }), text: () => "attacker" },
   faulty: { ...node({ isFaulty: true }), text: () => "injected fault" },
   doubted: { ...node({ isDoubted: true }), text: () => "declared dead" },

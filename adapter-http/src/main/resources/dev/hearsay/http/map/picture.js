@@ -62,7 +62,7 @@ export class Picture {
    * spread, now       the block that is being traced (see spread.js), and the time of its animation
    * observer          the node whose view is drawn
    * focused, hovered  the nodes that the keyboard and the pointer are on
-   * faulty, paused    the sets of nodes that have some fault, and that are frozen
+   * faulty, paused    the sets of nodes that have some fault, and that are paused
    * forger            the node that forges messages
    * partitions        a list of {nodes, isHealed}
    * arrows            the arrows to draw (see arrows.js) in place of the links and the block's first copies

@@ -56,7 +56,7 @@ class ScenesTest {
           "large", "sent whole.* split into parts.* \\d+ small parts sent.* peers exchange parts",
           "organizations", "Organization 1 Organization 2 Organization 3",
           "heartbeat", "timer to 25 s .* has the heartbeat .* declares org1-peer0 dead",
-          "timeout", "is frozen 7 of 7 .* False positive: .* wrongly .* no heartbeat got through",
+          "timeout", "is paused 7 of 7 .* False positive: .* wrongly .* no heartbeat got through",
           "forgery", "7 of 7 recipients rejected it forged heartbeat, rejected attacker");
 
   @BeforeAll
