@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** Keeps the WebSocket plugin of release {@code f99477bf} working. */
+/** Supports compiled WebSocket plugins that look for the TLS file reader in this package. */
 @InternalApi
 @NullMarked
 package dev.hearsay.socket.tls;

@@ -19,7 +19,10 @@ public enum StateInfoFlag {
    */
   HIDDEN(2);
 
-  /** Includes 4 and 8, which nodes of release {@code f99477bf} set. Those bits are ignored. */
+  /**
+   * Includes 4 and 8, which older nodes set if they are temporarily listed or have no external
+   * endpoint. Those bits are ignored.
+   */
   private static final long ALL = 15;
 
   private final long bit;
