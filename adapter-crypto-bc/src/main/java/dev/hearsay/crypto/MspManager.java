@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto;
 
-import dev.hearsay.crypto.base.LogText;
 import dev.hearsay.crypto.msp.Member;
 import dev.hearsay.crypto.msp.Msp;
 import dev.hearsay.crypto.msp.MspValidation;
 import dev.hearsay.crypto.msp.ParsedIdentity;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.domain.message.Rejection;
 import java.util.Collection;
 import java.util.Map;
@@ -97,7 +97,7 @@ final class MspManager {
       return new MspValidation.Rejected(
           MspValidation.Step.DESERIALIZATION,
           Rejection.FOREIGN_IDENTITY,
-          LogText.of(identity.org().mspId()) + " is not trusted");
+          PrintableText.name(identity.org().mspId()) + " is not trusted");
     }
     MspValidation validation = validator.apply(msp, identity);
     if (validation instanceof MspValidation.Valid(Member member)) {

@@ -2,12 +2,12 @@
 
 package dev.hearsay.cli.channel;
 
-import dev.hearsay.application.log.PrintableText;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminOptions;
 import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.limit.PrintableText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

@@ -3,12 +3,12 @@
 package dev.hearsay.cli.client;
 
 import dev.hearsay.application.admin.LedgerInfo;
-import dev.hearsay.application.log.PrintableText;
 import dev.hearsay.application.participation.JoinOutcome;
 import dev.hearsay.cli.support.OutputTarget;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.wire.http.AdminProof;
 import java.io.IOException;
 import java.io.InputStream;

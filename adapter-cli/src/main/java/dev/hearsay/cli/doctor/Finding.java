@@ -2,7 +2,7 @@
 
 package dev.hearsay.cli.doctor;
 
-import dev.hearsay.application.log.PrintableText;
+import dev.hearsay.domain.limit.PrintableText;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +17,8 @@ record Finding(Problem problem, String evidence) {
   private static final int MAX_LENGTH = 1_000;
 
   Finding {
-    String printable = PrintableText.of(evidence.replaceAll("[\\p{Cntrl}\\u2028\\u2029]+", " "));
-    evidence =
-        printable.length() <= MAX_LENGTH ? printable : printable.substring(0, MAX_LENGTH) + "…";
+    // Unlike the log, a diagnosis shows where a name contains an invisible character.
+    evidence = PrintableText.of(evidence.replaceAll("\\p{Cntrl}+", " "), MAX_LENGTH);
   }
 
   /** Returns the fields for JSON output. */

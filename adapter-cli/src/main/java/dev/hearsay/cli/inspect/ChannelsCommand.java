@@ -2,9 +2,9 @@
 
 package dev.hearsay.cli.inspect;
 
-import dev.hearsay.application.log.PrintableText;
 import dev.hearsay.cli.client.JsonObject;
 import dev.hearsay.cli.support.TextTable;
+import dev.hearsay.domain.limit.PrintableText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;

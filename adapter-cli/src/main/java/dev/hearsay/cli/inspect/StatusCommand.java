@@ -2,8 +2,8 @@
 
 package dev.hearsay.cli.inspect;
 
-import dev.hearsay.application.log.PrintableText;
 import dev.hearsay.cli.client.JsonObject;
+import dev.hearsay.domain.limit.PrintableText;
 import java.util.List;
 import picocli.CommandLine.Command;
 

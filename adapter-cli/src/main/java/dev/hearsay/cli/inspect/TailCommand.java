@@ -2,13 +2,13 @@
 
 package dev.hearsay.cli.inspect;
 
-import dev.hearsay.application.log.PrintableText;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminOptions;
 import dev.hearsay.cli.client.JsonObject;
 import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.Termination;
+import dev.hearsay.domain.limit.PrintableText;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,7 +2,7 @@
 
 package dev.hearsay.cli.support;
 
-import dev.hearsay.application.log.PrintableText;
+import dev.hearsay.domain.limit.PrintableText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -2,9 +2,9 @@
 package dev.hearsay.crypto.msp;
 
 import dev.hearsay.crypto.base.CryptoConfigurationException;
-import dev.hearsay.crypto.base.LogText;
 import dev.hearsay.crypto.x509.RevocationList;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.wire.der.BoundedFile;
 import dev.hearsay.wire.der.PemBlock;
 import dev.hearsay.wire.der.PemFile;
@@ -268,7 +268,7 @@ record MspFiles(Path folder) {
       return read(folder.resolve(path));
     } catch (InvalidPathException e) {
       throw new CryptoConfigurationException(
-          LogText.of(path), "is not a valid path", "correct it in config.yaml");
+          PrintableText.name(path), "is not a valid path", "correct it in config.yaml");
     }
   }
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto.x509;
 
-import dev.hearsay.crypto.base.LogText;
 import dev.hearsay.crypto.signature.Curve;
 import dev.hearsay.crypto.signature.EcdsaSignature;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.wire.der.Der;
 import dev.hearsay.wire.der.DerLimit;
 import dev.hearsay.wire.der.PemBlock;
@@ -299,7 +299,7 @@ public final class Certificate {
   /** Returns the common name and the serial number, for use in logs. */
   @Override
   public String toString() {
-    String name = LogText.of(commonName);
+    String name = PrintableText.name(commonName);
     String number = serial.bitLength() <= MAX_PRINTED_SERIAL_BITS ? serial.toString(16) : "…";
     return "'" + name + "' (serial " + number + ")";
   }

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.encoder.EncoderBase;
 import com.fasterxml.jackson.jr.ob.JSON;
+import dev.hearsay.domain.limit.PrintableText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -28,10 +29,10 @@ final class JsonLineEncoder extends EncoderBase<ILoggingEvent> {
     fields.put("level", event.getLevel().toString().toLowerCase(Locale.ROOT));
     fields.put("ts", seconds(event.getInstant()));
     fields.put("name", event.getLoggerName());
-    fields.put("msg", LineQueue.printable(event.getFormattedMessage()));
+    fields.put("msg", PrintableText.oneLine(event.getFormattedMessage()));
     if (event.getThrowableProxy() != null) {
       String trace = ThrowableProxyUtil.asString(event.getThrowableProxy());
-      fields.put("stacktrace", LineQueue.printableLines(trace));
+      fields.put("stacktrace", PrintableText.multiline(trace));
     }
     try {
       return (JSON.std.asString(fields) + "\n").getBytes(StandardCharsets.UTF_8);

@@ -6,15 +6,18 @@ import ch.qos.logback.classic.AsyncAppender;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
+import ch.qos.logback.classic.PatternLayout;
+import ch.qos.logback.classic.pattern.ClassicConverter;
+import ch.qos.logback.classic.pattern.ThrowableProxyConverter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
+import dev.hearsay.domain.limit.PrintableText;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -26,34 +29,25 @@ import org.slf4j.LoggerFactory;
  */
 public final class LineQueue extends AsyncAppender {
   private static final String NAME = "async";
-  private static final String CONTROL = "[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+";
-  private static final String CONTROL_BUT_LINES = "[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}&&[^\\r\\n\\t]]+";
-  private static final Pattern CONTROL_PATTERN = Pattern.compile(CONTROL);
-  private static final Pattern CONTROL_BUT_LINES_PATTERN = Pattern.compile(CONTROL_BUT_LINES);
   private static final String LINE =
-      "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{40} -"
-          + (" %replace(%msg){'" + CONTROL + "', ' '}%n")
-          + ("%replace(%ex){'" + CONTROL_BUT_LINES + "', ' '}");
+      "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{40} - %msg%n%ex";
   private static final int CAPACITY = 1024;
   private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
 
   private LineQueue() {}
 
   /** Returns an encoder for human-readable lines. */
-  static Encoder<ILoggingEvent> text() {
-    PatternLayoutEncoder encoder = new PatternLayoutEncoder();
-    encoder.setPattern(LINE);
+  static Encoder<ILoggingEvent> text(LoggerContext logging) {
+    PatternLayout layout = new PatternLayout();
+    layout.getInstanceConverterMap().put("msg", PrintableMessage::new);
+    layout.getInstanceConverterMap().put("ex", PrintableStackTrace::new);
+    layout.setContext(logging);
+    layout.setPattern(LINE);
+    layout.start();
+
+    LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
+    encoder.setLayout(layout);
     return encoder;
-  }
-
-  /** Sanitizes untrusted text so that it cannot forge a log line or control a terminal. */
-  static String printable(String text) {
-    return CONTROL_PATTERN.matcher(text).replaceAll(" ");
-  }
-
-  /** Sanitizes untrusted multi-line text, preserving line breaks and tabs. */
-  static String printableLines(String text) {
-    return CONTROL_BUT_LINES_PATTERN.matcher(text).replaceAll(" ");
   }
 
   /** Creates an appender and starts its thread. */
@@ -117,6 +111,20 @@ public final class LineQueue extends AsyncAppender {
       } else {
         super.append(event);
       }
+    }
+  }
+
+  private static final class PrintableMessage extends ClassicConverter {
+    @Override
+    public String convert(ILoggingEvent event) {
+      return PrintableText.oneLine(String.valueOf(event.getFormattedMessage()));
+    }
+  }
+
+  private static final class PrintableStackTrace extends ThrowableProxyConverter {
+    @Override
+    public String convert(ILoggingEvent event) {
+      return PrintableText.multiline(super.convert(event));
     }
   }
 }

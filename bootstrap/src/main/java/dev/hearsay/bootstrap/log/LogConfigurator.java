@@ -71,7 +71,8 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
     Logger root = logging.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     String format = environment.getOrDefault(FORMAT, "").strip();
     boolean json = format.equals("json");
-    root.addAppender(LineQueue.start(logging, json ? new JsonLineEncoder() : LineQueue.text()));
+    root.addAppender(
+        LineQueue.start(logging, json ? new JsonLineEncoder() : LineQueue.text(logging)));
     if (!setLevels(logging, environment) && classPath.getResource(CONTAINER_LOGS) != null) {
       enableTestLogging(logging);
     }

@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.log;
 
-import dev.hearsay.application.log.PrintableText;
+import dev.hearsay.domain.limit.PrintableText;
 import java.time.Instant;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.history;
 
-import dev.hearsay.application.log.PrintableText;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import org.slf4j.Logger;

@@ -4,10 +4,10 @@ package dev.hearsay.application.history;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
-import dev.hearsay.application.log.PrintableText;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.BlockVerifier;

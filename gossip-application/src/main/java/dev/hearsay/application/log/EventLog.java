@@ -12,6 +12,7 @@ import dev.hearsay.domain.event.GossipEvent.SeedKind;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.domain.message.EnumText;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.GossipMetrics;
@@ -348,11 +349,6 @@ public final class EventLog implements GossipMetrics {
    * characters.
    */
   private static String printable(Object value) {
-    String text = value.toString();
-    StringBuilder line = new StringBuilder();
-    text.chars()
-        .limit(MAX_TEXT_LENGTH)
-        .forEach(c -> line.append(PrintableText.isPrintable(c) ? (char) c : '?'));
-    return text.length() > MAX_TEXT_LENGTH ? line.append('…').toString() : line.toString();
+    return PrintableText.of(value.toString(), MAX_TEXT_LENGTH);
   }
 }

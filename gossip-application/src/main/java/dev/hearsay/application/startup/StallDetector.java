@@ -7,7 +7,6 @@ import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
 import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.ledger.RefusedBlockException;
-import dev.hearsay.application.log.PrintableText;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.startup.Readiness.Heights;
 import dev.hearsay.domain.InternalApi;
@@ -19,6 +18,7 @@ import dev.hearsay.domain.event.GossipEvent.SeedKind;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.GossipMetrics;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.config;
 
+import dev.hearsay.domain.limit.PrintableText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,15 +20,6 @@ public class InvalidConfigException extends IllegalArgumentException {
 
   /** Creates an exception with the parser's error as its cause. */
   public InvalidConfigException(String message, @Nullable Throwable cause) {
-    super(oneShortLine(message), cause);
-  }
-
-  private static String oneShortLine(String message) {
-    StringBuilder line = new StringBuilder();
-    message
-        .codePoints()
-        .limit(MAX_MESSAGE_LENGTH)
-        .forEach(c -> line.appendCodePoint(Character.isISOControl(c) ? '?' : c));
-    return line.length() < message.length() ? line + "..." : line.toString();
+    super(PrintableText.of(message, MAX_MESSAGE_LENGTH), cause);
   }
 }

@@ -3,7 +3,8 @@
 /**
  * Utilities for enforcing limits. {@link dev.hearsay.domain.limit.Require} validates the settings
  * that define limits, and {@link dev.hearsay.domain.limit.BoundedCollections} creates collections
- * that stay within a limit.
+ * that stay within a limit. {@link dev.hearsay.domain.limit.PrintableText} limits the length and
+ * characters of untrusted text.
  *
  * <p>This package depends on no other package, so any package may use it.
  */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire.tls;
 
+import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.domain.port.TlsFailure;
 import java.util.Locale;
 import java.util.Optional;
@@ -36,8 +37,6 @@ public final class FailureText {
   private static final Pattern INTERNAL_ERROR =
       Pattern.compile("alert.{0,80}internal_error", Pattern.CASE_INSENSITIVE);
 
-  private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}\\u2028\\u2029]+");
-
   private FailureText() {}
 
   /**
@@ -45,8 +44,7 @@ public final class FailureText {
    * Apply this method to any text that a remote node can influence.
    */
   public static String oneLine(String text) {
-    String clean = CONTROL.matcher(text).replaceAll(" ").strip();
-    return clean.length() <= MAX_LENGTH ? clean : clean.substring(0, MAX_LENGTH) + "…";
+    return PrintableText.of(PrintableText.oneLine(text).strip(), MAX_LENGTH);
   }
 
   /** Describes the root cause of a failure. */
