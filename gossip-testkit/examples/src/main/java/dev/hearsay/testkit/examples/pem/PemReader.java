@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 public final class PemReader {
 
   private static final int MAX_FILE_BYTES = 1 << 20;
+  private static final byte INDEFINITE_LENGTH = (byte) 0x80;
 
   private PemReader() {}
 
@@ -46,8 +47,7 @@ public final class PemReader {
   private static X509Certificate certificate(byte[] der) {
     try {
       return (X509Certificate)
-          CertificateFactory.getInstance("X.509")
-              .generateCertificate(new ByteArrayInputStream(der));
+          CertificateFactory.getInstance("X.509").generateCertificate(streamOf(der));
     } catch (GeneralSecurityException | RuntimeException e) {
       // The JDK throws unchecked exceptions for some malformed keys.
       throw new UnusableMaterialException("not a certificate", e);
@@ -61,11 +61,18 @@ public final class PemReader {
 
   private static X509CRL revocationList(byte[] der) {
     try {
-      return (X509CRL)
-          CertificateFactory.getInstance("X.509").generateCRL(new ByteArrayInputStream(der));
+      return (X509CRL) CertificateFactory.getInstance("X.509").generateCRL(streamOf(der));
     } catch (GeneralSecurityException | RuntimeException e) {
       throw new UnusableMaterialException("not a revocation list", e);
     }
+  }
+
+  /** Rejects BER's indefinite length, which Java 21 reads recursively until the stack overflows. */
+  private static ByteArrayInputStream streamOf(byte[] der) throws GeneralSecurityException {
+    if (der.length > 1 && der[1] == INDEFINITE_LENGTH) {
+      throw new GeneralSecurityException("not DER");
+    }
+    return new ByteArrayInputStream(der);
   }
 
   private static List<byte[]> blocks(Bytes pem, String type) {
