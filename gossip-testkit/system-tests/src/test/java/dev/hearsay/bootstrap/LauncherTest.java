@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -290,6 +291,7 @@ class LauncherTest {
   }
 
   @Test
+  @EnabledForJreRange(minVersion = 25, disabledReason = "needs compact object headers")
   void platformCannotSwitchCompactObjectHeadersOn() throws Exception {
     String wanted = SHOW_OPTIONS + " -XX:+UseCompactObjectHeaders";
 
