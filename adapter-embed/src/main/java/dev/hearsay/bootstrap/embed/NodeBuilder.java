@@ -11,8 +11,7 @@ import dev.hearsay.application.commit.LedgerStore;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.delivery.RequestSigner;
-import dev.hearsay.application.node.GossipNode;
-import dev.hearsay.application.node.NodeMaker;
+import dev.hearsay.application.node.BuiltInMaker;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.HeapLimits;
@@ -24,6 +23,7 @@ import dev.hearsay.application.startup.StartupPlan;
 import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.crypto.msp.PrivateKeySource;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
+import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.election.ElectionSettings;
@@ -83,7 +83,8 @@ public final class NodeBuilder {
   private final List<Channel> channels = new ArrayList<>();
   private final List<GossipMetrics> listeners = new ArrayList<>();
   private NodeSettings settings = NodeSettings.defaults();
-  private NodeMaker maker = GossipNode::new;
+  private Function<NodeSettings, StrategyProvider> strategies =
+      node -> node.push().strategyProvider();
   private @Nullable PrivateKeySource keys;
   private @Nullable SignatureAlgorithm algorithm;
   private @Nullable TransportSecurity security;
@@ -95,7 +96,7 @@ public final class NodeBuilder {
   private Leadership leadership = Leadership.NONE;
   private ElectionSettings election = ElectionSettings.defaults();
   private boolean backfills = true;
-  private boolean compresses = true;
+  private InternalSettings internal = InternalSettings.defaults();
   private boolean gossipsBlocks = true;
   private boolean started;
 
@@ -275,7 +276,7 @@ public final class NodeBuilder {
    * Keeps the node from compressing the blocks that it sends. It still accepts compressed blocks.
    */
   public NodeBuilder withoutCompression() {
-    compresses = false;
+    internal = internal.with(changed -> changed.compresses = false);
     return this;
   }
 
@@ -438,7 +439,7 @@ public final class NodeBuilder {
    * @param strategies the provider that creates the node's strategy
    */
   public NodeBuilder strategy(StrategyProvider strategies) {
-    maker = NodeMaker.withStrategy(strategies);
+    this.strategies = node -> strategies;
     return this;
   }
 
@@ -541,10 +542,7 @@ public final class NodeBuilder {
             new CommitPorts(own.service(), FORMAT, backfills ? store : store.withoutBackfill()),
             service -> ordererClient(own.service(), service.metrics()),
             (service, resources) -> List.of(callbacks));
-    FullNode node = closer.register(startup.serve(maker));
-    if (!compresses) {
-      node.disableCompression();
-    }
+    FullNode node = closer.register(startup.serve(BuiltInMaker.of(strategies, internal)));
     closer.register(callbacks);
     node.joinChannels();
     callbacks.flush();

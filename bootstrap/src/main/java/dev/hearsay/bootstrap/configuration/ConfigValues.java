@@ -99,6 +99,19 @@ final class ConfigValues {
     return entry(key).map(entry -> parse(key, entry)).filter(value -> !key.meansDefault(value));
   }
 
+  /**
+   * Returns whether a switch is on.
+   *
+   * @throws SetupException if the value is neither on nor off
+   */
+  boolean isOn(Key<String> key) {
+    return switch (get(key)) {
+      case "on" -> true;
+      case "off" -> false;
+      default -> throw invalid(key, "neither on nor off", "use on or off");
+    };
+  }
+
   /** Returns whether {@code key} is set by an environment variable. */
   boolean isVariable(Key<?> key) {
     return entry(key).filter(ConfigEntry::isVariable).isPresent();

@@ -7,6 +7,7 @@ import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.NodeEndpoints;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.routing.PushSettings;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param listen the address on which the node listens for peers
  * @param endpoints the endpoints of the node and its bootstrap peers
  * @param node the protocol's timing settings and limits
+ * @param internal the protocol settings that are not part of the public API
  * @param transport the settings for connections to other peers
  * @param delivery the settings for whether and how the node fetches blocks from orderers
  * @param ordererTransport the settings for connections to orderers
@@ -35,7 +37,6 @@ import org.jspecify.annotations.Nullable;
  * @param keepsLedgers whether channel blocks are stored, in the same directory as private data
  * @param channelDirectory the directory that is watched for join blocks, or null if there is none
  * @param backfills whether the stored blocks are backfilled to block 0
- * @param compresses whether the node compresses the blocks that it sends to other Hearsay nodes
  * @param operations the settings of the server for monitoring and log levels
  * @param admin the address and access settings of the admin API
  * @param adapters the names of the replaceable adapters
@@ -48,13 +49,13 @@ public record PeerSettings(
     ListenAddress listen,
     NodeEndpoints endpoints,
     NodeSettings node,
+    InternalSettings internal,
     GrpcSettings transport,
     DeliveryClientSettings delivery,
     GrpcOrdererSettings ordererTransport,
     PrivateData privateData,
     boolean keepsLedgers,
     boolean backfills,
-    boolean compresses,
     @Nullable Path channelDirectory,
     OperationsSettings operations,
     AdminSettings admin,

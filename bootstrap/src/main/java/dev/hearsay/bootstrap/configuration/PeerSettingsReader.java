@@ -66,13 +66,13 @@ public final class PeerSettingsReader {
         listen,
         endpoints(values, addresses),
         new GossipSection(values).read(),
+        PeerKeys.internalSettings(values),
         transport,
         new DeliverySection(values).read(),
         new DeliverySection(values).transport(transport.security()),
         privateData(values, listen, msp),
-        isOn(values, PeerKeys.LEDGER),
-        isOn(values, PeerKeys.BACKFILL),
-        isOn(values, PeerKeys.COMPRESSION),
+        values.isOn(PeerKeys.LEDGER),
+        values.isOn(PeerKeys.BACKFILL),
         channelDirectory(values),
         operations.read(),
         operations.admin(),
@@ -98,14 +98,6 @@ public final class PeerSettingsReader {
         values.get(PeerKeys.TRANSIENT_STORE),
         values.get(PeerKeys.METRICS),
         values.get(PeerKeys.DISSEMINATION));
-  }
-
-  private static boolean isOn(ConfigValues values, Key<String> key) {
-    return switch (values.get(key)) {
-      case "on" -> true;
-      case "off" -> false;
-      default -> throw values.invalid(key, "neither on nor off", "use on or off");
-    };
   }
 
   private static @Nullable Path channelDirectory(ConfigValues values) {

@@ -5,6 +5,7 @@ import com.google.common.base.Suppliers;
 import com.google.inject.Module;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.node.BuiltInMaker;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.platform.Threads;
 import dev.hearsay.application.privatedata.InMemoryTransientStore;
@@ -209,19 +210,20 @@ final class AdapterModules {
    * @throws SetupException if the first recording already exists or cannot be written
    */
   NodeMaker nodeMaker(Closer closer, boolean isFirst) {
+    NodeMaker unrecorded = BuiltInMaker.of(node -> strategies, settings.internal());
     Path recording = options.recording();
     if (recording == null) {
-      return NodeMaker.withStrategy(strategies);
+      return unrecorded;
     }
     try {
       Path file = isFirst ? recording : NumberedFile.unused(recording, ".", 2);
-      return closer.register(Recorder.to(file, strategies));
+      return closer.register(Recorder.to(file, strategies, settings.internal()));
     } catch (UncheckedIOException e) {
       if (isFirst) {
         throw new SetupException("--record: " + e.getMessage(), e);
       }
       LOG.error("--record: {}; the node continues without a recording", e.getMessage());
-      return NodeMaker.withStrategy(strategies);
+      return unrecorded;
     }
   }
 

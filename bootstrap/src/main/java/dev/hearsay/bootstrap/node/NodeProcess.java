@@ -160,13 +160,6 @@ public final class NodeProcess implements NodeLauncher.Launched {
       own.register(monitor.observe(assembled));
       FullNode node = own.register(injector.getInstance(NodeStartup.class).serve(maker));
       GossipService service = node.service();
-      if (!settings.endpoints().listed()) {
-        // Hide before the first StateInfo, because some SDKs never forget a discovered peer.
-        var ignored = service.listInServiceDiscovery(false);
-      }
-      if (!settings.compresses()) {
-        node.disableCompression();
-      }
       node.joinChannels();
       if (isFirst) {
         channels.check(node);

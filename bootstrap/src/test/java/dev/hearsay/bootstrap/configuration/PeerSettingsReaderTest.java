@@ -8,6 +8,7 @@ import dev.hearsay.application.admin.AdminSettings;
 import dev.hearsay.application.admin.HttpAddress;
 import dev.hearsay.application.admin.HttpSecurity;
 import dev.hearsay.application.base.ListenAddress;
+import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.grpc.TransportSecurity.KeyFiles;
@@ -26,6 +27,7 @@ class PeerSettingsReaderTest extends ConfigFixture {
     PeerSettings settings = config.read("peer: {}");
 
     assertThat(settings.msp().id()).isEqualTo("SampleOrg");
+    assertThat(settings.internal()).isEqualTo(InternalSettings.defaults());
     assertThat(settings.listen()).isEqualTo(new ListenAddress("0.0.0.0", 7051));
     assertThat(settings.endpoints().bootstrap()).isEmpty();
     assertThat(settings.endpoints().external()).isEqualTo(Endpoint.NONE);
@@ -38,6 +40,14 @@ class PeerSettingsReaderTest extends ConfigFixture {
                 new HttpSecurity.Plaintext(),
                 false));
     assertThat(settings.signatureProvider()).isEqualTo("auto");
+  }
+
+  @Test
+  void readsInternalSettings() {
+    assertThat(config.read("hearsay: {compression: off}").internal())
+        .isEqualTo(InternalSettings.defaults().with(settings -> settings.compresses = false));
+    assertThat(config.read("hearsay: {listInServiceDiscovery: false}").internal())
+        .isEqualTo(InternalSettings.defaults().with(settings -> settings.startsListed = false));
   }
 
   @Test

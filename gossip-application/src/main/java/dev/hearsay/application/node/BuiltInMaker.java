@@ -3,6 +3,7 @@ package dev.hearsay.application.node;
 
 import dev.hearsay.application.base.Deflate;
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.domain.routing.StrategyProvider;
@@ -10,20 +11,24 @@ import dev.hearsay.domain.time.Now;
 import java.util.function.Function;
 
 /**
- * One of Hearsay's own node factories. Unlike an application's factory, it accepts a compressor.
+ * One of Hearsay's own node factories. Unlike an application's factory, it accepts a compressor and
+ * internal settings.
  */
 @InternalApi
 public interface BuiltInMaker extends NodeMaker {
 
   /** Creates nodes with the block push strategy from their settings. */
-  BuiltInMaker STANDARD = of(settings -> settings.push().strategyProvider());
+  BuiltInMaker STANDARD =
+      of(settings -> settings.push().strategyProvider(), InternalSettings.defaults());
 
   /** Returns a factory that chooses each node's block push strategy with the given function. */
-  static BuiltInMaker of(Function<NodeSettings, StrategyProvider> strategies) {
+  static BuiltInMaker of(
+      Function<NodeSettings, StrategyProvider> strategies, InternalSettings internal) {
     return compressor ->
         (settings, self, ports, environment, created) ->
             new GossipNode(
                 settings,
+                internal,
                 strategies.apply(settings),
                 self,
                 ports,

@@ -101,7 +101,6 @@ final class CommandHandler {
       case Command.ListInServiceDiscovery(boolean listed) ->
           components.channels.listInServiceDiscovery(listed, now);
       case Command.StandBy ignored -> components.discovery.advertise(HeartbeatFlags.STANDS_BY);
-      case Command.DisableCompression ignored -> components.compression.disable();
       case Command.Send(var envelope, var lane, var targets) ->
           targets.forEach(target -> components.connections.send(target, envelope, lane, now));
       case Command.Respond(var to, var envelope, var lane) ->

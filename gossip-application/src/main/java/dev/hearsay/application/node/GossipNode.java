@@ -4,6 +4,7 @@ package dev.hearsay.application.node;
 import dev.hearsay.application.base.Deflate;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.ResourceUsage;
@@ -72,13 +73,25 @@ public final class GossipNode implements DrivenNode {
       NodePorts ports,
       NodeEnvironment environment,
       Now created) {
-    this(settings, strategies, self, ports, environment, new Deflate(), created);
+    this(
+        settings,
+        InternalSettings.defaults(),
+        strategies,
+        self,
+        ports,
+        environment,
+        new Deflate(),
+        created);
   }
 
-  /** Creates a node with a different compression algorithm, which all of its peers must use too. */
+  /**
+   * Creates a node with internal settings and a compression algorithm. All of its peers must use
+   * the same algorithm.
+   */
   @InternalApi
   public GossipNode(
       NodeSettings settings,
+      InternalSettings internal,
       StrategyProvider strategies,
       SelfDescription self,
       NodePorts ports,
@@ -91,6 +104,7 @@ public final class GossipNode implements DrivenNode {
     this.components =
         new NodeComponents(
             settings,
+            internal,
             strategies,
             self,
             ports,

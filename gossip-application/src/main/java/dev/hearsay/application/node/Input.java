@@ -249,14 +249,14 @@ public sealed interface Input {
      * subscriptions, and of the blocks in all send queues. Initially, only the limits in the
      * settings apply.
      *
+     * <p>This is a command because the limits must also reach a node from an application's {@link
+     * NodeMaker}, which cannot receive internal settings.
+     *
      * @param responseBytes the maximum size of a response to {@link FetchBlocks} after
      *     decompression
      */
     record LimitMemory(long stateInfoBytes, long unreadBytes, long unsentBytes, int responseBytes)
         implements Immediate {}
-
-    /** Stops compressing the blocks that this node sends. */
-    record DisableCompression() implements Immediate {}
 
     /** Sets whether Fabric's service discovery lists this node. */
     record ListInServiceDiscovery(boolean listed) implements Immediate {}

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
+import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.block.BlockMemory;
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.block.serve.StateTransferResponder;
@@ -71,6 +72,7 @@ final class NodeComponents {
 
   NodeComponents(
       NodeSettings settings,
+      InternalSettings internal,
       StrategyProvider strategies,
       SelfDescription self,
       NodePorts ports,
@@ -115,7 +117,8 @@ final class NodeComponents {
     compression =
         new CompressionQueue(
             new BlockCompression(compressor, ports.codec()),
-            Offload.mapping(environment.offload(), Input.CompressionDone::new));
+            Offload.mapping(environment.offload(), Input.CompressionDone::new),
+            internal.compresses());
     connections =
         new Connections(
             settings.connections(),
@@ -150,7 +153,7 @@ final class NodeComponents {
             messenger, randomness.fork("block-fetches"), compression, rejections, outputs);
     NodeServices<Input.TimerDue> services =
         new NodeServices<>(
-            messenger, ports.codec(), environment.timers(), randomness, ports.metrics());
+            messenger, ports.codec(), environment.timers(), randomness, ports.metrics(), internal);
     Comm.Resolver resolver = Comm.Resolver.of(ports.comm(), ports.tls());
     discovery =
         new Discovery(
@@ -208,6 +211,7 @@ final class NodeComponents {
                 transferResponder,
                 events,
                 push.strategy().isPrefixTree()));
+    channels.listInServiceDiscovery(internal.startsListed(), created);
     backpressure =
         new PublishBackpressure(
             settings.service(), unpushed(push, connections), unsplit(channels), now, outputs);

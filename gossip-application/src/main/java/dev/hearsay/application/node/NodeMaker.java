@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
+import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.domain.time.Now;
@@ -26,6 +27,6 @@ public interface NodeMaker {
    * @param strategies creates the strategy for each node
    */
   static NodeMaker withStrategy(StrategyProvider strategies) {
-    return BuiltInMaker.of(settings -> strategies);
+    return BuiltInMaker.of(settings -> strategies, InternalSettings.defaults());
   }
 }

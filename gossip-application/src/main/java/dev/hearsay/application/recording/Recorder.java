@@ -5,6 +5,7 @@ import dev.hearsay.application.node.BuiltInMaker;
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.domain.routing.StrategyProvider;
@@ -33,6 +34,7 @@ public final class Recorder implements BuiltInMaker, NodeMaker, AutoCloseable {
   private final String name;
   private final RecordWriter writer;
   private final @Nullable StrategyProvider strategies;
+  private final InternalSettings internal;
   private final AtomicBoolean made = new AtomicBoolean();
 
   /**
@@ -42,7 +44,12 @@ public final class Recorder implements BuiltInMaker, NodeMaker, AutoCloseable {
    *     includes the path
    */
   public static Recorder to(Path file) {
-    return start(file.toString(), RecordingFile.create(file), MAX_QUEUED_BYTES, null);
+    return start(
+        file.toString(),
+        RecordingFile.create(file),
+        MAX_QUEUED_BYTES,
+        null,
+        InternalSettings.defaults());
   }
 
   /**
@@ -52,7 +59,14 @@ public final class Recorder implements BuiltInMaker, NodeMaker, AutoCloseable {
    * @param strategies creates the strategy
    */
   public static Recorder to(Path file, StrategyProvider strategies) {
-    return start(file.toString(), RecordingFile.create(file), MAX_QUEUED_BYTES, strategies);
+    return to(file, strategies, InternalSettings.defaults());
+  }
+
+  /** Creates a recorder like {@link #to(Path, StrategyProvider)}, with internal settings. */
+  @InternalApi
+  public static Recorder to(Path file, StrategyProvider strategies, InternalSettings internal) {
+    return start(
+        file.toString(), RecordingFile.create(file), MAX_QUEUED_BYTES, strategies, internal);
   }
 
   /**
@@ -63,11 +77,15 @@ public final class Recorder implements BuiltInMaker, NodeMaker, AutoCloseable {
    *     input may exceed it
    */
   public static Recorder to(String name, OutputStream out, long maxQueuedBytes) {
-    return start(name, out, maxQueuedBytes, null);
+    return start(name, out, maxQueuedBytes, null, InternalSettings.defaults());
   }
 
   private static Recorder start(
-      String name, OutputStream out, long maxQueuedBytes, @Nullable StrategyProvider strategies) {
+      String name,
+      OutputStream out,
+      long maxQueuedBytes,
+      @Nullable StrategyProvider strategies,
+      InternalSettings internal) {
     RecordWriter writer =
         new RecordWriter(
             out,
@@ -77,13 +95,18 @@ public final class Recorder implements BuiltInMaker, NodeMaker, AutoCloseable {
                     "recording {} stopped: the disk failed; the node continues", name, failure));
     var ignored = writer.offer(RecordingFile.header());
     writer.start();
-    return new Recorder(name, writer, strategies);
+    return new Recorder(name, writer, strategies, internal);
   }
 
-  private Recorder(String name, RecordWriter writer, @Nullable StrategyProvider strategies) {
+  private Recorder(
+      String name,
+      RecordWriter writer,
+      @Nullable StrategyProvider strategies,
+      InternalSettings internal) {
     this.name = name;
     this.writer = writer;
     this.strategies = strategies;
+    this.internal = internal;
   }
 
   @InternalApi
@@ -98,6 +121,7 @@ public final class Recorder implements BuiltInMaker, NodeMaker, AutoCloseable {
       GossipNode node =
           new GossipNode(
               settings,
+              internal,
               used,
               self,
               observer.ports(ports),
@@ -111,7 +135,8 @@ public final class Recorder implements BuiltInMaker, NodeMaker, AutoCloseable {
           observer,
           RecordingFile.codec(ports.codec()),
           writer,
-          new Entry.Made(settings, used.name(), self, org, created, observer.endStep("")));
+          new Entry.Made(
+              settings, internal, used.name(), self, org, created, observer.endStep("")));
     };
   }
 

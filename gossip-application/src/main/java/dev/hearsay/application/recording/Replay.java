@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.recording;
 
+import dev.hearsay.application.base.Deflate;
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.NodeView;
@@ -117,10 +118,12 @@ public final class Replay {
     this.node =
         new GossipNode(
             first.settings(),
+            first.internal(),
             strategy,
             first.self(),
             observer.ports(environment.ports(first.self().identity(), first.org(), codec)),
             observer.environment(environment.environment()),
+            new Deflate(),
             first.now());
     compare(first.result(), "");
   }

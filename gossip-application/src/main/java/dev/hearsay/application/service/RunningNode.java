@@ -271,12 +271,6 @@ public final class RunningNode extends NodeApi implements GossipService {
     queue.putLazily(new Input.Commanded(0, update));
   }
 
-  /** Stops compressing the blocks that this node sends. It still accepts compressed blocks. */
-  @InternalApi
-  public void disableCompression() {
-    commands.send(new Command.DisableCompression());
-  }
-
   // ---- Stopping
 
   /** Stops the node because of a failure on another thread. */

@@ -84,12 +84,6 @@ public final class FullNode implements ChannelHost, AutoCloseable {
     return publisher;
   }
 
-  /** Stops compressing the blocks that this node sends. Call this before {@link #joinChannels}. */
-  @InternalApi
-  public void disableCompression() {
-    service.disableCompression();
-  }
-
   /** Completes the startup after {@link NodeStartup#serve} by joining the planned channels. */
   @InternalApi
   public void joinChannels() {

@@ -3,6 +3,7 @@ package dev.hearsay.application.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.domain.InternalSettings;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.Arrays;
@@ -17,7 +18,7 @@ class ChangedSettingsTest {
 
   /** The records in the settings of a node that have such a method {@code with}. */
   static List<Record> settings() {
-    return recordsIn(NodeSettings.defaults())
+    return Stream.concat(recordsIn(NodeSettings.defaults()), recordsIn(InternalSettings.defaults()))
         .filter(record ->
             Arrays.stream(record.getClass().getMethods())
                 .anyMatch(method ->
@@ -68,9 +69,11 @@ class ChangedSettingsTest {
         .toArray();
   }
 
-  /** A value that is a little larger; in a record, the first one is. */
+  /** Returns a slightly different value. In a record, the first component differs. */
   private static Object other(Object value) {
     return switch (value) {
+      case Boolean flag -> !flag;
+      case String text -> text + "x";
       case Integer number -> number + 1;
       case Long number -> number + 1;
       case Duration duration -> duration.plusMillis(1);

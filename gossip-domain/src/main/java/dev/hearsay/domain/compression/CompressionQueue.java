@@ -33,13 +33,14 @@ public final class CompressionQueue {
   private final BlockCompression format;
   private final Offload<Completed> offload;
   private final Map<Long, BiConsumer<List<Payload>, Now>> waiting = new HashMap<>();
+  private final boolean isEnabled;
   private long lastJob;
-  private boolean isEnabled = true;
 
-  /** Creates an empty queue. */
-  public CompressionQueue(BlockCompression format, Offload<Completed> offload) {
+  /** Creates an empty queue. Blocks from other nodes are decompressed even if it is not enabled. */
+  public CompressionQueue(BlockCompression format, Offload<Completed> offload, boolean isEnabled) {
     this.format = format;
     this.offload = offload;
+    this.isEnabled = isEnabled;
   }
 
   /** Returns the format, for jobs that already run outside the node loop. */
@@ -50,11 +51,6 @@ public final class CompressionQueue {
   /** Returns whether this node compresses the blocks that it sends. */
   public boolean isEnabled() {
     return isEnabled;
-  }
-
-  /** Stops compressing blocks. Blocks from other nodes are still decompressed. */
-  public void disable() {
-    isEnabled = false;
   }
 
   /** Compresses a data message. The result is empty if the message should be sent as it is. */

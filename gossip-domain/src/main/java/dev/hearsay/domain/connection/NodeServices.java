@@ -2,6 +2,7 @@
 package dev.hearsay.domain.connection;
 
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.Randomness;
@@ -16,6 +17,7 @@ import java.util.function.Function;
  * @param timers the scheduler that delivers the component's timers back to it
  * @param randomness the component's own random stream
  * @param metrics the listener that receives events
+ * @param settings the node's internal settings
  * @param <T> the type of the component's timers
  */
 @InternalApi
@@ -24,7 +26,8 @@ public record NodeServices<T>(
     MessageCodec codec,
     Scheduler<T> timers,
     Randomness randomness,
-    GossipMetrics metrics) {
+    GossipMetrics metrics,
+    InternalSettings settings) {
 
   /**
    * Returns the services for a subcomponent that has its own timer type.
@@ -33,12 +36,13 @@ public record NodeServices<T>(
    *     component
    */
   public <P> NodeServices<P> withTimers(Function<? super P, ? extends T> wrap) {
-    return new NodeServices<>(messenger, codec, timers.mapping(wrap), randomness, metrics);
+    return new NodeServices<>(
+        messenger, codec, timers.mapping(wrap), randomness, metrics, settings);
   }
 
   /** Returns the same services with an independent random stream. */
   public NodeServices<T> fork(String label) {
-    return new NodeServices<>(messenger, codec, timers, randomness.fork(label), metrics);
+    return new NodeServices<>(messenger, codec, timers, randomness.fork(label), metrics, settings);
   }
 
   /** Returns a reporter for the component's rejections. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
+import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.block.accept.ChannelBlocks;
 import dev.hearsay.domain.block.serve.StateTransferResponder;
 import dev.hearsay.domain.compression.CompressionQueue;
@@ -209,12 +210,13 @@ public final class BlockFixture {
               codec,
               time.scheduler((timer, now) -> blocks().timer(timer, now)),
               new TestRandomness(name.hashCode()),
-              events);
+              events,
+              InternalSettings.defaults());
       this.responder =
           new StateTransferResponder(
               services,
               crypto,
-              new CompressionQueue(NoCompressor.FORMAT, (lane, job) -> {}),
+              new CompressionQueue(NoCompressor.FORMAT, (lane, job) -> {}, /* isEnabled= */ true),
               channel -> number -> Optional.ofNullable(ledger.get(number)),
               () -> unsentBytes,
               (lane, job) -> time.after(readDuration, now -> responder().complete(job.get(), now)),

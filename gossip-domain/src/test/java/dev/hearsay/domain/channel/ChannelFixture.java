@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.channel;
 
+import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.block.serve.StateTransferResponder;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -114,7 +115,8 @@ final class ChannelFixture extends PartialMessenger
             codec,
             time.scheduler((timer, now) -> ChannelFixture.this.state.timer(timer, now)),
             new TestRandomness(7),
-            events);
+            events,
+            InternalSettings.defaults());
     responder =
         new StateTransferResponder(
             services,

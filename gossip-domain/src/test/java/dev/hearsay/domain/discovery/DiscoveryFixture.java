@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.discovery;
 
+import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.event.GossipEvent;
@@ -99,7 +100,8 @@ final class DiscoveryFixture extends PartialMessenger implements IdentityStore, 
             codec,
             (delay, timer) -> time.after(delay, now -> discovery().timer(timer, now)),
             new TestRandomness(7),
-            new Events()),
+            new Events(),
+            InternalSettings.defaults()),
         this,
         FakeQueues.verifications(this::verify),
         FakeQueues.signatures(this::sign),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.identity;
 
+import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.discovery.MembershipView;
@@ -122,7 +123,8 @@ final class CertStoreFixture {
                   codec,
                   time.scheduler((timer, now) -> store().timer(timer, now)),
                   new TestRandomness(nameOf(self).hashCode()),
-                  events),
+                  events,
+                  InternalSettings.defaults()),
               FakeQueues.verifications(this::verify),
               this,
               mapper);

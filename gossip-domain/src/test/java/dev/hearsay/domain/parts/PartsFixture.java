@@ -3,6 +3,7 @@ package dev.hearsay.domain.parts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.compression.CompressionQueue;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.PeerAddress;
@@ -153,7 +154,8 @@ final class PartsFixture {
     private final CompressionQueue compression =
         new CompressionQueue(
             NoCompressor.FORMAT,
-            (lane, job) -> time.after(STEP, now -> compressed(job.get(), now)));
+            (lane, job) -> time.after(STEP, now -> compressed(job.get(), now)),
+            /* isEnabled= */ true);
 
     /** How many more parts the send queues take. */
     int room = Integer.MAX_VALUE;
@@ -167,7 +169,8 @@ final class PartsFixture {
       this.identity = TestIdentities.peer(name, TestIdentities.ORG1);
       Scheduler<BlockParts.Tick> timers = time.scheduler((tick, now) -> parts().tick(now));
       NodeServices<BlockParts.Tick> services =
-          new NodeServices<>(this, messages, timers, new TestRandomness(1), events);
+          new NodeServices<>(
+              this, messages, timers, new TestRandomness(1), events, InternalSettings.defaults());
       this.parts =
           new BlockParts(CHANNEL, MAX_BYTES, MAX_BYTES, budgets, services, this, compression, this);
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.pull;
 
+import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.connection.Reachable;
@@ -118,7 +119,8 @@ final class PullFixture {
                   new FakeCodec(),
                   time.scheduler((timer, now) -> engine().timer(timer, now)),
                   new TestRandomness(name.hashCode()),
-                  events));
+                  events,
+                  InternalSettings.defaults()));
     }
 
     private PullEngine engine() {

@@ -15,9 +15,7 @@ public final class NoCompressor implements Compressor {
 
   /** Returns the queue of a node that has compression turned off. */
   public static CompressionQueue queue() {
-    CompressionQueue queue = new CompressionQueue(FORMAT, (lane, job) -> {});
-    queue.disable();
-    return queue;
+    return new CompressionQueue(FORMAT, (lane, job) -> {}, /* isEnabled= */ false);
   }
 
   @Override

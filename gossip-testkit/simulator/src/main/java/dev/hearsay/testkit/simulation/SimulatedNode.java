@@ -10,6 +10,7 @@ import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Output;
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.event.GossipEvent;
@@ -41,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +73,7 @@ public final class SimulatedNode {
   private final List<Predicate<Envelope>> outboundFilters = new ArrayList<>();
   private SelfDescription self;
   private NodeSettings settings;
+  private InternalSettings internalSettings = InternalSettings.defaults();
   private StrategyProvider strategies;
   private Duration stepTime = Duration.ZERO;
   private boolean recording;
@@ -174,6 +177,12 @@ public final class SimulatedNode {
     strategies = other.push().strategyProvider();
   }
 
+  /** Changes the node's internal settings, effective at the next start. */
+  @InternalApi
+  public void configureInternal(Consumer<InternalSettings.Builder> changes) {
+    internalSettings = internalSettings.with(changes);
+  }
+
   // ---- start and stop
 
   /** Starts the node, with a new incarnation number if it has run before. */
@@ -227,7 +236,14 @@ public final class SimulatedNode {
             this::emitted);
     GossipNode created =
         new GossipNode(
-            settings, strategies, self, ports, environment, new ZeroRunCompressor(), clock.now());
+            settings,
+            internalSettings,
+            strategies,
+            self,
+            ports,
+            environment,
+            new ZeroRunCompressor(),
+            clock.now());
     created.readBlocksFrom(this::ledgerOf);
     return created;
   }

@@ -18,7 +18,9 @@ import dev.hearsay.application.recording.ReplayReport;
 import dev.hearsay.application.recording.ReplayReport.Ending;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.application.service.SendCriteria;
+import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.discovery.Seed;
+import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
@@ -26,6 +28,7 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.MessageCodec;
+import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.testkit.memory.ForwardingComm;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -79,6 +82,26 @@ class RecordedNodeTest {
       assertThat(report.view().alive().size() + report.view().dead().size()).isEqualTo(1);
       assertThat(report.checkpoints()).isEqualTo(2);
     }
+  }
+
+  @Test
+  void replayUsesTheRecordedInternalSettings() {
+    Path file = folder.resolve("plain.rec");
+    InternalSettings plain =
+        InternalSettings.defaults().with(settings -> settings.compresses = false);
+    try (Recorder recorder = Recorder.to(file, PushSettings.defaults().strategyProvider(), plain);
+        RunningNodes nodes = new RunningNodes()) {
+      RunningNode source = nodes.start("source", ServiceSettings.defaults(), recorder);
+      RunningNode reader = nodes.start("reader");
+      nodes.joinChannel();
+      done(source.gossip(nodes.block(1, 1 << 20)));
+      awaitUntil(() -> nodes.eventsOf(reader).count(GossipEvent.BlockDelivered.class) == 1);
+    }
+
+    ReplayReport report = RecordedNodes.replay(file);
+
+    assertThat(report.ending()).isEqualTo(new Ending.Complete(EndReason.STOPPED, ""));
+    assertThat(report.kinds()).doesNotContainKey("CompressionDone");
   }
 
   @Test

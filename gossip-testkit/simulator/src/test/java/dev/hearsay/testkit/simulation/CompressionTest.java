@@ -74,7 +74,7 @@ class CompressionTest extends SimulatedChannelFixture {
 
   @Test
   void nodeWithCompressionOffSendsPlainBlocks() {
-    execute(publisher, new Command.DisableCompression());
+    restartWithoutCompression(publisher);
 
     assertDelivered(publish(1, 0));
     fetchUpTo(1);
@@ -83,7 +83,7 @@ class CompressionTest extends SimulatedChannelFixture {
 
   @Test
   void nodeWithCompressionOffStillAcceptsIt() {
-    execute(target, new Command.DisableCompression());
+    restartWithoutCompression(target);
 
     assertDelivered(publish(1, 0));
     assertThat(copiesSentToTarget()).isLessThan(0.1);
@@ -191,6 +191,17 @@ class CompressionTest extends SimulatedChannelFixture {
 
     assertRejected(mallory, Rejection.BAD_BLOCK, Rejection.BAD_BLOCK, Rejection.OVERSIZED_MESSAGE);
     assertThat(blocksAt(target)).containsExactly(1L);
+  }
+
+  private void restartWithoutCompression(SimulatedNode node) {
+    node.kill();
+    node.configureInternal(settings -> settings.compresses = false);
+    node.start();
+    simulation.bootstrap(node, observer);
+    channel.join(node, channel.config(1));
+    simulation.run(Duration.ofSeconds(30));
+    await(channel::isFormed);
+    receivedBytes.clear();
   }
 
   private long fetchFromMallory() {

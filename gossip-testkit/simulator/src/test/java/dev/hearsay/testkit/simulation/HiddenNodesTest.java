@@ -70,6 +70,18 @@ class HiddenNodesTest {
         .containsExactlyInAnyOrder(hidden, alsoHidden);
   }
 
+  @Test
+  void nodeThatStartsUnlistedHidesUntilTheApplicationListsIt() {
+    SimulatedNode node = simulation.add("unlisted", ORG1);
+    node.configureInternal(settings -> settings.startsListed = false);
+    join();
+    assertThat(hides(node)).isTrue();
+
+    node.command(new Command.ListInServiceDiscovery(true));
+
+    await(() -> !hides(node));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"hidden", "internal", "listed", "lookalike"})
   void blocksOfAnyKindOfNodeReachAllOthersEvenAfterAPartition(String name) {
