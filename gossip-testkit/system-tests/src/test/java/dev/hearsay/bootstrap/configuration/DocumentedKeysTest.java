@@ -23,14 +23,14 @@ class DocumentedKeysTest {
             .results()
             .collect(toMap(row -> row.group(1), row -> row.group(2) == null ? "" : row.group(2)));
 
-    assertThat(documented)
-        .containsExactlyInAnyOrderEntriesOf(
-            PeerKeys.all().stream()
-                .filter(key -> key.path().startsWith("hearsay."))
-                .collect(toMap(Key::path, DocumentedKeysTest::preset)));
-  }
+    List<Key<?>> keys =
+        PeerKeys.all().stream().filter(key -> key.path().startsWith("hearsay.")).toList();
 
-  private static String preset(Key<?> key) {
-    return key.fallback().equals(List.of()) ? "" : key.fallback().toString();
+    assertThat(documented).containsOnlyKeys(keys.stream().map(Key::path).toList());
+    for (Key<?> key : keys) {
+      assertThat(key.parser().parse(documented.getOrDefault(key.path(), "")))
+          .as("the documented default of %s", key.path())
+          .isEqualTo(new ValueParser.Result.Valid<>(key.fallback()));
+    }
   }
 }
