@@ -16,9 +16,9 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.domain.port.ChannelMetric;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.Metric;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
@@ -42,6 +42,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.DoubleConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>This class is thread-safe. Each event costs a few atomic increments.
  */
-public final class PrometheusGossipMetrics implements GossipMetrics, ChannelMetric.Sink {
+public final class PrometheusGossipMetrics implements GossipMetrics, Metric.Sink {
 
   private static final String CHANNEL = "channel";
   private static final String ROUTE = "route";
@@ -214,7 +215,8 @@ public final class PrometheusGossipMetrics implements GossipMetrics, ChannelMetr
   private final Map<PrivateDataStep, Histogram> privateDataDurations =
       new EnumMap<>(PrivateDataStep.class);
 
-  private final Map<ChannelMetric, Gauge> channelMetrics = new EnumMap<>(ChannelMetric.class);
+  private final Map<Metric, Counter> counters = new EnumMap<>(Metric.class);
+  private final Map<Metric, Gauge> gauges = new EnumMap<>(Metric.class);
 
   private volatile List<Stall> stalls = List.of();
 
@@ -238,8 +240,13 @@ public final class PrometheusGossipMetrics implements GossipMetrics, ChannelMetr
       String name = "gossip_privdata_" + step.name().toLowerCase(Locale.ROOT) + "_duration";
       privateDataDurations.put(step, histogram(name, helpOf(step), CHANNEL));
     }
-    for (ChannelMetric metric : ChannelMetric.values()) {
-      channelMetrics.put(metric, gauge(metric.seriesName(), metric.help(), CHANNEL));
+    for (Metric metric : Metric.values()) {
+      String[] labels = metric.isPerChannel() ? new String[] {CHANNEL} : new String[0];
+      if (metric.isCounter()) {
+        counters.put(metric, counter(metric.seriesName(), metric.help(), labels));
+      } else {
+        gauges.put(metric, gauge(metric.seriesName(), metric.help(), labels));
+      }
     }
     for (Queue queue : Queue.values()) {
       initDrops(queue);
@@ -409,8 +416,19 @@ public final class PrometheusGossipMetrics implements GossipMetrics, ChannelMetr
 
   @InternalApi
   @Override
-  public void measured(ChannelMetric metric, ChannelId id, long value) {
-    set(requireNonNull(channelMetrics.get(metric)), id, unsigned(value));
+  public void measured(Metric metric, ChannelId id, long value) {
+    if (metric.isPerChannel()) {
+      ifConfigured(id, channel -> series(metric, channel).accept(unsigned(value)));
+    } else {
+      series(metric).accept(unsigned(value));
+    }
+  }
+
+  /** Returns the function that updates a series. A new series starts at zero. */
+  private DoubleConsumer series(Metric metric, String... labels) {
+    return metric.isCounter()
+        ? requireNonNull(counters.get(metric)).labelValues(labels)::inc
+        : requireNonNull(gauges.get(metric)).labelValues(labels)::set;
   }
 
   /** The message types that can arrive as duplicates, used as values of the {@code type} label. */
@@ -444,7 +462,9 @@ public final class PrometheusGossipMetrics implements GossipMetrics, ChannelMetr
           waitingBlocks.initLabelValues(channel);
           backfillRemaining.initLabelValues(channel);
           leader.initLabelValues(channel);
-          channelMetrics.values().forEach(metric -> metric.initLabelValues(channel));
+          Stream.of(Metric.values())
+              .filter(Metric::isPerChannel)
+              .forEach(metric -> series(metric, channel));
           commitDuration.initLabelValues(channel);
           blockCopiesPushed.initLabelValues(channel);
           blocksSkipped.initLabelValues(channel);

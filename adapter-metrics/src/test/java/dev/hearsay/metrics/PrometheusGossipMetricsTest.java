@@ -22,12 +22,14 @@ import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.Metric;
 import dev.hearsay.testkit.contracts.GossipEvents;
 import dev.hearsay.testkit.contracts.GossipMetricsContract;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PrometheusGossipMetricsTest extends GossipMetricsContract {
@@ -58,6 +60,20 @@ class PrometheusGossipMetricsTest extends GossipMetricsContract {
     assertThat(value("gossip_comm_overflow_count")).isZero();
     assertThat(value("gossip_comm_sent_bytes_total{lane=\"BLOCKS\"}")).isEqualTo(1_000);
     assertThat(value("gossip_comm_received_bytes_total{lane=\"CONTROL\"}")).isEqualTo(30);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void metricStartsAtZeroAndFollowsItsReports(Metric metric) {
+    String series = metric.seriesName() + (metric.isPerChannel() ? "{channel=\"mychannel\"}" : "");
+    metrics.on(new GossipEvent.ChannelConfigured(CHANNEL, 0));
+    assertThat(value(series)).isZero();
+
+    metric.report(metrics, CHANNEL, 2);
+    metric.report(metrics, CHANNEL, 3);
+    metrics.on(new GossipEvent.ChannelConfigured(CHANNEL, 1));
+
+    assertThat(value(series)).isEqualTo(metric.isCounter() ? 5 : 3);
   }
 
   @Test

@@ -6,8 +6,8 @@ import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.delivery.OrdererSelector;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.port.ChannelMetric;
 import dev.hearsay.domain.port.DeliveryEnd;
+import dev.hearsay.domain.port.Metric;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.OrdererListener;
@@ -102,7 +102,7 @@ final class OrdererWatch implements OrdererListener {
   }
 
   private void reportConnected(boolean isConnected) {
-    ChannelMetric.WATCHING_ORDERER.report(gossip.metrics(), gossip.channel(), isConnected ? 1 : 0);
+    Metric.WATCHING_ORDERER.report(gossip.metrics(), gossip.channel(), isConnected ? 1 : 0);
   }
 
   @Override

@@ -11,7 +11,7 @@ import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.port.ChannelMetric;
+import dev.hearsay.domain.port.Metric;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -263,10 +263,10 @@ final class Standby {
         LOG.warn(
             "channel '{}': the leader's blocks are not arriving, so this node is standing in",
             gossip.channel());
-        ChannelMetric.STANDING_IN.report(gossip.metrics(), gossip.channel(), 1);
+        Metric.STANDING_IN.report(gossip.metrics(), gossip.channel(), 1);
         state.onClose(() -> {
           LOG.info("channel '{}': this node is no longer standing in", gossip.channel());
-          ChannelMetric.STANDING_IN.report(gossip.metrics(), gossip.channel(), 0);
+          Metric.STANDING_IN.report(gossip.metrics(), gossip.channel(), 0);
         });
       }
     }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.delivery;
 
-import static dev.hearsay.domain.port.ChannelMetric.STANDING_IN;
-import static dev.hearsay.domain.port.ChannelMetric.WATCHING_ORDERER;
+import static dev.hearsay.domain.port.Metric.STANDING_IN;
+import static dev.hearsay.domain.port.Metric.WATCHING_ORDERER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 

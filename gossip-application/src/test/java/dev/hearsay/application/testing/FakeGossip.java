@@ -24,8 +24,8 @@ import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.port.BlockReader;
-import dev.hearsay.domain.port.ChannelMetric;
 import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.Metric;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -51,7 +51,7 @@ public final class FakeGossip implements ChannelGossip {
   public final List<LeadershipMessage> sent = new ArrayList<>();
   public final List<GossipEvent.Rejected> rejections = new ArrayList<>();
 
-  public final Map<ChannelMetric, Long> measured = new TreeMap<>();
+  public final Map<Metric, Long> measured = new TreeMap<>();
 
   /** The responses that are held back while {@link #isSilent} is set. */
   public final List<Runnable> lateResponses = new ArrayList<>();
@@ -84,7 +84,7 @@ public final class FakeGossip implements ChannelGossip {
   private @Nullable ChannelConfig config;
   private @Nullable Follower follower;
 
-  private final class Metrics implements GossipMetrics, ChannelMetric.Sink {
+  private final class Metrics implements GossipMetrics, Metric.Sink {
     @Override
     public void on(GossipEvent event) {
       if (event instanceof GossipEvent.Rejected rejected) {
@@ -93,7 +93,7 @@ public final class FakeGossip implements ChannelGossip {
     }
 
     @Override
-    public void measured(ChannelMetric metric, ChannelId channel, long value) {
+    public void measured(Metric metric, ChannelId channel, long value) {
       measured.put(metric, value);
     }
   }

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 
 /** A listener that handles all reports alike, by passing them on to other listeners. */
 @InternalApi
-public abstract class ForwardingMetrics implements GossipMetrics, ChannelMetric.Sink {
+public abstract class ForwardingMetrics implements GossipMetrics, Metric.Sink {
   /** Creates the listener. */
   protected ForwardingMetrics() {}
 
@@ -56,7 +56,7 @@ public abstract class ForwardingMetrics implements GossipMetrics, ChannelMetric.
   }
 
   @Override
-  public void measured(ChannelMetric metric, ChannelId channel, long value) {
+  public void measured(Metric metric, ChannelId channel, long value) {
     forward(listener -> metric.report(listener, channel, value));
   }
 }
