@@ -11,7 +11,10 @@ import dev.hearsay.domain.id.PkiId;
 import java.time.Instant;
 import java.util.function.Consumer;
 
-/** A listener that handles all reports alike, by passing them on to other listeners. */
+/**
+ * A listener that handles all reports alike, by passing them on to other listeners. Every wrapper
+ * extends this class, so that none can overlook a {@link Metric}.
+ */
 @InternalApi
 public abstract class ForwardingMetrics implements GossipMetrics, Metric.Sink {
   /** Creates the listener. */
@@ -56,7 +59,7 @@ public abstract class ForwardingMetrics implements GossipMetrics, Metric.Sink {
   }
 
   @Override
-  public void measured(Metric metric, ChannelId channel, long value) {
+  public final void measured(Metric metric, ChannelId channel, long value) {
     forward(listener -> metric.report(listener, channel, value));
   }
 }
