@@ -7,16 +7,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.application.log.EventLog;
 import dev.hearsay.bootstrap.Repository;
 import dev.hearsay.conventions.SourceTree;
+import dev.hearsay.domain.delivery.Stall;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.SeedKind;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.fixtures.LogCapture;
+import dev.hearsay.metrics.CertificateMetrics;
+import dev.hearsay.metrics.PrometheusGossipMetrics;
 import dev.hearsay.testkit.contracts.GossipEvents;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -38,10 +46,6 @@ class OperatorsManualTest {
           "\\bLOG\\s*\\.(info|warn|error)\\(\\s*(%1$s(?:\\s*\\+\\s*%1$s)*)".formatted(STRING));
   private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)(?s:.*?)runbook: (\\S+)");
 
-  private static final String PROMISED_SERIES =
-      "gossip-testkit/system-tests/src/test/resources/dev/hearsay/bootstrap/compatibility/metrics.txt";
-  private static final Pattern SERIES = Pattern.compile("(?m)^(gossip_\\w+):?(.*)$");
-  private static final Pattern LABEL = Pattern.compile("(?!le\\b)\\b(\\w+)");
   private static final Pattern METRIC =
       Pattern.compile("(?m)^\\| (`gossip_[^|]+`) \\| ((?:`[^|]+` )?)\\|");
 
@@ -162,7 +166,8 @@ class OperatorsManualTest {
     List<Pattern> explained = explainedSeries();
 
     assertThat(series())
-        .hasSizeGreaterThan(60)
+        .as("metrics, each of which needs a row in %s", PAGE)
+        .hasSizeGreaterThan(45)
         .allMatch(line -> explained.stream().anyMatch(row -> row.matcher(line).matches()));
   }
 
@@ -183,21 +188,32 @@ class OperatorsManualTest {
         .forEach(row -> {
           String labels = String.join(", ", found(CODE, row.group(2)));
           found(CODE, row.group(1)).stream()
-              .map(name -> name.replace("…", "\\w+") + "(_bucket|_sum|_count)?: " + labels)
+              .map(name -> name.replace("…", "\\w+") + ": " + labels)
               .map(Pattern::compile)
               .forEach(explained::add);
         });
     return explained;
   }
 
-  /** All that a node serves, with its labels. The promises lack the series of certificates. */
+  /** Returns every registered metric with its labels, even if the metric has no series yet. */
   private static List<String> series() {
-    String all = Repository.read(PROMISED_SERIES) + "gossip_certificate_remaining_seconds: type\n";
-    return SERIES
-        .matcher(all)
-        .results()
-        .map(line -> line.group(1) + ": " + String.join(", ", found(LABEL, line.group(2))))
-        .toList();
+    PrometheusGossipMetrics metrics = new PrometheusGossipMetrics();
+    CertificateMetrics.register(
+        metrics, InstantSource.fixed(Instant.EPOCH), () -> Map.of("enrollment", Instant.EPOCH));
+    ChannelId channel = ChannelId.of("mychannel");
+    metrics.on(new GossipEvent.ChannelConfigured(channel, 0));
+    metrics.fetching(channel, Endpoint.NONE, Instant.EPOCH);
+    metrics.onStalls(List.of(new Stall(null, 0, Stall.Cause.JOIN_BLOCK_UNUSABLE, "")));
+    return metrics.registry().scrape().stream().map(OperatorsManualTest::describe).toList();
+  }
+
+  private static String describe(MetricSnapshot metric) {
+    Set<String> labels = new TreeSet<>();
+    metric
+        .getDataPoints()
+        .forEach(series -> series.getLabels().forEach(label -> labels.add(label.getName())));
+    String suffix = metric instanceof CounterSnapshot ? "_total" : "";
+    return metric.getMetadata().getName() + suffix + ": " + String.join(", ", labels);
   }
 
   private static Set<String> found(Pattern pattern, String text) {
