@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
+import org.junit.jupiter.api.Tag;
+
 /** The contract without TLS. */
+@Tag("slow")
 class GrpcCommPlaintextTest extends GrpcCommTest {
 
   @Override

@@ -2,8 +2,10 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.grpc.TransportSecurity.TlsVersion;
+import org.junit.jupiter.api.Tag;
 
 /** The contract over TLS 1.2. */
+@Tag("slow")
 class GrpcCommTls12Test extends GrpcCommTest {
 
   @Override

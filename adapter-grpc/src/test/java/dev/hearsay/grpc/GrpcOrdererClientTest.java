@@ -27,6 +27,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,6 +84,7 @@ class GrpcOrdererClientTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void certificateOfAnOrdererMayHaveAnyKey(KeyType type) {
     TestOrderer orderer = orderers.start(authority.issue(type, "orderer", TestNodes.HOST));
     orderer.refuse(DeliveryEnd.FORBIDDEN);

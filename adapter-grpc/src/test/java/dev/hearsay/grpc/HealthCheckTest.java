@@ -34,6 +34,7 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,6 +89,7 @@ class HealthCheckTest {
     "tcp, TLSv1.3, ed25519",
     "tcp, TLSv1.2, ed25519"
   })
+  @Tag("slow")
   void tlsChecksAreIgnoredButABadPeerIsReported(String transport, String version, String scheme)
       throws Exception {
     CommStation node = start(transport, ours.issue(HOST, ours));
@@ -115,6 +117,7 @@ class HealthCheckTest {
   }
 
   @Test
+  @Tag("slow")
   void clientThatStallsInTheTlsHandshakeOfGrpcIsReported() throws Exception {
     CommStation node =
         nodes.started(

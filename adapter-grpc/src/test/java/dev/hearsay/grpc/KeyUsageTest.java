@@ -22,12 +22,14 @@ import java.util.List;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Nodes accept the certificates that Fabric accepts and the JDK or BoringSSL do not. */
+@Tag("slow")
 class KeyUsageTest {
 
   private static TestAuthority authority;

@@ -3,7 +3,9 @@ package dev.hearsay.socket;
 
 import dev.hearsay.domain.provider.TransportProvider;
 import dev.hearsay.testkit.contracts.TransportContract;
+import org.junit.jupiter.api.Tag;
 
+@Tag("slow")
 class TcpWithoutTlsTest extends TransportContract {
   @Override
   protected TransportProvider provider() {

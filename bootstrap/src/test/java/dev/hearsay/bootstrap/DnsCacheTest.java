@@ -11,10 +11,12 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs each lookup in a new JVM, which resolves names from a hosts file instead of DNS. */
+@Tag("slow")
 class DnsCacheTest {
   private static final String HOSTS_FILE = "jdk.net.hosts.file";
 

@@ -9,8 +9,10 @@ import java.lang.management.MemoryPoolMXBean;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class HeapGrowthTest {
 
   /** Stores the last 32 of 1,000 blocks of 2 MB, and prints the final heap size in megabytes. */

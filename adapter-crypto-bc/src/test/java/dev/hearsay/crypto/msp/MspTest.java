@@ -22,6 +22,7 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -221,6 +222,7 @@ final class MspTest {
   }
 
   @Test
+  @Tag("slow")
   void rsaKeysAreInvalid() throws GeneralSecurityException {
     KeyPair keys =
         KeyPairGenerator.getInstance("RSA", Providers.AUTO.bouncyCastle()).generateKeyPair();

@@ -24,6 +24,7 @@ import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.crypto.CryptoServicesRegistrar;
 import org.bouncycastle.crypto.CryptoServicesRegistrar.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -55,6 +56,7 @@ final class SignatureProviderTest {
   /** A configuration transaction can be this large, and is signed as a whole. */
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void messagesOverOneMebibyteAreSignedAndVerified(Scheme scheme) {
     Bytes large = Bytes.wrap(new byte[(1 << 20) + 1]);
     Bytes valid = signingKey(SignatureProvider.select(ProviderPreference.BC), scheme).sign(large);

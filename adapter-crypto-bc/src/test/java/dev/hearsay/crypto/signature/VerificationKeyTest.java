@@ -14,6 +14,7 @@ import java.security.spec.RSAKeyGenParameterSpec;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.sec.SECNamedCurves;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -91,6 +92,7 @@ final class VerificationKeyTest {
   }
 
   @Test
+  @Tag("slow")
   void rsaIsNotSupported() throws GeneralSecurityException {
     assertNoKey(generated("RSA", new RSAKeyGenParameterSpec(2048, RSAKeyGenParameterSpec.F4)));
   }

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,7 @@ class ChannelMemoryTest {
   }
 
   @Test
+  @Tag("slow")
   void addedChannelsLeaveThreeQuartersOfTheHeapUnlessTheyHaveALedger(@TempDir Path folder) {
     SampleNetwork network = new SampleNetwork(folder);
     JoinBlock channel = network.channels("mychannel").getFirst();

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ class OwnAlgorithmTest {
 
   @ParameterizedTest
   @MethodSource("algorithms")
+  @Tag("slow")
   void nodesExchangeBlocksAndContinueAfterARestart(SignatureAlgorithm algorithm)
       throws InterruptedException {
     SampleChannel network = SampleChannel.create(folder, algorithm);

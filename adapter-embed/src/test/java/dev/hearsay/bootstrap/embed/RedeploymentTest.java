@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * thread or timer that a node leaves behind keeps that class loader in memory. The test needs a new
  * JVM, because the JDK's shared threads remember only their first caller.
  */
+@Tag("slow")
 class RedeploymentTest {
   @Test
   void closedNodesLeaveNoThreadPortOrLockBehind(@TempDir Path directory) throws Exception {

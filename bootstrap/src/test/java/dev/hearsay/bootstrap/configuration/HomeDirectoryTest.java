@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +78,7 @@ class HomeDirectoryTest {
   }
 
   @Test
+  @Tag("slow")
   void everyKindOfPathOptionIsExpanded() throws IOException {
     Files.writeString(
         base.resolve("core.yaml"),

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,6 +91,7 @@ final class FabricLogSpecTest {
   }
 
   @Test
+  @Tag("slow")
   void specificationsCannotCreateLoggersWithoutBound() {
     for (int i = 0; i < 100; i++) {
       new FabricLogSpec("n" + i + ".a".repeat(100) + "=debug").apply(logging);

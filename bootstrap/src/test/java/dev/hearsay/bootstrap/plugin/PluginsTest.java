@@ -15,6 +15,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -113,6 +114,7 @@ class PluginsTest {
   }
 
   @Test
+  @Tag("slow")
   void installedPluginWinsOverABundledProviderWithItsName() throws IOException {
     new PluginJar(temporary.resolve("build"))
         .withSources(
@@ -168,6 +170,7 @@ class PluginsTest {
   }
 
   @Test
+  @Tag("slow")
   void nameThatTwoProvidersHaveIsReportedWithBoth() throws IOException {
     jar("plugins/one.jar", "One", "same", "return event -> {};");
     jar("plugins/two.jar", "Two", "same", "return event -> {};");
@@ -176,6 +179,7 @@ class PluginsTest {
   }
 
   @Test
+  @Tag("slow")
   void adapterThatCannotBeCreatedSaysWhyInOneLine() throws IOException {
     jar("plugins/one.jar", "One", "first", "throw new IllegalArgumentException(\"no\\nport\");");
     jar(

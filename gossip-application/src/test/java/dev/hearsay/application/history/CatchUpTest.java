@@ -9,6 +9,7 @@ import dev.hearsay.application.testing.Chain;
 import dev.hearsay.application.testing.ChannelFixture;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ class CatchUpTest extends ChannelFixture {
 
   @ParameterizedTest
   @CsvSource({"no peer, 0, false", "silent peer, 7, true", "peer that is equally behind, 2, false"})
+  @Tag("slow")
   void storedLedgerWaitsAsLongAsNoSourceDenies(String peer, long height, boolean isSilent) {
     ledger.store(CHAIN, 0, 1);
     gossip.isSilent = isSilent;
@@ -48,6 +50,7 @@ class CatchUpTest extends ChannelFixture {
   }
 
   @Test
+  @Tag("slow")
   void leaderSkipsOnlyAfterItsOrdererHasDeniedToo() {
     leadership = Leadership.STATIC;
     orderer.isUnreachable = true;

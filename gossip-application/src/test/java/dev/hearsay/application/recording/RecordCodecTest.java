@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Everything that can happen to a node can be encoded and decoded again. */
@@ -157,6 +158,7 @@ class RecordCodecTest {
   }
 
   @Test
+  @Tag("slow")
   void changedBytesAreAnInputOrRejected() {
     SplittableRandom random = new SplittableRandom(1);
     int accepted = 0;

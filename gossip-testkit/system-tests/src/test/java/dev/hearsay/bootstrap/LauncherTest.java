@@ -19,6 +19,7 @@ import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledOnOs(
     value = {OS.LINUX, OS.MAC},
     disabledReason = "needs sh")
+@Tag("slow")
 class LauncherTest {
   private static final Path LAUNCHER = Repository.file("dist/archive/src/hearsay");
   private static final String UNSAFE_MEMORY = "--sun-misc-unsafe-memory-access=allow";
@@ -412,6 +414,7 @@ class LauncherTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"C", "", "xx_XX.UTF-8"})
+  @Tag("smoke")
   void javaCanNameAllFilesWithoutALocale(String locale) throws Exception {
     Map<String, String> variables =
         Map.of(
@@ -428,6 +431,7 @@ class LauncherTest {
   }
 
   @Test
+  @Tag("smoke")
   void argumentsArePassedAsTheyAre() throws Exception {
     assertThat(launch("21", Map.of(), "crypto", "two words", "*"))
         .endsWith("crypto", "two words", "*");

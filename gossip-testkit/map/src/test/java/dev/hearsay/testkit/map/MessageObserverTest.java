@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MessageObserverTest {
@@ -121,6 +122,7 @@ class MessageObserverTest {
   }
 
   @Test
+  @Tag("slow")
   void observersDoNotChangeTheRun() {
     String script = "0s=nodes:3&0s=bandwidth:5&2s=publish:org1-peer0";
     InteractiveNetwork unobserved =

@@ -13,6 +13,7 @@ import dev.hearsay.testkit.crypto.KeylessBlock;
 import java.time.Duration;
 import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a ledger ends up with every block, whichever block it started with. */
@@ -65,6 +66,7 @@ final class BackfillTest {
   }
 
   @Test
+  @Tag("slow")
   void blocksThatAreMuchLargerThanTheirSuccessorsAreBackfilled() {
     network.order(12, 2 * MEGABYTE);
     network.order(30, 10);
@@ -163,6 +165,7 @@ final class BackfillTest {
 
   /** On this uplink, one old block takes about a second, and all of them take a minute. */
   @Test
+  @Tag("slow")
   void newBlocksWaitForAtMostOneLargeOldBlock() {
     SimulatedCommitter leader = leaderWithHistory(60, MEGABYTE);
     network.simulation.limitUplink(leader.node(), MEGABYTE);

@@ -200,7 +200,6 @@ final class FailoverTest {
   }
 
   @Test
-  @Tag("smoke")
   void standInIsNotTheLeaderUntilTheLeaderWithoutOrderersStepsDown() {
     requireFlow();
     nodes.getFirst().stopOrderers();

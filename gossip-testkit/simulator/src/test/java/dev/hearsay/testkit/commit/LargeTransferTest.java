@@ -112,7 +112,6 @@ final class LargeTransferTest {
     assertOneCopyInTime(network.awaitHeight(network.startAtGenesis("late", ORG1)));
   }
 
-  @Tag("smoke")
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   void largeBlockIsPulledOnceFromMemory(int count) {

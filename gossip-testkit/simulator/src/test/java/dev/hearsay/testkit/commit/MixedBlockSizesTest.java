@@ -15,9 +15,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Fetching blocks that are much larger than expected is not a fault, so nothing reports one. */
+@Tag("slow")
 final class MixedBlockSizesTest {
 
   private static final int MEGABYTE = 1 << 20;

@@ -14,12 +14,14 @@ import dev.hearsay.socket.TcpTransport;
 import dev.hearsay.testkit.contracts.TransportContract;
 import java.io.IOException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@link TransportContract} finds each bug that is planted in a TCP transport. */
+@Tag("slow")
 class TransportContractTest {
 
   /** A bug and the contract test that finds it. */

@@ -40,6 +40,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -134,6 +135,7 @@ class RunningNodeTest {
   }
 
   @Test
+  @Tag("slow")
   void startingAndClosingNodesLeavesNoThreads() {
     Set<String> ended = new HashSet<>();
     for (int i = 0; i < 1_000; i++) {

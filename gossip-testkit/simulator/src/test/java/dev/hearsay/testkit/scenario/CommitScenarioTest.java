@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Scenarios in which the nodes run the commit use case. */
@@ -24,6 +25,7 @@ class CommitScenarioTest {
 
   /** If these seeds lose their coverage, {@code hearsay simulate} shows the events of others. */
   @Test
+  @Tag("slow")
   void fiveSeedsCoverTheCommitPathAndViolateNoInvariant() {
     Set<CommitEvent> events = EnumSet.noneOf(CommitEvent.class);
     Set<FaultKind> faults = EnumSet.noneOf(FaultKind.class);

@@ -15,6 +15,7 @@ import dev.hearsay.testkit.scenario.ScenarioSettings.Size;
 import dev.hearsay.wire.ProtobufCodec;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Scenarios on limited uplinks whose results can be calculated: whole blocks, and T = 100 ms. */
@@ -80,6 +81,7 @@ class LimitedUplinksTest {
   }
 
   @Test
+  @Tag("slow")
   void publisherFallsBehindAStreamAboveCapacity() {
     ScenarioReport report =
         run(PAIR.withSize(new Size(4, 1, 0, 0)).withBlocks(new Blocks(400, 2_500).withLoad(1_000)));

@@ -35,7 +35,6 @@ class ScenarioTest {
   }
 
   @Test
-  @Tag("smoke")
   void networkRecoversFromCrashesAndPartitions() {
     ScenarioReport report =
         run(

@@ -90,6 +90,7 @@ class CompressionTest extends SimulatedChannelFixture {
   }
 
   @Test
+  @org.junit.jupiter.api.Tag("slow")
   void nodeThatMissedCommittedBlocksGetsThemCompressedFromALedger() {
     observer.kill();
     Networks.isolate(simulation, target);
@@ -106,6 +107,7 @@ class CompressionTest extends SimulatedChannelFixture {
   }
 
   @Test
+  @org.junit.jupiter.api.Tag("slow")
   void fabricPeerPullsPlainBlocksThatHaveLeftTheHeap() {
     commitAt(target, 10);
     becomeMember(mallory);

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +45,7 @@ class DisseminationTest {
 
   @ParameterizedTest
   @ValueSource(longs = {2, 3, 4})
+  @Tag("slow")
   void blocksMissedByASmallPushArePulledWithinASecond(long seed) {
     PublishingChannel channel = new PublishingChannel(pushingTo("fabric-push", 1, seed), 8);
 
@@ -56,6 +58,7 @@ class DisseminationTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+  @Tag("slow")
   void blocksWithoutAnyPushArePulledWithinASecond(long seed) {
     PublishingChannel channel = new PublishingChannel(Networks.empty(seed), 8);
     channel.losePushesOfEveryTenth(50);

@@ -11,6 +11,7 @@ import dev.hearsay.domain.message.Rejection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +45,7 @@ class PrefixTreeNetworkTest extends PrefixTreeFixture {
   // ---- several publishers
 
   @Test
+  @Tag("slow")
   void ifAllPublishEachBlockEveryNodeGetsAsManyCopiesAsWithFabricsPush() {
     List<SimulatedNode> nodes = organization();
     SimulatedChannel channel = join(nodes);
@@ -98,6 +100,7 @@ class PrefixTreeNetworkTest extends PrefixTreeFixture {
   }
 
   @Test
+  @Tag("slow")
   void newMemberDelaysOthersByAQuestionAtMostAndSoonGetsBlocksByPush() {
     List<SimulatedNode> nodes = organization();
     SimulatedNode late = simulation.add("late", ORG1);
@@ -120,6 +123,7 @@ class PrefixTreeNetworkTest extends PrefixTreeFixture {
   /** Nodes with another strategy push to three random peers, and send the usual StateInfo. */
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
+  @Tag("slow")
   void peersOutsideOfTheTreeDelayNobodyInItAndGetNoMessageThatTheyDoNotKnow(int publisher) {
     List<SimulatedNode> outside = new ArrayList<>();
     for (int i = 0; i < NODES; i++) {

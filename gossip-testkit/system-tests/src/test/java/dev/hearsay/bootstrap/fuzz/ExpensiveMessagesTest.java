@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A peer sends expensive messages to a node process with a small heap, which keeps working. */
 @Timeout(300)
 @org.junit.jupiter.api.Tag("slow")
+@org.junit.jupiter.api.Tag("slow")
 class ExpensiveMessagesTest {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
   private static final int SIZE = 4 << 20;

@@ -30,11 +30,13 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests how a running node joins and leaves channels, by command and from its channel directory.
  */
+@Tag("slow")
 class JoinAndLeaveTest extends NodeFixture {
 
   private Endpoint admin;
@@ -102,6 +104,7 @@ class JoinAndLeaveTest extends NodeFixture {
   // ---- Commands
 
   @Test
+  @Tag("smoke")
   void joinAndLeaveSurviveRestartsAndRejoiningResumes() {
     try (NodeProcess node = start()) {
       assertThat(node.hasChannels()).isFalse();
@@ -337,6 +340,7 @@ class JoinAndLeaveTest extends NodeFixture {
   // ---- The channel directory
 
   @Test
+  @Tag("smoke")
   void blocksAreJoinedAsTheyAppearAndABadFileIsReportedOnce() throws IOException {
     folder.with("hearsay.channelDirectory", "blocks");
     try (LogCapture log = new LogCapture("hearsay.node");

@@ -150,6 +150,7 @@ class NodeCommandTest extends NodeFixture {
   /** The node waits for its configuration, which is a pipe, when the signal comes. */
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs mkfifo")
+  @Tag("slow")
   void endsWithoutAnErrorAfterASignalDuringTheStart() throws IOException {
     Path config = folder.write("core.yaml");
     byte[] content = Files.readAllBytes(config);
@@ -168,8 +169,8 @@ class NodeCommandTest extends NodeFixture {
 
   /** The pipe of standard error is full before the node logs its first line. */
   @Test
-  @Tag("slow")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
+  @Tag("slow")
   void endsAfterASignalAlthoughNobodyReadsItsLog() {
     String fill = "dd if=/dev/zero of=/proc/self/fd/3 bs=4096 oflag=nonblock 3>&2 2>/dev/null";
     try (ChildProcess node =

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,6 +78,7 @@ class PublishCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void publishesTheSameBlocksInTwoOrganizations() throws InterruptedException {
     Endpoint one = chooseAdminAddress();
     String first = folder.value("peer.gossip.endpoint");
@@ -126,6 +128,7 @@ class PublishCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void publishingContinuesOneChainWhileEachNodeRestarts() throws InterruptedException {
     Endpoint one = Endpoint.of("127.0.0.1", TestPorts.next());
     Endpoint two = Endpoint.of("127.0.0.1", TestPorts.next());

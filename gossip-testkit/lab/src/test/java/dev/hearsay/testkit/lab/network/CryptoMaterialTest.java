@@ -10,10 +10,12 @@ import dev.hearsay.ledger.ChannelFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.Deflater;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class CryptoMaterialTest {
   @ParameterizedTest
   @CsvSource({"0, 0.9, 1.01", "1, 5.8, 6.7", "20, 4, 5.6"})

@@ -8,6 +8,7 @@ import dev.hearsay.testkit.lab.LabCommand;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ class CatchUpCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void newNodeBackfillsAllBlocksInEachRun() throws IOException {
     Map<String, Object> result =
         bench.result("--backfill", "--peers", "1", "--blocks", "300", "--runs", "2");

@@ -14,6 +14,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +72,7 @@ class DemoCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void measuresTheIdleNetwork() throws IOException {
     assertThat(demo.result("--transport", "memory", "--blocks=0", "--measure-idle", "300ms"))
         .containsKey("idleCpuSecondsPerMinute");

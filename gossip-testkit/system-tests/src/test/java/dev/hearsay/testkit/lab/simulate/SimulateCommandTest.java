@@ -30,6 +30,7 @@ class SimulateCommandTest {
   @TempDir private Path folder;
 
   @Test
+  @Tag("slow")
   void commitModeReportsWhatWasCommitted() {
     assertThat(simulate.run("--commit").expectSuccess())
         .contains("commits, with configuration updates", "COMMITTED", "--commit");
@@ -112,6 +113,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void plotCanBeAllOfStandardOutput() {
     CommandResult run = simulate.run("--plot", "-", "--duration", "30s");
 
