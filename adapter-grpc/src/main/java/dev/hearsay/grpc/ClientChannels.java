@@ -2,7 +2,7 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.wire.net.DialOrder;
+import dev.hearsay.net.DialOrder;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NegotiationType;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;

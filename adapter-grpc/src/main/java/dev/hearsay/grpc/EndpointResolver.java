@@ -2,7 +2,7 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.wire.net.DialOrder;
+import dev.hearsay.net.DialOrder;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.Status;

@@ -2,8 +2,8 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.net.DialOrder;
 import dev.hearsay.wire.gossip.Empty;
-import dev.hearsay.wire.net.DialOrder;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ConnectivityState;

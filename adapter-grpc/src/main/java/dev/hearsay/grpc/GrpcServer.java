@@ -2,8 +2,8 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.domain.port.CommException;
-import dev.hearsay.wire.net.ConnectionLimiter;
-import dev.hearsay.wire.net.RejectionListener;
+import dev.hearsay.net.ConnectionLimiter;
+import dev.hearsay.net.RejectionListener;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.Channel;

@@ -6,7 +6,7 @@ import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.LinkInfo;
-import dev.hearsay.wire.net.GuardedListener;
+import dev.hearsay.net.GuardedListener;
 import dev.hearsay.wire.tls.FailureText;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;

@@ -2,8 +2,8 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.wire.net.HealthChecks;
-import dev.hearsay.wire.net.RejectionListener;
+import dev.hearsay.net.HealthChecks;
+import dev.hearsay.net.RejectionListener;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiator;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiators;

@@ -3,7 +3,7 @@ package dev.hearsay.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.wire.net.ConnectionLimiter;
+import dev.hearsay.net.ConnectionLimiter;
 import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ package dev.hearsay.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.wire.net.DialOrder;
+import dev.hearsay.net.DialOrder;
 import io.grpc.NameResolver;
 import io.grpc.Status;
 import java.time.Duration;

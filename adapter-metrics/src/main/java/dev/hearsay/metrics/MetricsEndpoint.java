@@ -3,7 +3,7 @@
 package dev.hearsay.metrics;
 
 import com.sun.net.httpserver.HttpHandler;
-import dev.hearsay.wire.http.OperationsServer;
+import dev.hearsay.net.http.OperationsServer;
 import io.prometheus.metrics.exporter.httpserver.MetricsHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;

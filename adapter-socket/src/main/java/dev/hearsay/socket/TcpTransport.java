@@ -2,7 +2,7 @@
 package dev.hearsay.socket;
 
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.wire.net.DialOrder;
+import dev.hearsay.net.DialOrder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -9,7 +9,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.limit.PrintableText;
-import dev.hearsay.wire.http.AdminProof;
+import dev.hearsay.net.http.AdminProof;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import com.sun.net.httpserver.HttpServer;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.wire.http.AdminProof;
+import dev.hearsay.net.http.AdminProof;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

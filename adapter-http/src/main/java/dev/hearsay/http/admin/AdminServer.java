@@ -26,7 +26,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.CommException;
 import dev.hearsay.http.operations.JsonResponse;
 import dev.hearsay.http.operations.OperationsTls;
-import dev.hearsay.wire.http.OperationsServer;
+import dev.hearsay.net.http.OperationsServer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

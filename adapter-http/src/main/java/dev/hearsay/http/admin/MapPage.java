@@ -10,7 +10,7 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import dev.hearsay.http.map.Observation;
-import dev.hearsay.wire.http.OperationsServer;
+import dev.hearsay.net.http.OperationsServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;

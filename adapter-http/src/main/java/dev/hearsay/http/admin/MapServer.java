@@ -4,7 +4,7 @@ package dev.hearsay.http.admin;
 
 import com.sun.net.httpserver.HttpHandler;
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.wire.http.OperationsServer;
+import dev.hearsay.net.http.OperationsServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -4,7 +4,7 @@ package dev.hearsay.http.operations;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import com.sun.net.httpserver.HttpExchange;
-import dev.hearsay.wire.http.OperationsServer;
+import dev.hearsay.net.http.OperationsServer;
 import java.io.IOException;
 import java.util.Map;
 

@@ -12,7 +12,7 @@ import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.startup.StallDetector;
-import dev.hearsay.wire.http.OperationsServer;
+import dev.hearsay.net.http.OperationsServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

@@ -113,9 +113,11 @@ final class HexagonTest {
           .notDependOnEachOther()
           .ignoreDependency(not(ADAPTERS), alwaysTrue())
           .ignoreDependency(alwaysTrue(), not(ADAPTERS))
-          // Exception: adapters share the libraries for Fabric's formats (proto), for keys and
-          // certificates (pki), and for HTTP and connections (adapter-net).
+          // Exception: adapters share Fabric's formats (proto), and keys and certificates (pki).
+          // Both libraries have public API in this package.
           .ignoreDependency(alwaysTrue(), in("wire.."))
+          // Exception: adapters share the HTTP server and connection handling (adapter-net).
+          .ignoreDependency(not(in("wire..")), in("net.."))
           // Exception: the WebSocket transport only carries the socket adapter's byte streams.
           .ignoreDependency(in("websocket.."), in("socket.."))
           // Exception: BlockHeadline is a component of the record ChannelFile. Both are public API,
@@ -260,16 +262,10 @@ final class HexagonTest {
   @ArchTest
   static final ArchRule SOCKET_AND_EXAMPLE_ADAPTERS_NEED_ONLY_THE_DOMAIN_AND_THE_JDK =
       classes()
-          .that(in("wire.der..", "wire.tls..", "wire.net..", "socket..", "testkit.examples.."))
+          .that(in("wire.der..", "wire.tls..", "net", "socket..", "testkit.examples.."))
           .should()
           .onlyDependOnClassesThat(
-              in(
-                      "domain..",
-                      "wire.der..",
-                      "wire.tls..",
-                      "wire.net..",
-                      "socket..",
-                      "testkit.examples..")
+              in("domain..", "wire.der..", "wire.tls..", "net", "socket..", "testkit.examples..")
                   .or(
                       resideInAnyPackage(
                           "java..", "javax.net.ssl..", "javax.security..", "org.jspecify..")))

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.TestPorts;
-import dev.hearsay.wire.http.AdminProof;
+import dev.hearsay.net.http.AdminProof;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

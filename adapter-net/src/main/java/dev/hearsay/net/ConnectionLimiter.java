@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.wire.net;
+package dev.hearsay.net;
 
 import dev.hearsay.domain.message.Rejection;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.wire.http;
+package dev.hearsay.net.http;
 
 import dev.hearsay.application.platform.Threads;
 import java.time.Duration;

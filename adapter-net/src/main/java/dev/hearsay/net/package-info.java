@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** HTTP on the JDK, for the adapters that serve or call a node's HTTP endpoints. */
+/** The connection handling that the gRPC and socket transports share. */
 @InternalApi
 @NullMarked
-package dev.hearsay.wire.http;
+package dev.hearsay.net;
 
 import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** The connection handling that the gRPC and socket transports share. */
+/** HTTP on the JDK, for the adapters that serve or call a node's HTTP endpoints. */
 @InternalApi
 @NullMarked
-package dev.hearsay.wire.net;
+package dev.hearsay.net.http;
 
 import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

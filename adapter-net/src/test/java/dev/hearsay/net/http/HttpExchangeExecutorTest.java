@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.wire.http;
+package dev.hearsay.net.http;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
