@@ -4,7 +4,6 @@ package dev.hearsay.cli.client;
 
 import dev.hearsay.application.admin.LedgerInfo;
 import dev.hearsay.application.base.Closer;
-import dev.hearsay.application.base.Pacer;
 import dev.hearsay.cli.generate.BlockFiles;
 import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.BlockSizeOption;
@@ -139,7 +138,7 @@ public final class PublishCommand extends BaseCommand {
     Chain chain = new Chain(signer, commonLedger(targets));
     long begin = System.nanoTime();
     for (int i = 0; i < workload.blocks(); i++) {
-      Pacer.pause(Duration.ofNanos(begin + workload.dueNanos(i) - System.nanoTime()));
+      Thread.sleep(Duration.ofNanos(begin + workload.dueNanos(i) - System.nanoTime()));
       Bytes block = chain.publishNext(workload.blockBytes(), targets.getFirst());
       for (PublishTarget target : targets.subList(1, targets.size())) {
         target.publishLater(block);
@@ -181,7 +180,7 @@ public final class PublishCommand extends BaseCommand {
           if (attempt == SYNC_TIMEOUT.dividedBy(RETRY_INTERVAL)) {
             throw overtaken;
           }
-          Pacer.await(RETRY_INTERVAL.toNanos());
+          Thread.sleep(RETRY_INTERVAL);
           LedgerInfo ledger = arbiter.ledger();
           blocks = signer.after(ledger);
           height = ledger.height();
@@ -208,7 +207,7 @@ public final class PublishCommand extends BaseCommand {
                 .formatted(
                     ledgers.stream().map(each -> Long.toUnsignedString(each.height())).toList()));
       }
-      Pacer.await(POLL_INTERVAL.toNanos());
+      Thread.sleep(POLL_INTERVAL);
     }
   }
 }

@@ -3,7 +3,6 @@
 package dev.hearsay.cli.client;
 
 import dev.hearsay.application.admin.LedgerInfo;
-import dev.hearsay.application.base.Pacer;
 import dev.hearsay.application.platform.Threads;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -151,7 +150,7 @@ final class PublishTarget implements AutoCloseable {
         if (!isRetry) {
           notice("is unavailable; retrying");
         }
-        Pacer.pause(RETRY_INTERVAL);
+        Thread.sleep(RETRY_INTERVAL);
       }
     }
   }

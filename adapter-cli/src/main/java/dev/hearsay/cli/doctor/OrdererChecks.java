@@ -5,7 +5,6 @@ package dev.hearsay.cli.doctor;
 import dev.hearsay.application.admin.HttpAddress;
 import dev.hearsay.application.admin.HttpSecurity;
 import dev.hearsay.application.admin.LedgerInfo;
-import dev.hearsay.application.base.Pacer;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.cli.client.AdminClient;
@@ -181,7 +180,7 @@ final class OrdererChecks {
                 "channel %s: the orderers have block %s, but the node has not received it"
                     .formatted(channel.channel(), Long.toUnsignedString(next))));
       }
-      Pacer.pause(POLLING);
+      Thread.sleep(POLLING);
     }
     return Optional.empty();
   }

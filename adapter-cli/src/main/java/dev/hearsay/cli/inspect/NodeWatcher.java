@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.cli.inspect;
 
-import dev.hearsay.application.base.Pacer;
 import dev.hearsay.application.platform.Threads;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminException;
@@ -36,7 +35,7 @@ final class NodeWatcher implements AutoCloseable {
       try {
         while (true) {
           followUntilGone(events);
-          Pacer.pause(RETRY);
+          Thread.sleep(RETRY);
         }
       } catch (InterruptedException closed) {
         Thread.currentThread().interrupt();

@@ -9,7 +9,6 @@ import static java.net.HttpURLConnection.HTTP_OK;
 import com.fasterxml.jackson.jr.ob.JSON;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
-import dev.hearsay.application.base.Pacer;
 import dev.hearsay.http.map.Observation;
 import dev.hearsay.http.map.ObservationJson;
 import dev.hearsay.http.report.EventFeed;
@@ -107,7 +106,7 @@ final class EventStream implements HttpHandler {
           out.write(COMMENT);
           out.flush();
         }
-        Pacer.pause(PAUSE);
+        Thread.sleep(PAUSE);
         continue;
       }
       if (next.getFirst().number() != last + 1) {

@@ -3,7 +3,6 @@
 package dev.hearsay.application.startup;
 
 import dev.hearsay.application.base.Closer;
-import dev.hearsay.application.base.Pacer;
 import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.ChannelManager.ChannelInfo;
@@ -185,7 +184,7 @@ public final class FullNode implements ChannelHost, AutoCloseable {
 
   private static void awaitResignation() {
     try {
-      Pacer.pause(RESIGNATION_TIME);
+      Thread.sleep(RESIGNATION_TIME);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -95,6 +95,14 @@ final class CodingRulesTest {
           // Exception: the relay between containers delays bytes to imitate a slow link.
           .that()
           .doNotHaveFullyQualifiedName("dev.hearsay.testkit.containers.relay.Pipe")
+          // Exception: commands poll nodes, retry requests, and publish at a fixed rate.
+          .and(not(HexagonTest.in("cli..", "testkit.lab..")))
+          // Exception: an event stream polls on the thread of its HTTP request.
+          .and()
+          .doNotHaveSimpleName("EventStream")
+          // Exception: a leader that shuts down gives its resignation time to be sent.
+          .and()
+          .doNotHaveSimpleName("FullNode")
           .should()
           .accessTargetWhere(
               describe(

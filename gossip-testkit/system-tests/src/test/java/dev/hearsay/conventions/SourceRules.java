@@ -23,6 +23,14 @@ final class SourceRules {
   private static final List<String> FORBIDDEN =
       List.of("TODO", "FIXME", "@Disabled", "Thread.sleep(", "org.mockito", "@SuppressFBWarnings");
 
+  /** The production code in which {@code CodingRulesTest} decides who may sleep. */
+  private static final List<String> WITH_SLEEP_EXCEPTIONS =
+      List.of(
+          "adapter-cli/src/main",
+          "adapter-http/src/main",
+          "gossip-application/src/main",
+          "gossip-testkit/lab/src/main");
+
   private final SourceTree tree;
 
   SourceRules(SourceTree tree) {
@@ -55,7 +63,12 @@ final class SourceRules {
         .filter(file -> !SourceTree.unixPath(file).contains(ABOUT_RULES))
         .filter(file -> !SourceTree.unixPath(file).contains("fixture/hearsay/"))
         .flatMap(file ->
-            FORBIDDEN.stream().filter(tree.text(file)::contains).map(word -> file + ": " + word))
+            FORBIDDEN.stream()
+                .filter(word ->
+                    !word.equals("Thread.sleep(")
+                        || WITH_SLEEP_EXCEPTIONS.stream().noneMatch(file::startsWith))
+                .filter(tree.text(file)::contains)
+                .map(word -> file + ": " + word))
         .toList();
   }
 

@@ -2,7 +2,6 @@
 
 package dev.hearsay.testkit.lab.bench;
 
-import dev.hearsay.application.base.Pacer;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.cli.support.BaseCommand;
@@ -180,7 +179,7 @@ public final class CatchUpCommand extends BaseCommand {
             "%s after %s minutes; use fewer nodes or blocks"
                 .formatted(problem, TIMEOUT.toMinutes()));
       }
-      Pacer.await(POLL_INTERVAL.toNanos());
+      Thread.sleep(POLL_INTERVAL);
     }
   }
 

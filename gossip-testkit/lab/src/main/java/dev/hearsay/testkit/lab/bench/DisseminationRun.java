@@ -2,7 +2,6 @@
 
 package dev.hearsay.testkit.lab.bench;
 
-import dev.hearsay.application.base.Pacer;
 import dev.hearsay.cli.client.Workload;
 import dev.hearsay.cli.support.Quantity;
 import dev.hearsay.domain.message.Content;
@@ -86,7 +85,7 @@ final class DisseminationRun {
     try (HeapMonitor heap = HeapMonitor.start(PARTS)) {
       ResourceMeter meter = new ResourceMeter(network);
       double publishSeconds = publish(workload, published -> heap.enter(partOf(published)));
-      Pacer.pause(COOL_DOWN);
+      Thread.sleep(COOL_DOWN);
       ResourceMeter.Usage usage = meter.used(makerNanos - makerNanosBefore);
       await(DELIVERY_TIMEOUT, network.deliveries()::isComplete);
       return new DisseminationResult(
@@ -143,9 +142,9 @@ final class DisseminationRun {
       return -1;
     }
     progress.accept("measuring the idle network");
-    Pacer.pause(options.warmup);
+    Thread.sleep(options.warmup);
     ResourceMeter meter = new ResourceMeter(network);
-    Pacer.pause(options.idle);
+    Thread.sleep(options.idle);
     return meter.used(0).cpuSecondsPerMinute();
   }
 
@@ -175,7 +174,7 @@ final class DisseminationRun {
         last = now;
         progressed.accept(publisher.published());
       }
-      Pacer.await(Math.min(wait, POLL_INTERVAL.toNanos()));
+      Thread.sleep(Duration.ofNanos(Math.clamp(wait, 0, POLL_INTERVAL.toNanos())));
     }
     return (last - begin) / 1e9;
   }
@@ -204,7 +203,7 @@ final class DisseminationRun {
       if (System.nanoTime() - end >= 0) {
         return false;
       }
-      Pacer.await(POLL_INTERVAL.toNanos());
+      Thread.sleep(POLL_INTERVAL);
     }
     return true;
   }

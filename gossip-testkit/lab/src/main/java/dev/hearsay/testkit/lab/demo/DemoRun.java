@@ -2,7 +2,6 @@
 
 package dev.hearsay.testkit.lab.demo;
 
-import dev.hearsay.application.base.Pacer;
 import dev.hearsay.cli.client.Workload;
 import dev.hearsay.cli.support.Quantity;
 import dev.hearsay.testkit.lab.demo.DemoResult.Cost;
@@ -109,7 +108,7 @@ final class DemoRun {
     long begin = System.nanoTime();
     while (!network.deliveries().isComplete(running)
         && System.nanoTime() - begin < LAST_DELIVERIES.toNanos()) {
-      Pacer.pause(FAST_POLL_INTERVAL);
+      Thread.sleep(FAST_POLL_INTERVAL);
     }
   }
 
