@@ -31,7 +31,7 @@ public final class ImageCheck {
       generateKeys();
     } catch (IOException | NoSuchAlgorithmException e) {
       System.err.println("the image does not work: " + e);
-      System.exit(ExitCodes.GOAL_MISSED);
+      System.exit(ExitCodes.FAILURE);
     }
   }
 

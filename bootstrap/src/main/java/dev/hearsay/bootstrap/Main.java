@@ -128,7 +128,7 @@ public final class Main extends CommandGroup {
     PrintWriter out =
         ResultStream.writer(new FileOutputStream(FileDescriptor.out), System.out.charset());
     PrintWriter err = new PrintWriter(System.err, true, System.err.charset());
-    int code = ExitCodes.GOAL_MISSED;
+    int code = ExitCodes.FAILURE;
     try {
       code = run(args, out, err);
     } catch (Error escaped) {

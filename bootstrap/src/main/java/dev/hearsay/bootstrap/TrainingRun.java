@@ -58,14 +58,14 @@ public final class TrainingRun {
     var ignored =
         Threads.timer("watchdog")
             .schedule(
-                () -> Runtime.getRuntime().halt(ExitCodes.GOAL_MISSED),
+                () -> Runtime.getRuntime().halt(ExitCodes.FAILURE),
                 TIMEOUT_MINUTES,
                 TimeUnit.MINUTES);
     HeapGrowth.limit();
     try (TemporaryDirectory folder = TemporaryDirectory.create()) {
       train(folder.path());
     }
-    System.exit(ExitCodes.GOAL_MET);
+    System.exit(ExitCodes.SUCCESS);
   }
 
   private static void train(Path folder) throws IOException, InterruptedException {
@@ -83,7 +83,7 @@ public final class TrainingRun {
   private static void run(String... command) {
     PrintWriter terminal = new PrintWriter(System.out, true, System.out.charset());
     int exitCode = Main.run(command, terminal, terminal);
-    if (exitCode != ExitCodes.GOAL_MET) {
+    if (exitCode != ExitCodes.SUCCESS) {
       throw new IllegalStateException(List.of(command) + " exited with " + exitCode);
     }
   }

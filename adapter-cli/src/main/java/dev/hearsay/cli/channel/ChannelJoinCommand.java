@@ -48,7 +48,7 @@ public final class ChannelJoinCommand extends BaseCommand {
                     + " the progress";
           };
       stdout().println(start.channel() + ": " + outcome);
-      return ExitCodes.GOAL_MET;
+      return ExitCodes.SUCCESS;
     }
   }
 }

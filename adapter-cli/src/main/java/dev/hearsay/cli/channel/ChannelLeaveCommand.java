@@ -36,7 +36,7 @@ public final class ChannelLeaveCommand extends BaseCommand {
     try (AdminClient client = node.connect()) {
       String outcome = client.leave(channel) ? "left; its stored data is kept" : "already left";
       stdout().println(channel + ": " + outcome);
-      return ExitCodes.GOAL_MET;
+      return ExitCodes.SUCCESS;
     }
   }
 }

@@ -21,7 +21,7 @@ public class AdminException extends RuntimeException implements IExitCodeGenerat
 
   @Override
   public int getExitCode() {
-    return ExitCodes.GOAL_MISSED;
+    return ExitCodes.FAILURE;
   }
 
   /** Thrown when the node cannot answer at the moment, for example because it is restarting. */

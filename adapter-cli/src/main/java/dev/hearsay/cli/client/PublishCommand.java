@@ -125,7 +125,7 @@ public final class PublishCommand extends BaseCommand {
               .map(closer::register)
               .toList();
       publish(name, workload, targets);
-      return ExitCodes.GOAL_MET;
+      return ExitCodes.SUCCESS;
     }
   }
 

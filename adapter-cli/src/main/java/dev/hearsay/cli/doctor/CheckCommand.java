@@ -46,7 +46,7 @@ public final class CheckCommand extends BaseCommand {
     try (NodePreview node = definition.preview(options.channels(launcher))) {
       print(node);
     }
-    return ExitCodes.GOAL_MET;
+    return ExitCodes.SUCCESS;
   }
 
   private void print(NodePreview node) {

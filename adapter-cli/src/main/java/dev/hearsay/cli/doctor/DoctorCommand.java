@@ -97,7 +97,7 @@ public final class DoctorCommand extends BaseCommand {
     PrintWriter out = OutputTarget.report(commandLine(), target);
     print(result, definition.profile().delivery(), jdkBugs, out);
     target.writeJson(result.toJson(jdkBugs), stdout());
-    return result.findings().isEmpty() ? ExitCodes.GOAL_MET : ExitCodes.GOAL_MISSED;
+    return result.findings().isEmpty() ? ExitCodes.SUCCESS : ExitCodes.FAILURE;
   }
 
   private Result examine(NodeLauncher.Definition definition, List<JoinBlock> channels)

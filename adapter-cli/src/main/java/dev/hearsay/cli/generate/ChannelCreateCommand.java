@@ -151,7 +151,7 @@ public final class ChannelCreateCommand extends BaseCommand {
               hasLevel ? capability.level : null,
               members.stream().map(org -> participant(org.folder, org.anchors)).toList(),
               orderers.stream().map(org -> participant(org.folder, org.addresses)).toList()));
-      return ExitCodes.GOAL_MET;
+      return ExitCodes.SUCCESS;
     } catch (IllegalArgumentException e) {
       throw new ParameterException(commandLine(), String.valueOf(e.getMessage()), e);
     } catch (SetupException e) {
@@ -184,7 +184,7 @@ public final class ChannelCreateCommand extends BaseCommand {
 
   private int nothingWritten() {
     stdout().println(out + ": exists, nothing written");
-    return ExitCodes.GOAL_MET;
+    return ExitCodes.SUCCESS;
   }
 
   private static Participant participant(String directory, String[] addresses) {

@@ -119,7 +119,7 @@ public final class CryptoGenerateCommand extends BaseCommand {
     Request network = new Request(out, orgs, ordererOrg, algorithm, hosts);
     try {
       write(network, stdout());
-      return ExitCodes.GOAL_MET;
+      return ExitCodes.SUCCESS;
     } catch (IllegalArgumentException e) {
       throw new ParameterException(commandLine(), String.valueOf(e.getMessage()), e);
     }

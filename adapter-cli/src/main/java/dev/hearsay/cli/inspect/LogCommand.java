@@ -35,7 +35,7 @@ public final class LogCommand extends BaseCommand {
         client.setLogSpec(level);
       }
       stdout().println(new JsonObject(client.get("/logspec")).text("spec"));
-      return ExitCodes.GOAL_MET;
+      return ExitCodes.SUCCESS;
     }
   }
 }

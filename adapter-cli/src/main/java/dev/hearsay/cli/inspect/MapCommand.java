@@ -73,11 +73,11 @@ public final class MapCommand extends BaseCommand {
       nodes.forEach(node -> node.follow(page::show));
       stdout().println("live map at " + page.url());
       stdout().flush();
-      termination.exitWith(ExitCodes.GOAL_MET);
+      termination.exitWith(ExitCodes.SUCCESS);
       new CountDownLatch(1).await();
-      return ExitCodes.GOAL_MET;
+      return ExitCodes.SUCCESS;
     } catch (InterruptedException stopped) {
-      return ExitCodes.GOAL_MET;
+      return ExitCodes.SUCCESS;
     }
   }
 

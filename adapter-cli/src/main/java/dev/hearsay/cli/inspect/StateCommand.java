@@ -45,7 +45,7 @@ abstract class StateCommand extends BaseCommand {
       } else {
         target.writeJson(new LinkedHashMap<>(state), stdout());
       }
-      return ExitCodes.GOAL_MET;
+      return ExitCodes.SUCCESS;
     }
   }
 }

@@ -39,13 +39,13 @@ public final class TailCommand extends BaseCommand {
         AdminClient client = node.connect()) {
       // Fail early if the node has not joined the channel.
       var ignored = client.get("/channels/" + channel);
-      termination.exitWith(ExitCodes.GOAL_MET);
+      termination.exitWith(ExitCodes.SUCCESS);
       while (true) {
         readNames(client);
         client.follow(event -> print(new JsonObject(event)));
       }
     } catch (InterruptedException stopped) {
-      return ExitCodes.GOAL_MET;
+      return ExitCodes.SUCCESS;
     }
   }
 

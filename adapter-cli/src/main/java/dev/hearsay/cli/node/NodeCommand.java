@@ -27,8 +27,8 @@ import picocli.CommandLine.Option;
 
 /**
  * The {@code hearsay node} command, which runs a node until the process is stopped. If a bug stops
- * the node, the process exits with {@link ExitCodes#GOAL_MISSED} so that a supervisor can restart
- * the process.
+ * the node, the process exits with {@link ExitCodes#FAILURE} so that a supervisor can restart the
+ * process.
  */
 @Command(
     name = "node",
@@ -108,19 +108,19 @@ public final class NodeCommand extends BaseCommand {
       }
       CompletableFuture.anyOf(end, node.termination().toCompletableFuture()).get();
       LOG.info("received a signal, shutting down");
-      return ExitCodes.GOAL_MET;
+      return ExitCodes.SUCCESS;
     } catch (InterruptedException stopped) {
       // An application that runs this command in a thread stops the command by interrupting that
       // thread.
-      return ExitCodes.GOAL_MET;
+      return ExitCodes.SUCCESS;
     } catch (ExecutionException failure) {
       printError("hearsay: the node has stopped: " + reason(failure));
-      return ExitCodes.GOAL_MISSED;
+      return ExitCodes.FAILURE;
     } catch (RuntimeException failure) {
       if (end.isDone()) {
         // The process is already stopping, and libraries that are loaded during JVM shutdown may
         // refuse to work.
-        return ExitCodes.GOAL_MET;
+        return ExitCodes.SUCCESS;
       }
       throw failure;
     }

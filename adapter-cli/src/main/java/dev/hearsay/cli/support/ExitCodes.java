@@ -5,10 +5,10 @@ package dev.hearsay.cli.support;
 /** The exit codes shared by all commands. */
 public final class ExitCodes {
   /** The command achieved its goal. */
-  public static final int GOAL_MET = 0;
+  public static final int SUCCESS = 0;
 
   /** The command ran but did not achieve its goal. */
-  public static final int GOAL_MISSED = 1;
+  public static final int FAILURE = 1;
 
   /** The command line or the configuration is invalid. */
   public static final int WRONG_USAGE = 2;
@@ -17,7 +17,7 @@ public final class ExitCodes {
    * The process that reads the output has gone away. Shells report this code for programs that are
    * killed by SIGPIPE.
    */
-  public static final int READER_GONE = 141;
+  public static final int BROKEN_PIPE = 141;
 
   private ExitCodes() {}
 }

@@ -30,7 +30,7 @@ public final class LostOutputException extends RuntimeException {
    */
   public int report(PrintWriter err) {
     if (isReaderGone()) {
-      return ExitCodes.READER_GONE;
+      return ExitCodes.BROKEN_PIPE;
     }
     err.println("hearsay: " + getMessage());
     return ExitCodes.WRONG_USAGE;

@@ -60,10 +60,10 @@ public final class OneLineErrors
                   .formatted(
                       oneLine(String.valueOf(failed.getMessage())),
                       Runtime.getRuntime().maxMemory() >> 20));
-      return ExitCodes.GOAL_MISSED;
+      return ExitCodes.FAILURE;
     } catch (Error failed) {
       failed.printStackTrace(errorsOf(parsed));
-      return ExitCodes.GOAL_MISSED;
+      return ExitCodes.FAILURE;
     }
   }
 
@@ -99,8 +99,7 @@ public final class OneLineErrors
     if (e instanceof IExitCodeGenerator expected) {
       return print(command, e.getMessage(), expected.getExitCode());
     }
-    return print(
-        command, transientCauseOf(e).orElseThrow(() -> e).getMessage(), ExitCodes.GOAL_MISSED);
+    return print(command, transientCauseOf(e).orElseThrow(() -> e).getMessage(), ExitCodes.FAILURE);
   }
 
   private Optional<Throwable> transientCauseOf(Throwable failure) {

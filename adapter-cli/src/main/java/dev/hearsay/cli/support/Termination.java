@@ -32,7 +32,7 @@ public final class Termination implements AutoCloseable {
   private final Runnable flushLog;
   private final CompletableFuture<Integer> outcome = new CompletableFuture<>();
   private final Thread hook = Threads.unstarted("shutdown", this::shutDown);
-  private int exitCode = ExitCodes.GOAL_MISSED;
+  private int exitCode = ExitCodes.FAILURE;
   private volatile boolean hasReturned;
 
   private Termination(Runnable onSignal, Runnable flushLog) {
@@ -68,7 +68,7 @@ public final class Termination implements AutoCloseable {
 
   /**
    * Sets the code with which the process exits after a signal. The default is {@link
-   * ExitCodes#GOAL_MISSED}.
+   * ExitCodes#FAILURE}.
    *
    * @return {@code code}
    */
@@ -79,10 +79,10 @@ public final class Termination implements AutoCloseable {
   }
 
   /**
-   * Halts the process with {@link ExitCodes#GOAL_MISSED} if the command fails and then does not
-   * reach {@link #exitWith} within ten seconds. The command can get stuck like this if cleanup or
-   * logging hangs or throws. Halting works even if the heap is exhausted, because everything that
-   * it needs is allocated up front.
+   * Halts the process with {@link ExitCodes#FAILURE} if the command fails and then does not reach
+   * {@link #exitWith} within ten seconds. The command can get stuck like this if cleanup or logging
+   * hangs or throws. Halting works even if the heap is exhausted, because everything that it needs
+   * is allocated up front.
    *
    * @param hasFailed polled every second; must neither block nor allocate memory
    */
@@ -96,7 +96,7 @@ public final class Termination implements AutoCloseable {
     // Print and halt on separate threads, because a write will block if no process is reading the
     // stream.
     watch(hasFailed, FAILURE_TIMEOUT_SECONDS - 1, () -> err.write(message, 0, message.length));
-    watch(hasFailed, FAILURE_TIMEOUT_SECONDS, () -> runtime.halt(ExitCodes.GOAL_MISSED));
+    watch(hasFailed, FAILURE_TIMEOUT_SECONDS, () -> runtime.halt(ExitCodes.FAILURE));
   }
 
   private void watch(BooleanSupplier hasFailed, int seconds, Runnable action) {
@@ -173,7 +173,7 @@ public final class Termination implements AutoCloseable {
     try {
       return outcome.get(SHUTDOWN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException | ExecutionException | TimeoutException e) {
-      return ExitCodes.GOAL_MISSED;
+      return ExitCodes.FAILURE;
     }
   }
 }

@@ -28,7 +28,7 @@ public final class ServingCheck {
 
   /** Exits with 0 if the node accepts a connection, and with 1 otherwise. */
   public static void main(String[] args) {
-    System.exit(serves(System.getenv()) ? ExitCodes.GOAL_MET : ExitCodes.GOAL_MISSED);
+    System.exit(serves(System.getenv()) ? ExitCodes.SUCCESS : ExitCodes.FAILURE);
   }
 
   static boolean serves(Map<String, String> environment) {

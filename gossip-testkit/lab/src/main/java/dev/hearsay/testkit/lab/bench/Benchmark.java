@@ -56,12 +56,12 @@ interface Benchmark {
       Result result = benchmark.measure(line -> print(out, line));
       print(out, result.summary());
       json.writeJson(result.toJson(), command.getOut());
-      return result.goalMet() ? ExitCodes.GOAL_MET : ExitCodes.GOAL_MISSED;
+      return result.goalMet() ? ExitCodes.SUCCESS : ExitCodes.FAILURE;
     } catch (NotFormedException e) {
       print(out, String.valueOf(e.getMessage()));
-      return ExitCodes.GOAL_MISSED;
+      return ExitCodes.FAILURE;
     } catch (InterruptedException stopped) {
-      return ExitCodes.GOAL_MISSED;
+      return ExitCodes.FAILURE;
     }
   }
 

@@ -121,14 +121,14 @@ public final class CompareCommand extends BaseCommand {
           stderr().println("hearsay: " + line);
           return e.exitCode();
         } catch (InterruptedException stopped) {
-          return ExitCodes.GOAL_MISSED;
+          return ExitCodes.FAILURE;
         }
       }
     }
     Comparison comparison = new Comparison(benchmarks);
     comparison.table().forEach(out::println);
     json.writeJson(comparison.toJson(), stdout());
-    return ExitCodes.GOAL_MET;
+    return ExitCodes.SUCCESS;
   }
 
   // ---- the options

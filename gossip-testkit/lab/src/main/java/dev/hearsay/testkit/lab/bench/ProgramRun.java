@@ -57,7 +57,7 @@ final class ProgramRun implements AutoCloseable {
     }
 
     private NoResultException(String line) {
-      this(ExitCodes.GOAL_MISSED, line);
+      this(ExitCodes.FAILURE, line);
     }
 
     /**
@@ -76,8 +76,7 @@ final class ProgramRun implements AutoCloseable {
    * @param timeout the time after which the program is terminated
    * @return the JSON object; any lines before it are ignored
    * @throws NoResultException if the program fails or does not print a JSON object in time. {@link
-   *     ExitCodes#GOAL_MISSED} is not treated as a failure, because it only means that blocks were
-   *     lost
+   *     ExitCodes#FAILURE} is not treated as a failure, because it only means that blocks were lost
    * @throws InterruptedException if the thread is interrupted
    */
   static Map<String, Object> resultOf(List<String> command, Duration timeout)
@@ -100,7 +99,7 @@ final class ProgramRun implements AutoCloseable {
     if (NO_PROGRAM.contains(exitCode)) {
       throw new NoResultException(ExitCodes.WRONG_USAGE, await(errors));
     }
-    if (exitCode != ExitCodes.GOAL_MET && exitCode != ExitCodes.GOAL_MISSED) {
+    if (exitCode != ExitCodes.SUCCESS && exitCode != ExitCodes.FAILURE) {
       throw new NoResultException(
           "failed with exit code %s: %s".formatted(exitCode, await(errors)));
     }

@@ -92,9 +92,9 @@ public final class DemoCommand extends BaseCommand {
       DemoResult result = new DemoRun(options, network, display, commands).run();
       finished.set(true);
       options.json().writeJson(result.toJson(), stdout());
-      return result.goalMet() ? ExitCodes.GOAL_MET : ExitCodes.GOAL_MISSED;
+      return result.goalMet() ? ExitCodes.SUCCESS : ExitCodes.FAILURE;
     } catch (InterruptedException stopped) {
-      return ExitCodes.GOAL_MISSED;
+      return ExitCodes.FAILURE;
     }
   }
 

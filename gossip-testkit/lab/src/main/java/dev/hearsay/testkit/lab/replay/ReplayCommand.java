@@ -64,7 +64,7 @@ public final class ReplayCommand extends BaseCommand {
     ReplayText.lines(report).forEach(text::println);
     text.flush();
     target.writeJson(ReplayJson.of(report), stdout());
-    return report.isSame() ? ExitCodes.GOAL_MET : ExitCodes.GOAL_MISSED;
+    return report.isSame() ? ExitCodes.SUCCESS : ExitCodes.FAILURE;
   }
 
   private ReplayReport replay() {

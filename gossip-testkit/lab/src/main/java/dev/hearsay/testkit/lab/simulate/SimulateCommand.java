@@ -51,7 +51,7 @@ public final class SimulateCommand extends BaseCommand {
     options.plot().check();
     Runnable unmute = host.muteLog();
     try {
-      return run() ? ExitCodes.GOAL_MET : ExitCodes.GOAL_MISSED;
+      return run() ? ExitCodes.SUCCESS : ExitCodes.FAILURE;
     } catch (ScenarioTooShortException e) {
       throw new SetupException("--duration is too short: " + e.getMessage());
     } finally {
