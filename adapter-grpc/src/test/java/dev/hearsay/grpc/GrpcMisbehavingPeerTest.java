@@ -148,14 +148,14 @@ class GrpcMisbehavingPeerTest {
 
   @Test
   void dialFailsWithoutResponseToThePing() {
-    GrpcTimeouts impatient =
+    GrpcTimeouts quick =
         new GrpcTimeouts(
             Duration.ofSeconds(15),
             Duration.ofMillis(100),
             Duration.ofSeconds(15),
             Duration.ofSeconds(15),
             Duration.ofSeconds(15));
-    CommStation node = nodes.startedPlaintext(settings -> settings.withTimeouts(impatient));
+    CommStation node = nodes.startedPlaintext(settings -> settings.withTimeouts(quick));
 
     assertThat(nodes.failedDial(node, rawPeer.serve(RawGrpcPeer::silent, RawGrpcPeer::silent)))
         .contains("DEADLINE_EXCEEDED");
@@ -163,14 +163,14 @@ class GrpcMisbehavingPeerTest {
 
   @Test
   void dialToASilentServerTimesOut() throws IOException {
-    GrpcTimeouts impatient =
+    GrpcTimeouts quick =
         new GrpcTimeouts(
             Duration.ofMillis(100),
             Duration.ofSeconds(15),
             Duration.ofSeconds(15),
             Duration.ofSeconds(15),
             Duration.ofSeconds(15));
-    CommStation node = nodes.startedPlaintext(settings -> settings.withTimeouts(impatient));
+    CommStation node = nodes.startedPlaintext(settings -> settings.withTimeouts(quick));
 
     try (ServerSocket silent = new ServerSocket(0)) {
       assertThat(nodes.failedDial(node, Endpoint.of(TestNodes.HOST, silent.getLocalPort())))

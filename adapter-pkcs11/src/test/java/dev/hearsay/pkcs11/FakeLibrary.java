@@ -97,7 +97,7 @@ final class FakeLibrary implements Cryptoki {
   }
 
   /** Opens an exclusive key with a short timeout, which opening itself can exceed under load. */
-  TokenKey openImpatient(Bytes id) {
+  TokenKey openWithShortTimeout(Bytes id) {
     return await()
         .atMost(Duration.ofMinutes(1))
         .pollDelay(Duration.ZERO)

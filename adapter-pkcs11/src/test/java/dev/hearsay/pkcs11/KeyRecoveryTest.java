@@ -183,7 +183,7 @@ final class KeyRecoveryTest {
   @ParameterizedTest
   @EnumSource
   void blockedCallFailsTheSignatureUntilTheHsmResponds(Call call) {
-    TokenKey key = library.openImpatient(KEY);
+    TokenKey key = library.openWithShortTimeout(KEY);
     // Two failures take the key through every step of recovery.
     library.fail(Call.SIGN, DEVICE_ERROR, 2);
     library.block(call);

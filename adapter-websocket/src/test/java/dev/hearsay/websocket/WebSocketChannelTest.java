@@ -127,11 +127,11 @@ class WebSocketChannelTest {
 
   @Test
   void clientThatStallsInTheUpgradeIsDisconnected() throws IOException {
-    try (StreamComm impatient =
+    try (StreamComm quick =
             start(
                 StreamSettings.defaults()
                     .with(values -> values.openTimeout = Duration.ofMillis(200)));
-        Socket client = new Socket(InetAddress.getByName(HOST), impatient.port())) {
+        Socket client = new Socket(InetAddress.getByName(HOST), quick.port())) {
       send(client, Bytes.utf8("GET /gossip HTTP/1.1\r\n"));
 
       assertThat(awaitRefused().detail()).isEqualTo("timeout after 200 ms");

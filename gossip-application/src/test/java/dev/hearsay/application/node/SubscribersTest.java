@@ -42,7 +42,7 @@ class SubscribersTest {
   private static final Interest BLOCKS = new Interest(List.of(Content.DataMessage.class), CHANNEL);
   private static final int BYTES = 100;
   private static final Load IN_CHECK = new Load(3, 300);
-  private static final Duration PATIENCE = Duration.ofSeconds(7);
+  private static final Duration TIMEOUT = Duration.ofSeconds(7);
 
   private final OutputLog recorded = new OutputLog();
   private final List<GossipEvent> events = new ArrayList<>();
@@ -384,13 +384,13 @@ class SubscribersTest {
   }
 
   private void schedule(Duration delay, long subscription) {
-    assertThat(delay).isEqualTo(PATIENCE);
+    assertThat(delay).isEqualTo(TIMEOUT);
     timers.add(subscription);
   }
 
   private static ServiceSettings settings(int items, long bytes) {
     return ServiceSettings.defaults()
         .withUnread(new Load(items, bytes))
-        .withReaderPatience(PATIENCE);
+        .withReaderPatience(TIMEOUT);
   }
 }

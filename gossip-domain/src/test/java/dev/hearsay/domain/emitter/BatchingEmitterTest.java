@@ -289,8 +289,8 @@ class BatchingEmitterTest {
   void patientSettingsHaveALongerLatencyAndLargerBursts() {
     EmitterSettings settings = EmitterSettings.of(1, 10, LATENCY, 70);
 
-    EmitterSettings patient = settings.patient(LATENCY.multipliedBy(2));
-    assertThat(patient).isEqualTo(EmitterSettings.of(1, 70, LATENCY.multipliedBy(2), 70));
+    EmitterSettings relaxed = settings.patient(LATENCY.multipliedBy(2));
+    assertThat(relaxed).isEqualTo(EmitterSettings.of(1, 70, LATENCY.multipliedBy(2), 70));
     assertThat(settings.patient(Duration.ZERO).latency()).isEqualTo(LATENCY);
     assertThat(EmitterSettings.defaults().patient(LATENCY).burstSize()).isEqualTo(100);
   }

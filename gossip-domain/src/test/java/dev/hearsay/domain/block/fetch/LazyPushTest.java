@@ -116,7 +116,7 @@ class LazyPushTest {
   // ---- asking
 
   @Test
-  void blockThatNoPushBringsIsAskedForAfterThePatience() {
+  void blockThatNoPushBringsIsAskedForAfterTheTimeout() {
     inOneTree(a, b);
 
     a.has(0);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** When missing blocks start a pull. */
 class MissingBlocksTest {
 
-  private static final Duration PATIENCE = Duration.ofMillis(100);
+  private static final Duration TIMEOUT = Duration.ofMillis(100);
   private static final Duration ROUND = Duration.ofMillis(42);
 
   private final BlockFixture fixture = new BlockFixture();
@@ -29,10 +29,10 @@ class MissingBlocksTest {
   }
 
   @Test
-  void gapIsPulledAfterTheGapPatience() {
+  void gapIsPulledAfterTheGapTimeout() {
     b.has(0, 1, 2);
     a.push(0, 2);
-    fixture.advance(PATIENCE);
+    fixture.advance(TIMEOUT);
     assertThat(hellos()).isZero();
 
     fixture.advance(ROUND);
@@ -84,7 +84,7 @@ class MissingBlocksTest {
     a.push(fixture.forged(0));
     a.checkDuration = Duration.ofMillis(1);
     a.push(1);
-    fixture.advance(Duration.ofMillis(400).plus(PATIENCE).plus(ROUND));
+    fixture.advance(Duration.ofMillis(400).plus(TIMEOUT).plus(ROUND));
 
     assertThat(a.delivered).containsExactly(1L, 0L);
   }
@@ -93,7 +93,7 @@ class MissingBlocksTest {
   void greaterHeightOfAnotherPeerStartsAPull() {
     b.has(0, 1, 2);
     a.blocks.fetcher().heightClaimed(3);
-    fixture.advance(PATIENCE.plus(ROUND));
+    fixture.advance(TIMEOUT.plus(ROUND));
 
     assertThat(a.delivered).containsExactly(0L, 1L, 2L);
     assertThat(hellos()).isEqualTo(1);
@@ -142,7 +142,7 @@ class MissingBlocksTest {
     fixture.advance(Duration.ofSeconds(30));
     b.has(0, 1, 2);
     a.push(0, 2);
-    fixture.advance(PATIENCE.plus(ROUND).plusMillis(1_000));
+    fixture.advance(TIMEOUT.plus(ROUND).plusMillis(1_000));
 
     assertThat(a.delivered).contains(1L);
   }
@@ -153,7 +153,7 @@ class MissingBlocksTest {
     fixture.advance(Duration.ofSeconds(60));
     b.has(11, 12, 13);
     a.push(11, 13);
-    fixture.advance(PATIENCE.plus(ROUND).plusMillis(200));
+    fixture.advance(TIMEOUT.plus(ROUND).plusMillis(200));
 
     assertThat(a.delivered).contains(12L);
   }
@@ -165,7 +165,7 @@ class MissingBlocksTest {
     fixture.lost = message -> message.to().equals("silent");
     b.has(0, 1);
     a.push(1);
-    fixture.advance(PATIENCE.plus(ROUND));
+    fixture.advance(TIMEOUT.plus(ROUND));
 
     assertThat(a.delivered).containsExactly(1L, 0L);
   }
@@ -177,7 +177,7 @@ class MissingBlocksTest {
     fixture.lost = message -> message.to().equals("slow");
     b.has(0, 1);
     a.push(1);
-    fixture.advance(PATIENCE.plus(ROUND));
+    fixture.advance(TIMEOUT.plus(ROUND));
     Content.GossipHello hello =
         (Content.GossipHello)
             fixture.sent.stream()

@@ -8,42 +8,42 @@ import org.junit.jupiter.api.Test;
 
 class PushTimeoutTest {
 
-  private final PushTimeout patience = new PushTimeout();
+  private final PushTimeout timeout = new PushTimeout();
 
   private void learn(int times, long... delays) {
     for (int i = 0; i < times; i++) {
       for (long delay : delays) {
-        patience.learn(Duration.ofMillis(delay));
+        timeout.learn(Duration.ofMillis(delay));
       }
     }
   }
 
   @Test
   void waits50MillisecondsUntilItHasSeenAPush() {
-    assertThat(patience.get()).isEqualTo(Duration.ofMillis(50));
+    assertThat(timeout.get()).isEqualTo(Duration.ofMillis(50));
     learn(1, 20);
-    assertThat(patience.get()).isEqualTo(Duration.ofMillis(60));
+    assertThat(timeout.get()).isEqualTo(Duration.ofMillis(60));
   }
 
   @Test
   void approachesTheUsualDelayIfItIsAlwaysTheSame() {
     learn(50, 30);
 
-    assertThat(patience.get()).isBetween(Duration.ofMillis(30), Duration.ofMillis(31));
+    assertThat(timeout.get()).isBetween(Duration.ofMillis(30), Duration.ofMillis(31));
   }
 
   @Test
   void isLongerTheMoreDelaysDiffer() {
     learn(50, 10, 50);
 
-    assertThat(patience.get()).isGreaterThan(Duration.ofMillis(70));
+    assertThat(timeout.get()).isGreaterThan(Duration.ofMillis(70));
   }
 
   @Test
   void isNeverShorterThanFiveMilliseconds() {
     learn(50, 0);
 
-    assertThat(patience.get()).isEqualTo(Duration.ofMillis(5));
+    assertThat(timeout.get()).isEqualTo(Duration.ofMillis(5));
   }
 
   @Test
@@ -51,13 +51,13 @@ class PushTimeoutTest {
     learn(1, 20);
     learn(10, 600_000);
 
-    assertThat(patience.get()).isEqualTo(Duration.ofMillis(60));
+    assertThat(timeout.get()).isEqualTo(Duration.ofMillis(60));
   }
 
   @Test
   void isNeverLongerThanHalfASecond() {
     learn(10, 10, 499);
 
-    assertThat(patience.get()).isEqualTo(Duration.ofMillis(500));
+    assertThat(timeout.get()).isEqualTo(Duration.ofMillis(500));
   }
 }

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * machine only.
  */
 public final class Chromium implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final String ADDRESS = "DevTools listening on ";
   private static final List<String> NAMES =
       List.of("chromium", "chromium-browser", "google-chrome", "chrome");
@@ -117,7 +117,7 @@ public final class Chromium implements AutoCloseable {
             ? Map.of("id", id, "method", method, "params", parameters)
             : Map.of("id", id, "method", method, "params", parameters, "sessionId", session);
     socket.sendText(json(request), true).join();
-    return answer.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+    return answer.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
   }
 
   private static String json(Object value) {
@@ -203,7 +203,7 @@ public final class Chromium implements AutoCloseable {
   private void load(String method, Map<String, Object> parameters) {
     connection.events.clear();
     call(method, parameters);
-    await().atMost(PATIENCE).until(() -> events("Page.loadEventFired").findAny().isPresent());
+    await().atMost(TIMEOUT).until(() -> events("Page.loadEventFired").findAny().isPresent());
   }
 
   /** The value of an expression, or what its promise resolves to. */
@@ -223,7 +223,7 @@ public final class Chromium implements AutoCloseable {
 
   /** Waits until the text of an element contains this. */
   public void awaitText(String id, String text) {
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(text(id)).as("#" + id).contains(text));
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(text(id)).as("#" + id).contains(text));
   }
 
   /** Presses a key, such as {@code Enter}, in the element that has the focus. */

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ElectedDeliveryTest {
 
   private static final Duration GIVE_UP = Duration.ofMillis(200);
-  private static final DeliverySettings IMPATIENT =
+  private static final DeliverySettings SHORT_TIMEOUTS =
       new DeliverySettings(Duration.ofMillis(1), Duration.ofMillis(20), GIVE_UP, GIVE_UP, GIVE_UP);
 
   private static final ElectionSettings QUICK =
@@ -89,7 +89,7 @@ class ElectedDeliveryTest {
       this.ledger = done(LedgerFollower.join(node, config(1), sink));
       // A pause of the machine must not make a leader give up on a working orderer.
       DeliverySettings settings =
-          reachable.equals(broken) ? IMPATIENT : DeliverySettings.defaults();
+          reachable.equals(broken) ? SHORT_TIMEOUTS : DeliverySettings.defaults();
       this.delivery =
           new OrdererDelivery(
               node, nodes.cryptoOf(node), orderers.newClient(), settings, gossipsBlocks);

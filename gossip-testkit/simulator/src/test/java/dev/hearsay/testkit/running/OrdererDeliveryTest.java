@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class OrdererDeliveryTest {
 
-  private static final DeliverySettings IMPATIENT =
+  private static final DeliverySettings SHORT_TIMEOUTS =
       new DeliverySettings(
           Duration.ofMillis(1),
           Duration.ofMillis(20),
@@ -70,7 +70,7 @@ class OrdererDeliveryTest {
 
   private OrdererDelivery delivery(RunningNode node, boolean gossipsBlocks) {
     return new OrdererDelivery(
-        node, nodes.cryptoOf(node), orderers.newClient(), IMPATIENT, gossipsBlocks);
+        node, nodes.cryptoOf(node), orderers.newClient(), SHORT_TIMEOUTS, gossipsBlocks);
   }
 
   @Test

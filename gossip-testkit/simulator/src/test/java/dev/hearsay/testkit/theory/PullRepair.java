@@ -26,10 +26,10 @@ public record PullRepair(Duration latency) {
   }
 
   /**
-   * The time from the evidence that a message is missing, if a round starts {@code patience} later.
+   * The time from the evidence that a message is missing, if a round starts {@code timeout} later.
    */
-  public Duration onEvidence(Duration patience) {
-    return patience.plus(round());
+  public Duration onEvidence(Duration timeout) {
+    return timeout.plus(round());
   }
 
   /**

@@ -171,14 +171,14 @@ class EmbedTest {
   @Test
   void singleSettingsAreChangedByName() {
     NodeSettings defaults = NodeSettings.defaults();
-    NodeSettings patient =
+    NodeSettings relaxed =
         defaults.with(
             defaults
                 .discovery()
                 .with(changed -> changed.aliveExpirationTimeout = Duration.ofMinutes(1)));
 
-    assertThat(patient.discovery().aliveExpirationTimeout()).isEqualTo(Duration.ofMinutes(1));
-    assertThat(patient.discovery().aliveTimeInterval())
+    assertThat(relaxed.discovery().aliveExpirationTimeout()).isEqualTo(Duration.ofMinutes(1));
+    assertThat(relaxed.discovery().aliveTimeInterval())
         .isEqualTo(defaults.discovery().aliveTimeInterval());
   }
 }

@@ -121,7 +121,7 @@ class LocalChannelTest {
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
     @Override
-    public Optional<T> poll(Duration patience) {
+    public Optional<T> poll(Duration timeout) {
       return Optional.empty();
     }
 
