@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the page on other people's web servers. */
 @WithChromium
-@Tag("slow")
+@Tag("nightly")
 final class HostedPageTest {
   private static final Path FILE = Path.of("target", "hearsay.html");
   private static final String INLINE_ONLY =

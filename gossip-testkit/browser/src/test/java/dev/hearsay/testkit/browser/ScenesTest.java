@@ -296,6 +296,7 @@ class ScenesTest {
   }
 
   @Test
+  @Tag("nightly")
   void aLinkRepeatsTheRun() {
     page.prefer("prefers-reduced-motion", "reduce");
     open("#scene=relay");

@@ -92,6 +92,7 @@ class DamagedRecordingTest {
   }
 
   @Test
+  @Tag("nightly")
   void changedByteIsFound() {
     int first = HEADER + entries.getFirst().length + FRAME;
     int last = whole.length - entries.getLast().length - FRAME;

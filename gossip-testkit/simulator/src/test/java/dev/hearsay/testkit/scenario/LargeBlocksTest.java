@@ -72,6 +72,7 @@ class LargeBlocksTest {
   }
 
   @Test
+  @Tag("nightly")
   void streamAtFiftyPercentOfALongFastLinkIsCarriedWithoutRepairs() {
     Links links = new Links(Duration.ofMillis(30), Duration.ofMillis(50)).withUplink(1_000_000);
     ScenarioReport report =

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs do not depend on anything of the JVM, such as identity hash codes or the order of sets. */
-@Tag("slow")
+@Tag("nightly")
 class SecondJvmTest {
 
   private static final long SEED = 20_261_123;

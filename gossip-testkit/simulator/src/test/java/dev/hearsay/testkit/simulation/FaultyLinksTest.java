@@ -54,6 +54,7 @@ class FaultyLinksTest {
 
   @ParameterizedTest
   @MethodSource("oneNode")
+  @Tag("nightly")
   void networkRecoversFromLinkFaultsOfOneNode(FaultKind kind, int node, int strength) {
     assertThat(simulation.runUntil(channel::isFormed, FORMATION)).isPresent();
 

@@ -274,6 +274,7 @@ class LargeBlockNetworkTest {
     "fabric-push, 2, 1.1",
     "fabric-push, 8, 7"
   })
+  @Tag("nightly")
   void burstFarAboveCapacityIsCarriedAtCapacity(String strategy, int size, double timePerBlock) {
     blockBytes = 2_000_000;
     SimulatedChannel channel = start(times(size, strategy));

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Simulated nodes behave as mathematical models of gossip predict. */
-@Tag("slow")
+@Tag("nightly")
 class ModelComparisonTest {
 
   private static final NodeSettings FABRIC =

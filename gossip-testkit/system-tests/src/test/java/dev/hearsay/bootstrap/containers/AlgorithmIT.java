@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 /** Nodes with identity keys that Fabric does not have. */
 @WithEngine
 @Timeout(900)
-@Tag("slow")
+@Tag("nightly")
 final class AlgorithmIT {
 
   @Test

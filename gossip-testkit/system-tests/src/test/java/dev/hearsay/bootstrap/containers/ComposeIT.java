@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 /** Starts the network of {@code compose.yaml}. */
 @WithEngine
 @Timeout(900)
-@Tag("slow")
+@Tag("nightly")
 final class ComposeIT {
   private static final int FIRST_PORT = 9501;
   private static final int NODES = 6;

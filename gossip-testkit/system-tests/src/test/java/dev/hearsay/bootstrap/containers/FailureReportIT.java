@@ -73,6 +73,7 @@ final class FailureReportIT {
   }
 
   @Test
+  @Tag("nightly")
   void containersOfAKilledTestAreRemoved() {
     // it also shows that the local image is found in spite of a prefix for a private registry
     try (ChildProcess test =

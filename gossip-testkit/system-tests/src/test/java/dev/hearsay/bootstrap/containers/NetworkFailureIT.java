@@ -115,6 +115,7 @@ final class NetworkFailureIT {
   }
 
   @Test
+  @Tag("nightly")
   void nodesCanRestartWhileBlocksArePublished() {
     try (BlockStream stream = new BlockStream(network)) {
       for (HearsayContainer node : network.nodes()) {

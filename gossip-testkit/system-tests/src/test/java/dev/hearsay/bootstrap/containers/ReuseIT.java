@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 /** Networks that outlast a run. The build sets the variable that permits it. */
 @WithEngine
 @Timeout(900)
-@Tag("slow")
+@Tag("nightly")
 final class ReuseIT {
 
   /** So that what a killed run of this test has left is not continued. */

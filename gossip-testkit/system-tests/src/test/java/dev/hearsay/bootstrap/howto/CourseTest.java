@@ -168,6 +168,7 @@ class CourseTest {
    * the port of a page may be any free one.
    */
   @Test
+  @Tag("nightly")
   void commandsOfAllExercisesSucceed() throws Exception {
     List<String> programs = new ArrayList<>();
     for (String exercise : exercises()) {

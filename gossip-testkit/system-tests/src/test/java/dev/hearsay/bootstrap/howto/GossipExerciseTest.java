@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** The checks of exercise 9 reject mistakes and cheats, and accept any real protocol. */
-@Tag("slow")
+@Tag("nightly")
 class GossipExerciseTest {
   private static final String SOLUTION = Repository.read("docs/course/solutions/OwnGossip.java");
 

@@ -126,6 +126,7 @@ class OwnPluginsTest {
   }
 
   @Test
+  @Tag("nightly")
   void nodeWithAStrategyThatIsNotInTheProgramIsReplayedWithIt() throws Exception {
     Path jar = ring();
     Path recording = temporary.resolve("node.rec");
@@ -163,6 +164,7 @@ class OwnPluginsTest {
   }
 
   @Test
+  @Tag("nightly")
   void eachNodeOfTheDemoHasMetricsOfItsOwn() throws Exception {
     try (ChildProcess demo =
         hearsay(

@@ -63,6 +63,7 @@ class CompareCommandTest {
   }
 
   @Test
+  @Tag("nightly")
   void comparesTransports() throws IOException {
     var benchmarks = benchmarks(compare.run("--transport", "memory,tcp", "--json", "-"));
 

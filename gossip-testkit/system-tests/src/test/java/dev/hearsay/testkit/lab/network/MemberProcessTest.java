@@ -55,6 +55,7 @@ class MemberProcessTest {
   }
 
   @Test
+  @Tag("nightly")
   void endsWithAProgramThatIsKilled() {
     String bench = "bench dissemination --nodes=1 --blocks=1000000 --warmup=0 --stopped-member";
     try (ChildProcess program =
