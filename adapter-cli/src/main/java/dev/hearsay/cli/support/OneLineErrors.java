@@ -3,6 +3,7 @@
 package dev.hearsay.cli.support;
 
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.domain.port.CommException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -116,9 +117,9 @@ public final class OneLineErrors
     return exitCode;
   }
 
-  /** Replaces line breaks with spaces. */
+  /** Replaces line breaks and unprintable characters with spaces. */
   public static String oneLine(String text) {
     // The lookbehind ensures that each run of spaces is scanned only once.
-    return text.strip().replaceAll("(?:(?<!\\s)\\s+)?\\R\\s*", " ");
+    return PrintableText.oneLine(text.strip().replaceAll("(?:(?<!\\s)\\s+)?\\R\\s*", " "));
   }
 }

@@ -24,6 +24,12 @@ class OneLineErrorsTest {
   }
 
   @Test
+  void quotedValueCannotControlTheTerminal() {
+    assertThat(runFailingWith(new SetupException("'a\033[31m' is invalid"))).isEqualTo(2);
+    assertThat(err.toString()).isEqualToIgnoringNewLines("hearsay: 'a [31m' is invalid");
+  }
+
+  @Test
   void portInUsePrintsOneLineAndExitsWithTwo() {
     CommException inUse = new CommException("port 7051 is in use; choose another", new Exception());
 
