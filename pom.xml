@@ -832,7 +832,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Everything that CI checks. The tests of the image's startup cache need JDK 25. -->
+      <!-- Everything that CI checks. The linters and the tests of the image's startup cache need JDK 25. -->
       <id>full</id>
       <activation>
         <property>
