@@ -146,7 +146,7 @@ class HealthCheckTest {
   }
 
   private static Socket connect(CommStation node) throws IOException {
-    return new Socket(InetAddress.getByName(HOST), node.endpoint().port());
+    return new Socket(InetAddress.getLoopbackAddress(), node.endpoint().port());
   }
 
   private void sendHello(Socket socket, SSLParameters parameters) throws IOException {

@@ -35,7 +35,7 @@ class StreamVersionTest {
   @AutoClose private final TestNodes nodes = new TestNodes();
 
   @AutoClose
-  private final ServerSocket remote = new ServerSocket(0, 1, InetAddress.getByName(HOST));
+  private final ServerSocket remote = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
 
   StreamVersionTest() throws IOException {}
 

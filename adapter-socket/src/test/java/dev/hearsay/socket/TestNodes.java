@@ -70,7 +70,7 @@ final class TestNodes implements AutoCloseable {
   }
 
   Socket connect(CommStation server) throws IOException {
-    clients.add(new Socket(InetAddress.getByName(HOST), server.endpoint().port()));
+    clients.add(new Socket(InetAddress.getLoopbackAddress(), server.endpoint().port()));
     return clients.getLast();
   }
 

@@ -85,7 +85,7 @@ class WebSocketChannelTest {
 
   @Test
   void requestForAnotherPathGetsNotFound() throws IOException {
-    try (Socket client = new Socket(InetAddress.getByName(HOST), node.port())) {
+    try (Socket client = new Socket(InetAddress.getLoopbackAddress(), node.port())) {
       send(client, Bytes.utf8("GET / HTTP/1.1\r\nHost: node\r\n\r\n"));
 
       assertThat(client.getInputStream())
@@ -107,7 +107,7 @@ class WebSocketChannelTest {
   void healthCheckIsNotReported(String request) throws IOException {
     for (boolean waits : List.of(false, !request.isEmpty())) {
       for (boolean resets : List.of(true, false)) {
-        try (Socket check = new Socket(InetAddress.getByName(HOST), node.port())) {
+        try (Socket check = new Socket(InetAddress.getLoopbackAddress(), node.port())) {
           check.setSoLinger(resets, 0);
           send(check, Bytes.utf8(request));
           if (waits) {
@@ -131,7 +131,7 @@ class WebSocketChannelTest {
             start(
                 StreamSettings.defaults()
                     .with(values -> values.openTimeout = Duration.ofMillis(200)));
-        Socket client = new Socket(InetAddress.getByName(HOST), quick.port())) {
+        Socket client = new Socket(InetAddress.getLoopbackAddress(), quick.port())) {
       send(client, Bytes.utf8("GET /gossip HTTP/1.1\r\n"));
 
       assertThat(awaitRefused().detail()).isEqualTo("timeout after 200 ms");
@@ -140,7 +140,7 @@ class WebSocketChannelTest {
 
   @Test
   void dialReportsTheStatusWithWhichAProxyRefusesTheUpgrade() throws IOException {
-    try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
+    try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       node.dial(LinkId.outbound(1), Endpoint.of(HOST, proxy.getLocalPort()));
       try (Socket accepted = proxy.accept()) {
         skipHeader(accepted);
@@ -177,7 +177,7 @@ class WebSocketChannelTest {
   }
 
   private Socket upgradedClient() throws IOException {
-    Socket client = new Socket(InetAddress.getByName(HOST), node.port());
+    Socket client = new Socket(InetAddress.getLoopbackAddress(), node.port());
     send(client, Bytes.utf8(UPGRADE));
     skipHeader(client);
     return client;

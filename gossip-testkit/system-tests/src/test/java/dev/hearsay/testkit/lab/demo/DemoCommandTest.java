@@ -53,7 +53,7 @@ class DemoCommandTest {
   @Test
   void basePortThatIsInUseIsReported() throws IOException {
     try (ServerSocket taken =
-        new ServerSocket(TestPorts.next(), 1, InetAddress.getByName("127.0.0.1"))) {
+        new ServerSocket(TestPorts.next(), 1, InetAddress.getLoopbackAddress())) {
       int port = taken.getLocalPort();
 
       CommandResult run =

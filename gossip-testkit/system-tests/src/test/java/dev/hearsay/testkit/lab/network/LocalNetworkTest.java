@@ -95,7 +95,7 @@ class LocalNetworkTest {
             null)) {
       int port = network.nodes().getFirst().slot().internalEndpoint().port();
       try (ServerSocket other = new ServerSocket()) {
-        other.bind(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), port));
+        other.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         assertThatExceptionOfType(CommException.class)
             .isThrownBy(() -> network.start("peer0.org1"))
             .withMessageContaining(String.valueOf(port));
