@@ -23,14 +23,6 @@ final class SourceRules {
   private static final List<String> FORBIDDEN =
       List.of("TODO", "FIXME", "@Disabled", "Thread.sleep(", "org.mockito", "@SuppressFBWarnings");
 
-  /** The production code in which {@code CodingRulesTest} decides who may sleep. */
-  private static final List<String> WITH_SLEEP_EXCEPTIONS =
-      List.of(
-          "adapter-cli/src/main",
-          "adapter-http/src/main",
-          "gossip-application/src/main",
-          "gossip-testkit/lab/src/main");
-
   private final SourceTree tree;
 
   SourceRules(SourceTree tree) {
@@ -64,9 +56,8 @@ final class SourceRules {
         .filter(file -> !SourceTree.unixPath(file).contains("fixture/hearsay/"))
         .flatMap(file ->
             FORBIDDEN.stream()
-                .filter(word ->
-                    !word.equals("Thread.sleep(")
-                        || WITH_SLEEP_EXCEPTIONS.stream().noneMatch(file::startsWith))
+                // CodingRulesTest decides which production code may sleep.
+                .filter(word -> !word.equals("Thread.sleep(") || !SourceTree.isProduction(file))
                 .filter(tree.text(file)::contains)
                 .map(word -> file + ": " + word))
         .toList();

@@ -48,7 +48,11 @@ public final class SourceTree {
 
   /** The files of production, as opposed to tests. */
   public List<Path> production() {
-    return files().stream().filter(file -> unixPath(file).contains("src/main/java/")).toList();
+    return files().stream().filter(SourceTree::isProduction).toList();
+  }
+
+  static boolean isProduction(Path file) {
+    return unixPath(file).contains("src/main/java/");
   }
 
   /** The text of a file. */
