@@ -32,7 +32,7 @@ class CatchUpInteropTest {
       follower.awaitHeight(FabricNetwork.CHANNEL, network.height());
       await("the node has all blocks, too")
           .atMost(TIMEOUT)
-          .until(() -> node.commits().height() == network.height());
+          .until(() -> node.ledgerHeight() == network.height());
       assertThat(node.isLeader()).isTrue();
     }
   }

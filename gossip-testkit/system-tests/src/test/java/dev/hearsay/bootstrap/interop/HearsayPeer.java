@@ -19,7 +19,6 @@ import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.fixtures.process.ChildProcess;
 import dev.hearsay.testkit.memory.RecordingMetrics;
@@ -52,7 +51,6 @@ final class HearsayPeer implements AutoCloseable {
   private final Path configuration;
   private final String channel;
   private final RecordingMetrics events = new RecordingMetrics(MAX_EVENTS);
-  private final CommitTimes commits = new CommitTimes();
   private @Nullable NodeProcess node;
   private boolean listed = true;
 
@@ -197,12 +195,7 @@ final class HearsayPeer implements AutoCloseable {
   }
 
   void start() {
-    GossipMetrics listener =
-        event -> {
-          events.on(event);
-          commits.on(event);
-        };
-    node = StartedNode.withBlockLog(configuration, channel, blockLog(), listener);
+    node = StartedNode.withBlockLog(configuration, channel, blockLog(), events);
   }
 
   void stop() {
@@ -320,9 +313,10 @@ final class HearsayPeer implements AutoCloseable {
     await(member.name() + " has block 0").atMost(TIMEOUT).until(() -> firstBlock() == 0);
   }
 
-  /** When it had each block in its ledger. */
-  CommitTimes commits() {
-    return commits;
+  /** Returns the last height that its ledger reported, or 0 if there is none. */
+  long ledgerHeight() {
+    List<GossipEvent.LedgerHeight> reported = events(GossipEvent.LedgerHeight.class);
+    return reported.isEmpty() ? 0 : reported.getLast().height();
   }
 
   /** How many blocks it has added to its ledger, including restarts. */

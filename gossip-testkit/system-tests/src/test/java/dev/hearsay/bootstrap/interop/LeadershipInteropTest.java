@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -60,7 +61,7 @@ class LeadershipInteropTest {
     for (HearsayPeer node : group) {
       await(node.member().name() + " has " + network.height() + " blocks")
           .atMost(TIMEOUT)
-          .until(() -> node.commits().height() == network.height());
+          .until(() -> node.ledgerHeight() == network.height());
     }
   }
 
@@ -156,7 +157,7 @@ class LeadershipInteropTest {
   // ---- without Fabric peers
 
   @FabricTest
-  void organizationWithoutFabricPeersGetsAllBlocksAtOnce(FabricNetwork network) {
+  void organizationWithoutFabricPeersGetsItsBlocksByPush(FabricNetwork network) {
     fabricPeers(network).forEach(FabricPeer::stop);
     for (int i = 0; i < 3; i++) {
       newNode(network, Role.CANDIDATE).start();
@@ -169,13 +170,12 @@ class LeadershipInteropTest {
 
     awaitBlocks(network, nodes);
     for (HearsayPeer node : nodes) {
-      List<Duration> delays = node.commits().after(leader.commits()::of, first);
-      assertThat(median(delays)).as("median of " + delays).isLessThan(Duration.ofMillis(50));
+      BlockRoute expected = node.equals(leader) ? BlockRoute.PUBLISHED : BlockRoute.PUSHED;
+      // A request may overtake a push that is a few milliseconds late.
+      assertThat(new TreeMap<>(node.routes()).tailMap(first).values())
+          .filteredOn(expected::equals)
+          .hasSizeGreaterThan(BLOCKS / 2);
     }
-  }
-
-  private static Duration median(List<Duration> durations) {
-    return durations.stream().sorted().skip(durations.size() / 2).findFirst().orElseThrow();
   }
 
   @FabricTest

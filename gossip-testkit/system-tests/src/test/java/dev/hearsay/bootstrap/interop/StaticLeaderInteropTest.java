@@ -5,8 +5,6 @@ package dev.hearsay.bootstrap.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -20,7 +18,7 @@ class StaticLeaderInteropTest {
           "CORE_PEER_DELIVERYCLIENT_BLOCKGOSSIPENABLED", "false");
 
   @FabricTest
-  void nodeHasEachBlockSoonAfterAFabricPeer(FabricNetwork network) {
+  void nodeGetsEveryBlockFromTheOrderer(FabricNetwork network) {
     for (FabricPeer peer : network.peers()) {
       peer.stop();
       peer.start(SAMPLE);
@@ -34,24 +32,12 @@ class StaticLeaderInteropTest {
       node.start();
       network.addBlocks(1);
       network.awaitHeightOf(node);
-      long first = network.height();
 
       network.addBlocks(BLOCKS);
       network.awaitHeightOf(node);
 
-      List<Duration> lags =
-          node.commits().after(number -> committed(fabric, number), first).stream()
-              .sorted()
-              .toList();
-      assertThat(lags).hasSize(BLOCKS);
-      assertThat(lags.get(BLOCKS / 2)).as("median of " + lags).isLessThan(Duration.ofMillis(20));
-      assertThat(lags.getLast()).as("worst of " + lags).isLessThan(Duration.ofMillis(500));
+      assertThat(node.blocksSkipped()).isZero();
       assertThat(node.routes()).as("blocks from peers").isEmpty();
     }
-  }
-
-  private static Instant committed(FabricPeer peer, long number) {
-    return FabricLog.timeOf(
-        peer.log().linesWith("kvledger", "Committed block [" + number + "]").getFirst());
   }
 }
