@@ -77,6 +77,7 @@ public final class SimulatedNode {
   private StrategyProvider strategies;
   private Duration stepTime = Duration.ZERO;
   private boolean recording;
+  private boolean seesProgress = true;
   private @Nullable Running running;
   private boolean stopping;
   private int starts;
@@ -447,6 +448,12 @@ public final class SimulatedNode {
     stepTime = sum;
   }
 
+  /** Hides the progress of large incoming messages from the node, as a custom transport may. */
+  @InternalApi
+  public void hideProgress() {
+    seesProgress = false;
+  }
+
   /**
    * Discards outgoing messages. The node still believes that they were sent.
    *
@@ -550,6 +557,13 @@ public final class SimulatedNode {
       }
       simulation.listeners().forEach(listener -> listener.received(SimulatedNode.this, envelope));
       target.received(link, envelope);
+    }
+
+    @Override
+    public void receiving(LinkId link, int bytes) {
+      if (seesProgress) {
+        target.receiving(link, bytes);
+      }
     }
   }
 }

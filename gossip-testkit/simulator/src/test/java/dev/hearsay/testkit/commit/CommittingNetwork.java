@@ -30,9 +30,9 @@ final class CommittingNetwork {
   static final OrgId ORG1 = new OrgId("Org1MSP");
   static final OrgId ORG2 = new OrgId("Org2MSP");
 
-  final Simulation simulation =
-      new Simulation(SimulationSettings.of(1), new ProtobufCodec(), List.of(ORG1, ORG2));
+  final Simulation simulation;
   final OrderedChain chain;
+  private final CommitObserver observer;
   private final Map<String, SimulatedCommitter> committers = new LinkedHashMap<>();
 
   /**
@@ -41,6 +41,12 @@ final class CommittingNetwork {
    * @param omitsSecond whether the genesis block leaves out {@link #ORG2}
    */
   CommittingNetwork(boolean omitsSecond) {
+    this(omitsSecond, SimulationSettings.of(1), new CommitObserver() {});
+  }
+
+  CommittingNetwork(boolean omitsSecond, SimulationSettings settings, CommitObserver observer) {
+    this.observer = observer;
+    simulation = new Simulation(settings, new ProtobufCodec(), List.of(ORG1, ORG2));
     Map<OrgId, List<Endpoint>> anchors = new LinkedHashMap<>();
     anchors.put(ORG1, List.of(Simulation.externalEndpoint("leader1")));
     anchors.put(ORG2, List.of(Simulation.externalEndpoint("leader2")));
@@ -76,7 +82,7 @@ final class CommittingNetwork {
             new HeapLimits(1L << 40),
             new SimulatedHost.Speed(Duration.ZERO, Duration.ZERO, Duration.ZERO));
     SimulatedCommitter committer =
-        new SimulatedCommitter(simulation, host, chain, leadership, new CommitObserver() {});
+        new SimulatedCommitter(simulation, host, chain, leadership, observer);
     committers.put(name, committer);
     return committer;
   }
