@@ -86,7 +86,7 @@ final class PeerSource implements BlockSource {
   }
 
   private TransferPeer stateOf(NetworkMember peer) {
-    return known.computeIfAbsent(peer.pkiId(), id -> new TransferPeer(ports.loop().randomness()));
+    return known.computeIfAbsent(peer.pkiId(), id -> new TransferPeer());
   }
 
   /** The requests for one batch. */

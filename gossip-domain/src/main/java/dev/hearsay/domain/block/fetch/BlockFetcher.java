@@ -145,7 +145,7 @@ public final class BlockFetcher {
     pull.accepted(BlockName.of(number), now);
     missing.check();
     gate.lookAhead().delivered(bytes);
-    stateTransfer.delivered(now);
+    stateTransfer.request(now);
   }
 
   /**

@@ -120,16 +120,6 @@ final class ExpectedBlocks {
     expect(number, now).ifPresent(block -> block.proven = true);
   }
 
-  /** Records that a block exists and is no longer expected to be pushed. */
-  void overdue(long number, Now now) {
-    expect(number, now)
-        .filter(block -> block.asked.isEmpty())
-        .ifPresent(block -> {
-          block.proven = true;
-          wait(block, Duration.ZERO, now);
-        });
-  }
-
   private Optional<Expected> expect(long number, Now now) {
     if (!gate.wants(number)
         || pending.contains(number)

@@ -160,21 +160,8 @@ public final class LazyPush {
         before--) {
       expected.proven(before, now);
     }
-    if (hasClosedOldGap(number)) {
-      expected.overdue(delivered.height(), now);
-    }
     ask(now);
     return pusher;
-  }
-
-  /**
-   * Returns whether this was the lowest missing block and the next missing block is also long
-   * overdue.
-   */
-  private boolean hasClosedOldGap(long number) {
-    return delivered.hasGap()
-        && BlockNumbers.isBelow(number, delivered.height())
-        && delivered.proven() - delivered.height() > MAX_NAMES;
   }
 
   /** Called when a copy of a block turns out to be invalid. */

@@ -53,7 +53,7 @@ public final class MissingBlocks {
   public record Due(Need need, boolean isFarBehind) {}
 
   /** The heights at the start of a waiting period. */
-  private record Heights(long delivered, long proven, long claimedOrProven) {}
+  private record Heights(long proven, long claimedOrProven) {}
 
   private final DeliveredBlocks delivered;
   private final PendingBlocks pending;
@@ -130,7 +130,7 @@ public final class MissingBlocks {
     long height = delivered.height();
     if (waitingSince == null
         && (isBelow(height, claimedOrProven()) || isFarBelow(height, claimedByOtherOrg))) {
-      waitingSince = new Heights(height, delivered.proven(), claimedOrProven());
+      waitingSince = new Heights(delivered.proven(), claimedOrProven());
       timers.schedule(gapTimeout.get(), new BlockTimer.GapDue());
     }
   }
@@ -149,9 +149,7 @@ public final class MissingBlocks {
         || isBelow(before.proven(), delivered.proven())) {
       check();
     }
-    boolean isStuck = before.delivered() == delivered.height();
-    boolean waitsForMore = waitingSince != null;
-    return new Due(need, (isStuck || waitsForMore) && isLowestGapLong());
+    return new Due(need, isLowestGapLong());
   }
 
   private Need needBelow(Heights before) {
@@ -162,7 +160,7 @@ public final class MissingBlocks {
   }
 
   /** Returns whether the lowest gap is far too long to be explained by late pushes. */
-  boolean isLowestGapLong() {
+  private boolean isLowestGapLong() {
     long height = delivered.height();
     return missingFrom(height)
         .filter(gap -> gap.from() == height && isFarBelow(height, gap.to()))

@@ -96,12 +96,6 @@ public final class StateTransfer {
   /** Whether a request has returned blocks, and requests have been outstanding ever since. */
   private boolean isServed;
 
-  /**
-   * Whether every permitted request has been sent. If so, no more can be sent until a block is
-   * delivered.
-   */
-  private boolean isFull;
-
   private boolean waiting;
 
   public StateTransfer(
@@ -158,18 +152,12 @@ public final class StateTransfer {
     return active && isServed && !requests.isEmpty();
   }
 
-  /** Called when a block is delivered, which may allow more blocks to be requested. */
-  public void delivered(Now now) {
-    if (isFull || requests.isEmpty()) {
-      request(now);
-    }
-  }
-
   /** Sends as many requests as possible if state transfer is active. */
   public void request(Now now) {
     active &= missing.isAnyRangeUndelivered();
-    while (active && requests.size() < MAX_REQUESTS && requestNext(now)) {
-      isFull = false;
+    boolean mayRequest = active;
+    while (mayRequest && requests.size() < MAX_REQUESTS) {
+      mayRequest = requestNext(now);
     }
   }
 
@@ -206,7 +194,6 @@ public final class StateTransfer {
             .lowestFree(number -> requestableFrom(number, now))
             .filter(range ->
                 isBelow(range.from() - delivered.height(), lookAhead.isSizeKnown() ? ahead : 1));
-    isFull = free.isEmpty();
     return free.isPresent()
         && request(free.get(), delivered.height() + ahead - free.get().from(), now);
   }

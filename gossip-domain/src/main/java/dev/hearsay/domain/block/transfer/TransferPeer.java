@@ -7,7 +7,6 @@ import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import static dev.hearsay.domain.id.BlockNumbers.lower;
 
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
-import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 
@@ -27,14 +26,12 @@ public final class TransferPeer {
   private static final int ANSWERS_BEFORE_GROWTH = 2;
   private static final int LATER_GROWTH_FACTOR = 16;
   private static final int MAX_ANSWERS_BEFORE_GROWTH = 8_192;
-  private static final long MAX_PAUSE_MILLIS = 60_000;
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(750);
   private static final int MAX_DOUBLINGS = 6;
-  private static final int JITTER_FRACTION = 4;
 
   /** How long to remember that a block is absent from the peer's ledger. */
   private static final Duration ABSENCE_MEMORY = Duration.ofMinutes(1);
 
-  private final Randomness randomness;
   private long span;
   private int answersWithSpan;
   private int answersBeforeGrowth = ANSWERS_BEFORE_GROWTH;
@@ -51,8 +48,8 @@ public final class TransferPeer {
   private long present = HIGHEST;
 
   /** Creates the state for a peer that is first asked for the longest range that Fabric serves. */
-  public TransferPeer(Randomness randomness) {
-    this(StateTransfer.MAX_SPAN, randomness);
+  public TransferPeer() {
+    this(StateTransfer.MAX_SPAN);
   }
 
   /**
@@ -60,9 +57,8 @@ public final class TransferPeer {
    *
    * @param span the difference between the last and the first number of the first range to request
    */
-  TransferPeer(long span, Randomness randomness) {
+  TransferPeer(long span) {
     this.span = span;
-    this.randomness = randomness;
   }
 
   /** Returns the maximum difference between the last and the first number of the next range. */
@@ -144,13 +140,9 @@ public final class TransferPeer {
     span = (range.last() - range.first()) / 2;
   }
 
-  /**
-   * Pauses requests to the peer. The first pause lasts about one second, and the length doubles
-   * with each later pause, up to a limit.
-   */
+  /** Pauses requests to the peer. Each pause is twice as long as the last, up to a limit. */
   public void pause(Now now) {
-    long millis = Math.min(1_000L << Math.min(pauses, MAX_DOUBLINGS), MAX_PAUSE_MILLIS);
-    pause = Duration.ofMillis(millis - randomness.nextInt((int) millis / JITTER_FRACTION));
+    pause = FIRST_PAUSE.multipliedBy(1L << Math.min(pauses, MAX_DOUBLINGS));
     pausedNanos = now.elapsedNanos();
     pauses++;
   }

@@ -196,7 +196,7 @@ public final class TransferPeers {
   }
 
   private TransferPeer unasked() {
-    return new TransferPeer(lastSpan, randomness);
+    return new TransferPeer(lastSpan);
   }
 
   private TransferPeer stored(PkiId peer) {

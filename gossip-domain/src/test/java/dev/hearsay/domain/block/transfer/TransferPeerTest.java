@@ -4,7 +4,6 @@ package dev.hearsay.domain.block.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
-import dev.hearsay.domain.testing.TestRandomness;
 import dev.hearsay.domain.testing.VirtualTime;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -13,7 +12,7 @@ import org.junit.jupiter.api.Test;
 final class TransferPeerTest {
 
   private final VirtualTime time = new VirtualTime();
-  private final TransferPeer peer = new TransferPeer(StateTransfer.MAX_SPAN, new TestRandomness(1));
+  private final TransferPeer peer = new TransferPeer();
 
   private void answers(int times) {
     for (int i = 0; i < times; i++) {
