@@ -343,13 +343,15 @@ final class Standby {
         gossip.request(new Command.InspectSupply(gossip.channel(), ledger.height(), exists)),
         reply -> {
           BlockSupply supply =
-              reply instanceof Reply.Supply(var known) ? known : new BlockSupply(false, List.of());
+              reply instanceof Reply.Supply(var known)
+                  ? known
+                  : new BlockSupply(false, false, List.of());
           PkiId self = gossip.view().self().pkiId();
           ahead =
               supply.standbys().stream()
                   .filter(peer -> peer.compareTo(self) < 0 && !peer.equals(leader.get()))
                   .toList();
-          action.accept(supply.isArriving());
+          action.accept(supply.isDelivered() || supply.isArriving());
         },
         outsideChannel -> follow(nowNanos()));
   }

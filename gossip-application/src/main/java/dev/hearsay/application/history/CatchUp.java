@@ -9,18 +9,18 @@ import dev.hearsay.application.history.BatchResult.Outcome;
 import dev.hearsay.application.ledger.ChannelGossip;
 import dev.hearsay.application.ledger.Follower;
 import dev.hearsay.application.ledger.ReorderBuffer.Item;
+import dev.hearsay.application.node.Input.Command;
+import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SigningException;
 import dev.hearsay.domain.time.Now;
-import dev.hearsay.domain.time.Progress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,12 +55,27 @@ public final class CatchUp implements FetchTarget {
   private static final Bytes PROBE = Bytes.utf8("hearsay: is this node a reader?");
 
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
-  private static final Duration UNTIL_FETCH = Duration.ofSeconds(8);
 
-  private static final Duration UNTIL_WARNING = Duration.ofSeconds(30);
+  /**
+   * The states of a ledger that lacks its next block, by the time since that block last made
+   * progress. Each state continues the activities of the earlier ones.
+   */
+  private enum State {
+    /** Gossip is expected to supply the block. */
+    FOLLOWING(0),
+    /** The node asks the sources that gossip is not asking. */
+    FETCHING(8),
+    /** All sources have had time to appear, so the ledger may skip if they all lack the block. */
+    SKIPPABLE(16),
+    /** The node warns the operator, and also asks the sources that gossip is asking. */
+    WAITING(30);
 
-  /** How long to look for more sources before skipping. */
-  private static final Duration UNTIL_SKIP = Duration.ofSeconds(16);
+    private final Duration start;
+
+    State(int startSeconds) {
+      start = Duration.ofSeconds(startSeconds);
+    }
+  }
 
   private final ChannelLedger ledger;
   private final Follower follower;
@@ -73,12 +89,10 @@ public final class CatchUp implements FetchTarget {
 
   private volatile boolean acceptsCertificate = true;
 
-  /** The height at the last check, and the last time that the ledger grew or lacked nothing. */
+  /** The height at the last check. */
   private long height;
 
-  private long stalledNanos;
-
-  /** The time when the ledger stalled or, if later, when a large block last made progress. */
+  /** The last time that the ledger grew, lacked nothing, or saw its next block make progress. */
   private long progressNanos;
 
   /**
@@ -107,8 +121,7 @@ public final class CatchUp implements FetchTarget {
 
   /** Starts watching the ledger. */
   public void start() {
-    stalledNanos = ports.now().elapsedNanos();
-    progressNanos = stalledNanos;
+    progressNanos = ports.now().elapsedNanos();
     check();
   }
 
@@ -127,7 +140,6 @@ public final class CatchUp implements FetchTarget {
     Now now = ports.now();
     if (height != ledger.height() || !hasLaterBlocks()) {
       height = ledger.height();
-      stalledNanos = now.elapsedNanos();
       progressNanos = now.elapsedNanos();
       denials.clear();
       hasLateStart = false;
@@ -142,8 +154,12 @@ public final class CatchUp implements FetchTarget {
     ports
         .loop()
         .when(
-            ports.gossip().respondingPeers(now.since(stalledNanos)),
-            this::responding,
+            ports
+                .gossip()
+                .request(
+                    new Command.InspectSupply(
+                        ports.gossip().channel(), height, /* exists= */ true)),
+            this::inspected,
             failure -> {});
     Optional<Item> lateStart = lateStart();
     hasLateStart = lateStart.isPresent();
@@ -155,11 +171,11 @@ public final class CatchUp implements FetchTarget {
     if (follower.pollArriving()) {
       progressNanos = now.elapsedNanos();
       problem = "";
-    } else if (isBeforeJoinBlock() && isGapPermanent(now)) {
+    } else if (isBeforeJoinBlock() && isGapPermanent()) {
       ledger.joinBlock().ifPresent(block -> skipTo(ledger.joinNumber(), block));
-    } else if (lateStart.isPresent() && isGapPermanent(now)) {
+    } else if (lateStart.isPresent() && isGapPermanent()) {
       skipTo(lateStart.get().number(), lateStart.get().block());
-    } else if (now.hasPassed(UNTIL_WARNING, progressNanos)) {
+    } else if (state() == State.WAITING) {
       boolean isNew = problem.isEmpty();
       problem =
           "block %s has not arrived, although later blocks exist; %s"
@@ -168,6 +184,13 @@ public final class CatchUp implements FetchTarget {
         LOG.warn("channel '{}' is waiting: {}", ports.gossip().channel(), problem);
       }
     }
+  }
+
+  private State state() {
+    return Stream.of(State.WAITING, State.SKIPPABLE, State.FETCHING)
+        .filter(state -> ports.now().hasPassed(state.start, progressNanos))
+        .findFirst()
+        .orElse(State.FOLLOWING);
   }
 
   private boolean maySkip() {
@@ -220,9 +243,8 @@ public final class CatchUp implements FetchTarget {
             : "; to start at the join block instead, stop the node and move the block log aside");
   }
 
-  /** Gossip's own request for the next block may be what these peers are answering. */
-  private void responding(List<PkiId> peers) {
-    if (sources.peersAbove(height).stream().anyMatch(peer -> peers.contains(peer.pkiId()))) {
+  private void inspected(Reply reply) {
+    if (reply instanceof Reply.Supply(var supply) && supply.isArriving()) {
       arriving();
     }
   }
@@ -250,27 +272,25 @@ public final class CatchUp implements FetchTarget {
   /**
    * Returns whether gossip cannot be relied on for the next block. The node never delivers a block
    * twice, so a verified block that is neither stored nor waiting is lost. Below a waiting block,
-   * the next block may instead be arriving in parts, which report no progress. A node that has
-   * rejoined the channel does not know about the waiting blocks, but they still fill its
-   * subscription.
+   * gossip is normally still asking for the next block. A node that has rejoined the channel does
+   * not know about the waiting blocks, but they still fill its subscription.
    */
   private boolean isBeyondGossip() {
-    boolean mayBeArriving =
-        follower.hasGap() && !ports.now().hasPassed(Progress.MAX_WAIT_FOR_PUSH, progressNanos);
+    boolean isGossipAsking = follower.hasGap() && state() != State.WAITING;
     return isBeforeJoinBlock()
         || hasLateStart
         || follower.isNextGivenUp()
-        || (isProven() ? !mayBeArriving : follower.hasGap());
+        || (isProven() ? !isGossipAsking : follower.hasGap());
   }
 
   private boolean isBeforeJoinBlock() {
     return !isBelow(ledger.joinNumber(), ledger.height());
   }
 
-  private boolean isGapPermanent(Now now) {
+  private boolean isGapPermanent() {
     return !denials.isEmpty()
         && !denials.containsValue(false)
-        && now.hasPassed(UNTIL_SKIP, progressNanos);
+        && state().compareTo(State.SKIPPABLE) >= 0;
   }
 
   /** Gossip normally asks the peers itself. Asking twice would double the load. */
@@ -299,7 +319,7 @@ public final class CatchUp implements FetchTarget {
       follower.then(() -> ports.loop().execute(fetcher::wake));
       return false;
     }
-    boolean isNeeded = hasFetched || ports.now().hasPassed(UNTIL_FETCH, progressNanos);
+    boolean isNeeded = hasFetched || state() != State.FOLLOWING;
     hasFetched = false;
     return !isAdmitted() || (isNeeded && hasLaterBlocks());
   }

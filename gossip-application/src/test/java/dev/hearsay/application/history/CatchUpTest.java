@@ -191,7 +191,7 @@ class CatchUpTest extends ChannelFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, 10", "true, 182"})
+  @CsvSource({"false, 10", "true, 32"})
   void blockThatTheNodeHasSeenButTheLedgerLacksIsFetchedAgain(boolean hasGap, long seconds) {
     join(CHAIN, 2);
     gossip.provenHeight = 4;

@@ -8,6 +8,7 @@ import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Reply;
+import dev.hearsay.domain.channel.BlockSupply;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.channel.ChannelViews;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -261,7 +262,10 @@ public final class FakeGossip implements ChannelGossip {
 
   @Override
   public CompletionStage<Reply> request(Command command) {
-    return CompletableFuture.completedStage(new Reply.Done());
+    return CompletableFuture.completedStage(
+        command instanceof Command.InspectSupply
+            ? new Reply.Supply(new BlockSupply(false, !responding.isEmpty(), List.of()))
+            : new Reply.Done());
   }
 
   @Override

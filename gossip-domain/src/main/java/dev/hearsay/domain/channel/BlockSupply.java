@@ -6,10 +6,11 @@ import dev.hearsay.domain.id.PkiId;
 import java.util.List;
 
 /**
- * What a candidate needs to know before it stands in for the leader.
+ * What a node needs to know before it fetches its ledger's next block outside of gossip.
  *
- * @param isArriving whether gossip is making progress with the ledger's next block
+ * @param isDelivered whether gossip is finished with the block
+ * @param isArriving whether gossip is still making progress with the block
  * @param standbys the local organization's other peers in the channel that would stand in too
  */
 @InternalApi
-public record BlockSupply(boolean isArriving, List<PkiId> standbys) {}
+public record BlockSupply(boolean isDelivered, boolean isArriving, List<PkiId> standbys) {}

@@ -378,8 +378,10 @@ final class GossipChannel implements ChannelAudience {
   }
 
   BlockSupply supplyOf(long number, boolean exists, Now now) {
+    boolean isDelivered = blocks.isPast(number);
     return new BlockSupply(
-        blocks.fetcher().isSupplying(number, exists, now),
+        isDelivered,
+        !isDelivered && blocks.fetcher().isArriving(number, exists, now),
         peers.ofOwnOrg().stream()
             .map(Reachable::pkiId)
             .filter(peer -> node.signals(peer, HeartbeatFlags.STANDS_BY))

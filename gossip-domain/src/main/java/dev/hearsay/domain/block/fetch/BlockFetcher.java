@@ -24,7 +24,6 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.parts.BlockParts;
 import dev.hearsay.domain.pull.PullEngine;
 import dev.hearsay.domain.pull.PullTopic;
 import dev.hearsay.domain.time.Now;
@@ -75,7 +74,6 @@ public final class BlockFetcher {
   private final DeliveredBlocks delivered;
   private final PendingBlocks pending;
   private final BlockGate gate;
-  private final BlockParts parts;
   private final Receiver receiver;
   private final MissingBlocks missing;
   private final LostBlockDetector lost;
@@ -96,7 +94,6 @@ public final class BlockFetcher {
     this.delivered = context.delivered();
     this.pending = context.pending();
     this.gate = context.gate();
-    this.parts = context.parts();
     this.receiver = receiver;
     this.source = new PushSource(services.messenger());
     this.requests = new BlockRequests(gate.lookAhead(), services.messenger());
@@ -106,7 +103,7 @@ public final class BlockFetcher {
     this.lost = new LostBlockDetector(context, ranges);
     this.stateTransfer = new StateTransfer(context, ranges, missing, requests, receiver);
     PullTopic topic = PullTopic.blocksOf(context.channel());
-    this.blocks = new BlockPull(context, requests, server, new PulledBlocks());
+    this.blocks = new BlockPull(context, missing, requests, server, new PulledBlocks());
     this.pull =
         new PullEngine(topic, settings.pull(), blocks, services.withTimers(BlockTimer.Pull::new));
     this.lazyPush = new LazyPush(context, blocks, pull, missing);
@@ -311,41 +308,30 @@ public final class BlockFetcher {
     long bound = lost.lostBelow(now);
     if (bound != delivered.height()
         && delivered.maySkip()
-        && !isArriving(delivered.height(), now)) {
+        && !pending.contains(delivered.height())
+        && !missing.isArriving(delivered.height(), now)) {
       receiver.skipBelow(bound, now);
       missing.check();
       stateTransfer.request(now);
     }
   }
 
-  private boolean isArriving(long number, Now now) {
-    return requests.isArriving(number, now)
-        || parts.isInTransit(number)
-        || pending.contains(number);
-  }
-
   /**
-   * Returns whether gossip has delivered a block or is making progress with it.
+   * Returns whether gossip is making progress with a block.
    *
    * @param exists whether the block is known to exist, so that it may be on its way through other
    *     peers
    */
-  public boolean isSupplying(long number, boolean exists, Now now) {
-    return delivered.isPast(number)
-        || pending.containsExpected(number)
-        || parts.isArriving(number, now)
-        || requests.isArriving(number, now)
-        || (exists && largePushes.await(number, now));
+  public boolean isArriving(long number, boolean exists, Now now) {
+    return missing.isArriving(number, now) || (exists && missing.awaitsPush(number, now));
   }
 
   /** Tells the pull mechanism which blocks are wanted, and receives the pulled blocks. */
   private final class PulledBlocks implements BlockPull.Receiver {
 
-    /** A copy that was pushed whole does not count, because any peer can push a forged one. */
     @Override
     public boolean wants(long number, Now now) {
       return gate.wants(number)
-          && !pending.containsExpected(number)
           && !stateTransfer.isDelivering()
           && !missing.isInTransit(number, now);
     }

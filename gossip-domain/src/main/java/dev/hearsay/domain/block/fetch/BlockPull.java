@@ -4,6 +4,7 @@ package dev.hearsay.domain.block.fetch;
 import dev.hearsay.domain.block.BlockName;
 import dev.hearsay.domain.block.BlockPeers;
 import dev.hearsay.domain.block.missing.BlockRequests;
+import dev.hearsay.domain.block.missing.MissingBlocks;
 import dev.hearsay.domain.block.serve.BlockServer;
 import dev.hearsay.domain.block.state.BlockContext;
 import dev.hearsay.domain.block.state.BlockStore;
@@ -76,6 +77,7 @@ final class BlockPull implements PullMediator {
   private final DeliveredBlocks delivered;
   private final PendingBlocks pending;
   private final BlockStore store;
+  private final MissingBlocks missing;
   private final BlockRequests requests;
   private final LookAhead lookAhead;
   private final BlockServer server;
@@ -84,7 +86,12 @@ final class BlockPull implements PullMediator {
   /** The number of wanted blocks in the digest that is being handled. */
   private long offered;
 
-  BlockPull(BlockContext context, BlockRequests requests, BlockServer server, Receiver receiver) {
+  BlockPull(
+      BlockContext context,
+      MissingBlocks missing,
+      BlockRequests requests,
+      BlockServer server,
+      Receiver receiver) {
     this.channel = context.channel();
     this.maxBlockBytes = context.settings().checks().maxBlockBytes();
     this.maxNames = context.settings().pull().limits().maxDigests();
@@ -95,6 +102,7 @@ final class BlockPull implements PullMediator {
     this.delivered = context.delivered();
     this.pending = context.pending();
     this.store = context.store();
+    this.missing = missing;
     this.requests = requests;
     this.lookAhead = context.gate().lookAhead();
     this.server = server;
@@ -149,7 +157,7 @@ final class BlockPull implements PullMediator {
 
   @Override
   public boolean isInTransit(Bytes digest, Now now) {
-    return requests.timeLeft(numberOf(digest), now).isPositive();
+    return missing.isInTransit(numberOf(digest), now);
   }
 
   /** Records the arrival of an update. Called for every update, before its blocks are checked. */

@@ -171,14 +171,33 @@ public final class MissingBlocks {
     return isBelow(height + DeliveredBlocks.FAR, other);
   }
 
-  // ---- blocks to fetch
+  // ---- blocks that are on their way
 
-  /** Returns whether a block is probably in transit, and is therefore not worth requesting. */
-  public boolean isInTransit(long number, Now now) {
-    return parts.isInTransit(number)
-        || requests.timeLeft(number, now).isPositive()
-        || (largePushes.await(number, now) && !isLowestGapLong());
+  /** Returns whether a block's parts, a response that may hold it, or its check make progress. */
+  public boolean isArriving(long number, Now now) {
+    return parts.isArriving(number, now)
+        || requests.isArriving(number, now)
+        || pending.containsExpected(number);
   }
+
+  /** Returns whether a block that is known to exist may still be pushed in one piece. */
+  public boolean awaitsPush(long number, Now now) {
+    return largePushes.await(number, now) && !isLowestGapLong();
+  }
+
+  /**
+   * Returns whether a block is not worth requesting, because it is {@linkplain #isArriving
+   * arriving} or its sender still has time to start. A pushed copy that is being verified does not
+   * count, because any peer can push a forged one.
+   */
+  public boolean isInTransit(long number, Now now) {
+    return pending.containsExpected(number)
+        || parts.isInTransit(number)
+        || requests.timeLeft(number, now).isPositive()
+        || awaitsPush(number, now);
+  }
+
+  // ---- blocks to fetch
 
   /** Returns whether any overdue block is neither delivered nor being verified. */
   public boolean isOverdue() {

@@ -144,6 +144,21 @@ final class LargeTransferTest {
     assertThat(sentBytes).isLessThan(SIZE * 22L / 10);
   }
 
+  @Test
+  void ledgerNeitherWarnsNorAsksWhilePartsArriveBelowALaterBlock() {
+    startPeers(3, "prefix-tree");
+    limitUplinksAndObserve();
+    peers.forEach(peer -> simulation.limitUplink(peer.node(), BYTES_PER_SECOND / 2));
+
+    network.order(1, SIZE);
+    network.order(1, 100);
+    simulation.run(Duration.ofSeconds(50));
+
+    assertThat(peers.getLast().disk().height()).isOne();
+    assertThat(peers.getLast().channel().orElseThrow().waiting()).isEmpty();
+    assertThat(largeSenders).isEmpty();
+  }
+
   @ParameterizedTest
   @CsvSource({"1, 28", "4000, 60"})
   void peerThatStallsOrTricklesIsDeclaredDeadAndAnotherPeerIsAsked(
