@@ -149,12 +149,25 @@ final class SlowTransfersTest {
 
   @Test
   void requestsForAFirstLargeBlockBackOffInsteadOfReachingEveryPeer() {
-    responsesTake(Duration.ofSeconds(60));
+    // Links preserve the order of messages, so a response holds up all that follow it.
+    fixture.delay = sent -> Duration.ofSeconds(asked().contains(sent.from()) ? 60 : 0);
     owners(50, fixture.block(0, MIB));
 
     fixture.advance(Duration.ofSeconds(59));
 
     assertThat(asked().stream().distinct()).hasSizeBetween(6, 16);
+  }
+
+  @Test
+  void lostRequestsForASmallBlockDoNotBackOff() {
+    fixture.lost = SlowTransfersTest::carriesBlocks;
+    owners(12, fixture.block(0));
+    fixture.advance(Duration.ofSeconds(40));
+
+    fixture.lost = sent -> false;
+    fixture.advance(Duration.ofMillis(4_100));
+
+    assertThat(node.delivered).containsExactly(0L);
   }
 
   @Test

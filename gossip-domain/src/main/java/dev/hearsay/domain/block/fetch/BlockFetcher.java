@@ -261,6 +261,7 @@ public final class BlockFetcher {
     if (message.content() instanceof Content.DataUpdate update) {
       blocks.onUpdate(update.data(), message.from().peer().pkiId(), now);
     }
+    requests.heardFrom(message.from().peer().pkiId(), now);
     boolean isLazy =
         message.content() instanceof Content.Pull content
             && lazyPush.receive(content, message.from(), now);

@@ -7,6 +7,7 @@ import dev.hearsay.domain.connection.Transfer;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.time.Now;
+import dev.hearsay.domain.time.SlowLink;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -25,7 +26,8 @@ import java.util.Set;
  *       response.
  *   <li>The size of the first large block cannot be predicted, so requests for that block time out
  *       too early if the transport does not report progress. To compensate, the timeout increases
- *       when many peers in a row fail to answer a request for the same block.
+ *       when many peers in a row fail to answer a request for the same block, unless requests are
+ *       {@linkplain #heardFrom known to get lost}.
  * </ul>
  */
 public final class BlockRequests {
@@ -33,6 +35,7 @@ public final class BlockRequests {
   private static final int REMEMBERED = 4_096;
   private static final int REMEMBERED_PER_PEER = 8;
   private static final int PEERS_BEFORE_BACKOFF = 6;
+  private static final Duration FIRST_BACKOFF = Duration.ofSeconds(1);
   private static final int MAX_DOUBLINGS = 4;
 
   /** The number of timeouts to wait before asking an unresponsive peer for the same block again. */
@@ -76,6 +79,9 @@ public final class BlockRequests {
   private final Map<Long, Request> latest = BoundedCollections.map(REMEMBERED);
   private final Map<PkiId, Set<Request>> recentByPeer = BoundedCollections.map(REMEMBERED);
 
+  /** Whether a request has been lost since the last large response. */
+  private boolean isLossy;
+
   public BlockRequests(LookAhead lookAhead, Messenger messenger) {
     this.messenger = messenger;
     this.lookAhead = lookAhead;
@@ -115,6 +121,7 @@ public final class BlockRequests {
     Request request = byPeerAndBlock.get(new PeerBlock(peer, number));
     if (request != null && !request.isAnswered) {
       request.isAnswered = true;
+      isLossy &= bytes < SlowLink.LARGE_BYTES;
       if (!request.isRepeated) {
         responseTime.learn(bytes, now.since(request.sentNanos));
       }
@@ -128,6 +135,16 @@ public final class BlockRequests {
   public void declined(PkiId peer) {
     for (Request request : recentByPeer.getOrDefault(peer, Collections.emptySet())) {
       request.isAnswered |= request.isPull;
+    }
+  }
+
+  /**
+   * Records a message from a peer. A large response would have held it up, so any old request that
+   * the peer has not answered is lost.
+   */
+  public void heardFrom(PkiId peer, Now now) {
+    for (Request request : recentByPeer.getOrDefault(peer, Collections.emptySet())) {
+      isLossy |= !request.isAnswered && now.hasPassed(FIRST_BACKOFF, request.sentNanos);
     }
   }
 
@@ -201,8 +218,10 @@ public final class BlockRequests {
     return responseTime.timeoutFor(request.expectedBytes);
   }
 
-  private static Duration backoffOf(Request request) {
+  private Duration backoffOf(Request request) {
     int excess = request.peersAsked - PEERS_BEFORE_BACKOFF;
-    return excess < 0 ? Duration.ZERO : Duration.ofSeconds(1L << Math.min(excess, MAX_DOUBLINGS));
+    return excess < 0 || isLossy
+        ? Duration.ZERO
+        : FIRST_BACKOFF.multipliedBy(1L << Math.min(excess, MAX_DOUBLINGS));
   }
 }
