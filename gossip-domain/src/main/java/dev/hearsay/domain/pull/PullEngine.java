@@ -12,7 +12,6 @@ import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
-import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.Randomness;
@@ -413,13 +412,11 @@ public final class PullEngine {
         .forEach((owner, names) -> request(owner, names, now));
   }
 
-  /** Spreads blocks evenly, so that large ones travel over several uplinks in parallel. */
+  /** Spreads items evenly, so that large ones travel over several uplinks in parallel. */
   private int pickOwner(List<Asked> owners) {
     int least = owners.stream().mapToInt(Asked::requestedCount).min().orElseThrow();
     List<Asked> candidates =
-        owners.stream()
-            .filter(owner -> topic.type() != PullType.BLOCK || owner.requestedCount() == least)
-            .toList();
+        owners.stream().filter(owner -> owner.requestedCount() == least).toList();
     return owners.indexOf(candidates.get(randomness.nextInt(candidates.size())));
   }
 
