@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.scenario;
 
+import dev.hearsay.domain.InternalApi;
 import java.time.Duration;
 import java.util.List;
 
@@ -14,7 +15,9 @@ import java.util.List;
  */
 public record LatencySummary(Duration p50, Duration p90, Duration p99, Duration max) {
 
-  static LatencySummary of(List<Duration> latencies) {
+  /** Summarizes latencies, which may be in any order. */
+  @InternalApi
+  public static LatencySummary of(List<Duration> latencies) {
     List<Duration> sorted = latencies.stream().sorted().toList();
     return new LatencySummary(
         percentile(sorted, 50),

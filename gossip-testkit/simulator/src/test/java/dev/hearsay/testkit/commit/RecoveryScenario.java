@@ -206,6 +206,13 @@ enum RecoveryScenario {
   BACKFILL_AMONG_SILENT_PEERS(
       Latency.LAN,
       run -> run.history(500, 100).nodes(4).withholding(2, sent -> blocksIn(sent) > 0).backfill()),
+  BACKFILL_UNTIL_LOCAL_PEER_RETURNS(
+      Latency.LAN,
+      run -> {
+        run.history(200, 100_000).nodes(1).otherOrganization();
+        run.simulation.limitUplink(run.node(1).node(), 125_000);
+        run.fail(run.node(0), DEAD, 10).backfill();
+      }),
 
   // ---- faults
   FROZEN_FOLLOWER(
