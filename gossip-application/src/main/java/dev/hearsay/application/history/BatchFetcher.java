@@ -17,7 +17,10 @@ final class BatchFetcher {
   /** How often to look for a source, or for a turn, while there is none. */
   private static final Duration RETRY = Duration.ofMillis(200);
 
-  /** How often to return to the preferred order, in case a better source has appeared. */
+  /**
+   * How often to return to the preferred order, in case a better source has appeared. Needed by
+   * {@code BACKFILL_UNTIL_LOCAL_PEER_RETURNS}.
+   */
   private static final Duration ORDER_RESET = Duration.ofMinutes(1);
 
   private final FetchTarget target;

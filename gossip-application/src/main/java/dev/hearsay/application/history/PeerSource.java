@@ -75,6 +75,9 @@ final class PeerSource implements BlockSource {
     return "peer " + peer.preferredEndpoint();
   }
 
+  /**
+   * Prefers the peer that supplied the last batch. Needed by {@code BACKFILL_AMONG_SILENT_PEERS}.
+   */
   private Optional<NetworkMember> choose(List<NetworkMember> peers) {
     known.keySet().retainAll(peers.stream().map(NetworkMember::pkiId).collect(Collectors.toSet()));
     List<NetworkMember> ready =
@@ -205,7 +208,10 @@ final class PeerSource implements BlockSource {
       }
     }
 
-    /** Requests an omitted block, unless the last response has shown that the peer lacks it. */
+    /**
+     * Requests an omitted block, unless the last response has shown that the peer lacks it. Needed
+     * by {@code LargeTransferTest}.
+     */
     private void fillGap(long number, RemoteStateRequest answered) {
       if (number == answered.first()) {
         finish();

@@ -16,6 +16,9 @@
  *   <li>{@link dev.hearsay.domain.block.state} records which blocks the node has.
  * </ol>
  *
+ * <p>A heuristic's comment names the test that needs it. Names in capitals are constants of the
+ * simulator's {@code RecoveryScenario}.
+ *
  * <h2>Heights</h2>
  *
  * <p>A height is a count of blocks, so it equals the lowest block number that it does not include.

@@ -211,6 +211,9 @@ public final class PullEngine {
     }
   }
 
+  /**
+   * A node that is behind does not wait for all digests. Needed by {@code LOSS_WITH_FABRIC_PUSH}.
+   */
   private void proceed(PullRound active, Now now) {
     if (active.isFetching()) {
       requestMissing(active, now);
@@ -303,7 +306,7 @@ public final class PullEngine {
 
   /**
    * Chooses the peers for a round. Preferred peers come first, but at least one peer is chosen at
-   * random regardless of preference.
+   * random regardless of preference. Needed by {@code BlockPullTest}.
    */
   private List<Reachable> choosePeers() {
     int count = settings.pullPeerNum();
@@ -380,7 +383,8 @@ public final class PullEngine {
 
   /**
    * If the peer that was asked for an item is unresponsive, requests the item from another peer
-   * that offered it. This check repeats for as long as the round may send requests.
+   * that offered it. This check repeats for as long as the round may send requests. Needed by
+   * {@code PullRoundsTest} and {@code BEHIND_ON_LARGE_BLOCKS}.
    */
   private void retry(PullRound active, Now now) {
     Duration silence = settings.requestWaitTime().dividedBy(SILENCE_FRACTION);
@@ -412,7 +416,10 @@ public final class PullEngine {
         .forEach((owner, names) -> request(owner, names, now));
   }
 
-  /** Spreads items evenly, so that large ones travel over several uplinks in parallel. */
+  /**
+   * Spreads items evenly, so that large ones travel over several uplinks in parallel. Needed by
+   * {@code BEHIND_WITHOUT_PROGRESS}.
+   */
   private int pickOwner(List<Asked> owners) {
     int least = owners.stream().mapToInt(Asked::requestedCount).min().orElseThrow();
     List<Asked> candidates =

@@ -37,7 +37,10 @@ public final class Progress {
   /** How far a transfer may fall behind the minimum rate before it counts as stalled. */
   private static final Duration MAX_LAG = Duration.ofSeconds(10);
 
-  /** How many report intervals to wait for the first report of the next message. */
+  /**
+   * How many report intervals to wait for the first report of the next message. Needed by {@code
+   * BEHIND_FROZEN_PEER}.
+   */
   private static final int INTERVALS_BETWEEN_MESSAGES = 4;
 
   private boolean isIncomplete;

@@ -57,7 +57,7 @@ public final class BlockFetcher {
 
   /**
    * The number of push timeouts that must pass before a block is pulled. The wait gives lazy push
-   * time to request the block from one or two peers.
+   * time to request the block from one or two peers. Needed by {@code LargeTransferTest}.
    */
   private static final int PUSH_TIMEOUTS_BEFORE_PULL = 4;
 
@@ -155,7 +155,7 @@ public final class BlockFetcher {
   /**
    * Called when all parts of a block have arrived. The source ignored any request for the block
    * while it was sending the parts, so that request must not delay fetching if the block is
-   * rejected.
+   * rejected. Needed by {@code SlowTransfersTest}.
    */
   public void assembled(long number, PkiId source, Now now) {
     requests.answered(source, number, /* bytes= */ 0, now);
@@ -233,7 +233,10 @@ public final class BlockFetcher {
     }
   }
 
-  /** Asks other peers for the blocks that were expected from a peer that is no longer connected. */
+  /**
+   * Asks other peers for the blocks that were expected from a peer that is no longer connected.
+   * Needed by {@code SlowTransfersTest} and {@code OVERSIZED_RESPONSES}.
+   */
   public void disconnected(PkiId peer, Now now) {
     boolean wasExpected = requests.disconnected(peer);
     if (wasExpected) {

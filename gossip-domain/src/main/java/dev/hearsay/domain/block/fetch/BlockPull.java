@@ -285,7 +285,10 @@ final class BlockPull implements PullMediator {
     return height.isPresent() ? store.namesFrom(height.getAsLong()) : store.newestNames();
   }
 
-  /** Excludes blocks that are already being sent to the requester. */
+  /**
+   * Excludes blocks that are already being sent to the requester. Needed by {@code
+   * BEHIND_ON_MIXED_BLOCKS}.
+   */
   @Override
   public Predicate<Bytes> disclosedTo(ConnectionInfo requester, Now now) {
     PkiId peer = requester.peer().pkiId();

@@ -50,7 +50,7 @@ final class ExpectedBlocks {
 
   /**
    * The limit on concurrent requests. With more requests, the responses would delay blocks that are
-   * being pushed at the same time.
+   * being pushed at the same time. Needed by {@code DEEP_TREE}.
    */
   private static final int MAX_IN_FLIGHT = 4;
 
@@ -115,7 +115,10 @@ final class ExpectedBlocks {
         .ifPresent(block -> block.owners.add(owner));
   }
 
-  /** Records that a block must exist, because a later block was verified. */
+  /**
+   * Records that a block must exist, because a later block was verified. Needed by {@code
+   * LOSS_IN_STREAM}.
+   */
   void proven(long number, Now now) {
     expect(number, now).ifPresent(block -> block.proven = true);
   }

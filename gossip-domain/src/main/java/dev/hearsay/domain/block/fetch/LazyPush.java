@@ -134,7 +134,7 @@ public final class LazyPush {
 
   /**
    * Called when a peer pushes a block that this node has already pulled, and this node forwards the
-   * block.
+   * block. Needed by {@code OUTSIDE_THE_TREE} and {@code LazyPushTest}.
    */
   public void pushedLate(long number) {
     onlyPulled.remove(number);
@@ -181,7 +181,7 @@ public final class LazyPush {
   /**
    * Advertises a new block. A digest is sent immediately for the first block of a burst, and
    * another is sent when the burst ends. No digests are needed in between, because each block
-   * proves that the earlier blocks exist.
+   * proves that the earlier blocks exist. Needed by {@code FAR_BEHIND}.
    */
   public void advertise(Now now) {
     if (peers.inTree().isEmpty()) {

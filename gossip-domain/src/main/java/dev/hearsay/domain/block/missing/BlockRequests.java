@@ -60,6 +60,7 @@ public final class BlockRequests {
 
     /**
      * Whether the peer was asked before, in which case its response may be to the earlier request.
+     * Needed by {@code SlowTransfersTest}.
      */
     private boolean isRepeated;
 
@@ -130,7 +131,7 @@ public final class BlockRequests {
 
   /**
    * Records that a peer sent an empty update. It ends all pulls from the peer, because it does not
-   * specify which request it answers.
+   * specify which request it answers. Needed by {@code SlowTransfersTest}.
    */
   public void declined(PkiId peer) {
     for (Request request : recentByPeer.getOrDefault(peer, Collections.emptySet())) {
@@ -140,7 +141,7 @@ public final class BlockRequests {
 
   /**
    * Records a message from a peer. A large response would have held it up, so any old request that
-   * the peer has not answered is lost.
+   * the peer has not answered is lost. Needed by {@code SlowTransfersTest}.
    */
   public void heardFrom(PkiId peer, Now now) {
     for (Request request : recentByPeer.getOrDefault(peer, Collections.emptySet())) {
@@ -184,7 +185,10 @@ public final class BlockRequests {
         : timeoutOf(request).plus(backoffOf(request)).minus(now.since(request.sentNanos));
   }
 
-  /** Returns whether a peer that was asked for the block may be sending the response. */
+  /**
+   * Returns whether a peer that was asked for the block may be sending the response. Needed by
+   * {@code BEHIND_ON_LARGE_BLOCKS}.
+   */
   public boolean isArriving(long number, Now now) {
     for (Transfer transfer : messenger.transfers()) {
       Request request = byPeerAndBlock.get(new PeerBlock(transfer.peer(), number));
@@ -195,7 +199,10 @@ public final class BlockRequests {
     return false;
   }
 
-  /** Returns whether a transfer may be the response to any request. */
+  /**
+   * Returns whether a transfer may be the response to any request. Needed by {@code
+   * BEHIND_DURING_LARGE_PUSHES}.
+   */
   boolean mayBeResponse(Transfer transfer, Now now) {
     return recentByPeer.getOrDefault(transfer.peer(), Collections.emptySet()).stream()
         .anyMatch(request -> mayAnswer(transfer, request, now));
@@ -205,7 +212,10 @@ public final class BlockRequests {
     return !request.isAnswered && transfer.progress().mayCarryResponse(request.sentNanos, now);
   }
 
-  /** Returns whether the peer recently failed to answer a request for the block. */
+  /**
+   * Returns whether the peer recently failed to answer a request for the block. Needed by {@code
+   * SlowTransfersTest}.
+   */
   public boolean hasFailed(PkiId peer, long number, Now now) {
     Request request = byPeerAndBlock.get(new PeerBlock(peer, number));
     return request != null
@@ -214,10 +224,12 @@ public final class BlockRequests {
             timeoutOf(request).multipliedBy(TIMEOUTS_BEFORE_REPEAT), request.sentNanos);
   }
 
+  /** Needed by {@code RANGES_WITHOUT_PROGRESS}. */
   private Duration timeoutOf(Request request) {
     return responseTime.timeoutFor(request.expectedBytes);
   }
 
+  /** Needed by {@code FIRST_BLOCK_WITHOUT_PROGRESS}. */
   private Duration backoffOf(Request request) {
     int excess = request.peersAsked - PEERS_BEFORE_BACKOFF;
     return excess < 0 || isLossy

@@ -53,7 +53,7 @@ public final class LargePushDetector {
 
   /**
    * Returns whether a missing block may still arrive by push. The first call for a block starts its
-   * waiting period.
+   * waiting period. Needed by {@code PUSH_WITHOUT_PROGRESS}.
    */
   public boolean await(long number, Now now) {
 
@@ -62,6 +62,7 @@ public final class LargePushDetector {
         || messenger.transfers().stream().anyMatch(transfer -> mayBePush(transfer, now));
   }
 
+  /** Needed by {@code SlowTransfersTest}. */
   private boolean mayBePush(Transfer transfer, Now now) {
     PkiId sender = transfer.peer();
     if (!transfer.progress().isArriving(now)
@@ -76,7 +77,7 @@ public final class LargePushDetector {
 
   /**
    * Records a delivery by any route, so that the delay decays once large blocks are no longer
-   * pushed.
+   * pushed. Needed by {@code LOSS_AFTER_LARGE_BLOCKS}.
    */
   public void delivered() {
     size.add(0);

@@ -41,7 +41,10 @@ public final class MissingBlocks {
      * requested.
      */
     SOON,
-    /** A block is known to be missing and has not been requested yet. */
+    /**
+     * A block is known to be missing and has not been requested yet. Needed by {@code
+     * MissingBlocksTest}.
+     */
     URGENT
   }
 
@@ -159,7 +162,10 @@ public final class MissingBlocks {
     return isMissing(0, before.claimedOrProven()) ? Need.SOON : Need.NONE;
   }
 
-  /** Returns whether the lowest gap is far too long to be explained by late pushes. */
+  /**
+   * Returns whether the lowest gap is far too long to be explained by late pushes. Needed by {@code
+   * BEHIND_FROZEN_PEER}.
+   */
   private boolean isLowestGapLong() {
     long height = delivered.height();
     return missingFrom(height)
@@ -180,7 +186,10 @@ public final class MissingBlocks {
         || pending.containsExpected(number);
   }
 
-  /** Returns whether a block that is known to exist may still be pushed in one piece. */
+  /**
+   * Returns whether a block that is known to exist may still be pushed in one piece. A node that is
+   * far behind does not wait. Needed by {@code StateTransferTest}.
+   */
   public boolean awaitsPush(long number, Now now) {
     return largePushes.await(number, now) && !isLowestGapLong();
   }

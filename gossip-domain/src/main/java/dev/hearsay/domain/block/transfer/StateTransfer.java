@@ -146,7 +146,7 @@ public final class StateTransfer {
 
   /**
    * Returns whether state transfer is delivering the missing blocks, in which case no other
-   * fetching is needed.
+   * fetching is needed. Needed by {@code BEHIND_DURING_LARGE_PUSHES}.
    */
   public boolean isDelivering() {
     return active && isServed && !requests.isEmpty();
@@ -178,6 +178,7 @@ public final class StateTransfer {
     return range.map(free -> endBeforeTransit(free, now));
   }
 
+  /** Needed by {@code StateTransferTest}. */
   private BlockRange endBeforeTransit(BlockRange range, Now now) {
     for (long step = 1; step <= MAX_SPAN && isBelow(range.from() + step, range.to()); step++) {
       if (missing.isInTransit(range.from() + step, now)) {
@@ -187,6 +188,10 @@ public final class StateTransfer {
     return range;
   }
 
+  /**
+   * Sends only one request until the block size is known. Needed by {@code
+   * RANGES_WITHOUT_PROGRESS}.
+   */
   private boolean requestNext(Now now) {
     long ahead = lookAhead.blocks();
     Optional<BlockRange> free =

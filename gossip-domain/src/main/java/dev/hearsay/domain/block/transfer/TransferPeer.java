@@ -19,7 +19,8 @@ import java.time.Duration;
  * timeout, and doubled after two good responses. If a request with a doubled span times out, many
  * more good responses are required before the span is doubled again, because each failed attempt
  * costs a timeout. If a request for a single block times out, requests to the peer are paused, and
- * the pause grows each time.
+ * the pause grows each time. Needed by {@code RANGES_WITH_LOSS} and {@code
+ * BEHIND_PEERS_WITH_SMALL_BATCHES}.
  */
 public final class TransferPeer {
 

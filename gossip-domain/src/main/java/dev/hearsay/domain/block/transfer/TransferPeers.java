@@ -40,7 +40,10 @@ public final class TransferPeers {
   private final Randomness randomness;
   private final Map<PkiId, TransferPeer> known = new LinkedHashMap<>();
 
-  /** The initial span for peers that have not been asked yet, taken from the most recent result. */
+  /**
+   * The initial span for peers that have not been asked yet, taken from the most recent result.
+   * Needed by {@code BEHIND_PEERS_WITH_SMALL_BATCHES}.
+   */
   private long lastSpan = StateTransfer.MAX_SPAN;
 
   /** A request to send. */
@@ -71,7 +74,7 @@ public final class TransferPeers {
 
   /**
    * Randomly chooses a peer with no outstanding request, preferring peers that have answered
-   * before.
+   * before. Needed by {@code StateTransferTest}.
    */
   private Optional<Reachable> anyOf(List<Reachable> suitable, Predicate<Reachable> isFree) {
     return Stream.<Predicate<Reachable>>of(peer -> of(peer).hasAnswered(), peer -> true)
@@ -105,7 +108,7 @@ public final class TransferPeers {
 
   /**
    * Returns the best peers to ask. A peer is considered only if it may have one of the gap's blocks
-   * below {@code end}.
+   * below {@code end}. {@code StateTransferTest} needs each preference.
    */
   private List<Reachable> best(BlockRange gap, long end, Now now) {
     List<Reachable> own = available(peers.ofOwnOrgAbove(gap.from()), end, now);
