@@ -20,7 +20,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(EndlessLoops.class)
 class FailureDetectorTest {
   private static final int NODES = 8;
-  private static final int SEEDS = 10;
+  private static final int FIRST_SEED = 11;
+  private static final int LAST_SEED = 20;
   private static final int LOST_PER_MILLE = 300;
   private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -29,7 +30,7 @@ class FailureDetectorTest {
   void hang() {
     Duration timeout = checkedTimeout();
     Duration slowest = Duration.ZERO;
-    for (long seed = 1; seed <= SEEDS; seed++) {
+    for (long seed = FIRST_SEED; seed <= LAST_SEED; seed++) {
       Duration detection = detection(seed, timeout);
       System.out.printf(
           Locale.ROOT, "seed %2d: detected after %.1f s%n", seed, detection.toMillis() / 1_000.0);
@@ -44,13 +45,13 @@ class FailureDetectorTest {
   void loss() {
     Duration timeout = checkedTimeout();
     long deaths = 0;
-    for (long seed = 1; seed <= SEEDS; seed++) {
+    for (long seed = FIRST_SEED; seed <= LAST_SEED; seed++) {
       deaths += wrongDeaths(seed, timeout);
     }
     assertThat(deaths).as("false positives").isZero();
 
     long deathsWithLess = 0;
-    for (long seed = 1; seed <= SEEDS && deathsWithLess == 0; seed++) {
+    for (long seed = FIRST_SEED; seed <= LAST_SEED && deathsWithLess == 0; seed++) {
       deathsWithLess = wrongDeaths(seed, timeout.minus(SECOND));
     }
     assertThat(deathsWithLess).as("false positives with a one-second shorter timeout").isPositive();
