@@ -344,6 +344,19 @@ final class SlowTransfersTest {
     assertThat(node.delivered).contains(30L);
   }
 
+  @Test
+  void pushesAreNotAwaitedForEveryBlockBelowAFalseHeight() {
+    fixture.lost = sent -> sent.content() instanceof DataDigest;
+    node.push(fixture.block(1, 8 * MIB));
+    node.statedHeights.put(source, Long.MAX_VALUE);
+    source.has(0);
+
+    node.blocks.fetcher().heightClaimed(Long.MAX_VALUE);
+    fixture.advance(Duration.ofMinutes(1));
+
+    assertThat(node.delivered).containsExactly(1L, 0L);
+  }
+
   // ---- responses
 
   @Test

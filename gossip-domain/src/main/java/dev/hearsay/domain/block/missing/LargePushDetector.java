@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block.missing;
 
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+
 import dev.hearsay.domain.block.BlockPeers;
 import dev.hearsay.domain.block.state.BlockContext;
 import dev.hearsay.domain.block.state.BlockSizeEstimate;
+import dev.hearsay.domain.block.state.DeliveredBlocks;
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.Transfer;
 import dev.hearsay.domain.id.PkiId;
@@ -30,8 +33,15 @@ import java.util.Set;
  */
 public final class LargePushDetector {
 
+  /**
+   * A push is expected only for blocks this close to the newest delivered block. Otherwise, the
+   * search for a block to request would run up to any height that a peer claims.
+   */
+  private static final int REACH = 32;
+
   private static final int REMEMBERED = 1_024;
 
+  private final DeliveredBlocks delivered;
   private final BlockPeers peers;
   private final BlockRequests requests;
   private final Messenger messenger;
@@ -46,6 +56,7 @@ public final class LargePushDetector {
   private PkiId lastPusher = PkiId.NONE;
 
   public LargePushDetector(BlockContext context, BlockRequests requests) {
+    this.delivered = context.delivered();
     this.peers = context.peers();
     this.requests = requests;
     this.messenger = context.services().messenger();
@@ -57,6 +68,9 @@ public final class LargePushDetector {
    */
   public boolean await(long number, Now now) {
 
+    if (!isBelow(number - delivered.proven() + REACH, 2 * REACH)) {
+      return false;
+    }
     long since = awaitedSinceNanos.computeIfAbsent(number, first -> now.elapsedNanos());
     return !now.hasPassed(delay.timeoutFor(size.bytes()), since)
         || messenger.transfers().stream().anyMatch(transfer -> mayBePush(transfer, now));
