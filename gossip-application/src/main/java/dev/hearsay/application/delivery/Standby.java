@@ -6,6 +6,7 @@ import dev.hearsay.application.ledger.Follower;
 import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Reply;
+import dev.hearsay.domain.block.missing.Arrival;
 import dev.hearsay.domain.channel.BlockSupply;
 import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.config.OrderingService;
@@ -345,13 +346,13 @@ final class Standby {
           BlockSupply supply =
               reply instanceof Reply.Supply(var known)
                   ? known
-                  : new BlockSupply(false, false, List.of());
+                  : new BlockSupply(Arrival.MISSING, List.of());
           PkiId self = gossip.view().self().pkiId();
           ahead =
               supply.standbys().stream()
                   .filter(peer -> peer.compareTo(self) < 0 && !peer.equals(leader.get()))
                   .toList();
-          action.accept(supply.isDelivered() || supply.isArriving());
+          action.accept(supply.arrival() != Arrival.MISSING);
         },
         outsideChannel -> follow(nowNanos()));
   }

@@ -12,6 +12,7 @@ import dev.hearsay.application.ledger.ReorderBuffer.Item;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.block.missing.Arrival;
 import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.discovery.NetworkMember;
@@ -151,16 +152,9 @@ public final class CatchUp implements FetchTarget {
   }
 
   private void checkStalled(Now now) {
-    ports
-        .loop()
-        .when(
-            ports
-                .gossip()
-                .request(
-                    new Command.InspectSupply(
-                        ports.gossip().channel(), height, /* exists= */ true)),
-            this::inspected,
-            failure -> {});
+    ChannelGossip node = ports.gossip();
+    Command inspect = new Command.InspectSupply(node.channel(), height, /* exists= */ true);
+    ports.loop().when(node.request(inspect), this::inspected, failure -> {});
     Optional<Item> lateStart = lateStart();
     hasLateStart = lateStart.isPresent();
     if (maySkip()) {
@@ -244,7 +238,7 @@ public final class CatchUp implements FetchTarget {
   }
 
   private void inspected(Reply reply) {
-    if (reply instanceof Reply.Supply(var supply) && supply.isArriving()) {
+    if (reply instanceof Reply.Supply(var supply) && supply.arrival() == Arrival.ARRIVING) {
       arriving();
     }
   }

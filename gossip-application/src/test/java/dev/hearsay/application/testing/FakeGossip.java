@@ -8,6 +8,7 @@ import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Reply;
+import dev.hearsay.domain.block.missing.Arrival;
 import dev.hearsay.domain.channel.BlockSupply;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.channel.ChannelViews;
@@ -264,7 +265,9 @@ public final class FakeGossip implements ChannelGossip {
   public CompletionStage<Reply> request(Command command) {
     return CompletableFuture.completedStage(
         command instanceof Command.InspectSupply
-            ? new Reply.Supply(new BlockSupply(false, !responding.isEmpty(), List.of()))
+            ? new Reply.Supply(
+                new BlockSupply(
+                    responding.isEmpty() ? Arrival.MISSING : Arrival.ARRIVING, List.of()))
             : new Reply.Done());
   }
 

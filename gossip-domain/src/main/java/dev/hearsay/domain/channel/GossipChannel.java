@@ -378,10 +378,8 @@ final class GossipChannel implements ChannelAudience {
   }
 
   BlockSupply supplyOf(long number, boolean exists, Now now) {
-    boolean isDelivered = blocks.isPast(number);
     return new BlockSupply(
-        isDelivered,
-        !isDelivered && blocks.fetcher().isArriving(number, exists, now),
+        blocks.fetcher().arrivalOf(number, exists, now),
         peers.ofOwnOrg().stream()
             .map(Reachable::pkiId)
             .filter(peer -> node.signals(peer, HeartbeatFlags.STANDS_BY))

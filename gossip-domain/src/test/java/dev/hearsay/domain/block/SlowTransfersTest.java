@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.block.BlockFixture.Node;
 import dev.hearsay.domain.block.BlockFixture.Sent;
+import dev.hearsay.domain.block.missing.Arrival;
 import dev.hearsay.domain.connection.Transfer;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content;
@@ -342,6 +343,20 @@ final class SlowTransfersTest {
     fixture.advance(Duration.ofSeconds(1));
 
     assertThat(node.delivered).contains(30L);
+  }
+
+  @Test
+  void awaitedPushCountsAsArrivingOnlyWhileBytesArrive() {
+    node.push(fixture.block(0, 4 * MIB));
+    fixture.advanceMillis(10);
+    assertThat(node.blocks.fetcher().arrivalOf(1, true, fixture.time.now()))
+        .isEqualTo(Arrival.AWAITED);
+
+    streamFrom(source, 5);
+    fixture.advanceMillis(10);
+
+    assertThat(node.blocks.fetcher().arrivalOf(1, true, fixture.time.now()))
+        .isEqualTo(Arrival.ARRIVING);
   }
 
   @Test

@@ -537,11 +537,6 @@ public final class ChannelBlocks {
    */
   public record Status(long provenHeight, long delivered, long pushed, boolean getsManyCopies) {}
 
-  /** Returns whether a block was delivered, is in the ledger, or was skipped. */
-  public boolean isPast(long number) {
-    return delivered.isPast(number);
-  }
-
   /** Returns the current status. */
   public Status status() {
     return new Status(delivered.proven(), deliveredBlocks, pushedBlocks, duplicatePushes.areMany());

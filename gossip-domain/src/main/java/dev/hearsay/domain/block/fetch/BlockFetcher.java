@@ -6,6 +6,7 @@ import dev.hearsay.domain.block.BlockPeers;
 import dev.hearsay.domain.block.BlockReports;
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.block.BlockTimer;
+import dev.hearsay.domain.block.missing.Arrival;
 import dev.hearsay.domain.block.missing.BlockRequests;
 import dev.hearsay.domain.block.missing.LargePushDetector;
 import dev.hearsay.domain.block.missing.MissingBlocks;
@@ -313,21 +314,17 @@ public final class BlockFetcher {
     if (bound != delivered.height()
         && delivered.maySkip()
         && !pending.contains(delivered.height())
-        && !missing.isArriving(delivered.height(), now)) {
+        && missing.arrivalOf(delivered.height(), /* expectsPush= */ false, now)
+            == Arrival.MISSING) {
       receiver.skipBelow(bound, now);
       missing.check();
       stateTransfer.request(now);
     }
   }
 
-  /**
-   * Returns whether gossip is making progress with a block.
-   *
-   * @param exists whether the block is known to exist, so that it may be on its way through other
-   *     peers
-   */
-  public boolean isArriving(long number, boolean exists, Now now) {
-    return missing.isArriving(number, now) || (exists && missing.awaitsPush(number, now));
+  /** See {@link MissingBlocks#arrivalOf}. */
+  public Arrival arrivalOf(long number, boolean expectsPush, Now now) {
+    return missing.arrivalOf(number, expectsPush, now);
   }
 
   /** Tells the pull mechanism which blocks are wanted, and receives the pulled blocks. */

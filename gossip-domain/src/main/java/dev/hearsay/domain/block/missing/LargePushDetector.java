@@ -67,13 +67,16 @@ public final class LargePushDetector {
    * waiting period. Needed by {@code PUSH_WITHOUT_PROGRESS}.
    */
   public boolean await(long number, Now now) {
-
     if (!isBelow(number - delivered.proven() + REACH, 2 * REACH)) {
       return false;
     }
     long since = awaitedSinceNanos.computeIfAbsent(number, first -> now.elapsedNanos());
-    return !now.hasPassed(delay.timeoutFor(size.bytes()), since)
-        || messenger.transfers().stream().anyMatch(transfer -> mayBePush(transfer, now));
+    return !now.hasPassed(delay.timeoutFor(size.bytes()), since) || isReceiving(now);
+  }
+
+  /** Returns whether a large message that may be a push is making progress. */
+  boolean isReceiving(Now now) {
+    return messenger.transfers().stream().anyMatch(transfer -> mayBePush(transfer, now));
   }
 
   /** Needed by {@code SlowTransfersTest}. */

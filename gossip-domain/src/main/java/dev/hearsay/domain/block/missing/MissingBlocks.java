@@ -179,25 +179,38 @@ public final class MissingBlocks {
 
   // ---- blocks that are on their way
 
-  /** Returns whether a block's parts, a response that may hold it, or its check make progress. */
-  public boolean isArriving(long number, Now now) {
-    return parts.isArriving(number, now)
+  /**
+   * Returns how far gossip has come with a block.
+   *
+   * @param expectsPush whether the block is known to exist, and peers may be pushing it
+   */
+  public Arrival arrivalOf(long number, boolean expectsPush, Now now) {
+    if (delivered.isPast(number)) {
+      return Arrival.PAST;
+    }
+    if (parts.isArriving(number, now)
         || requests.isArriving(number, now)
-        || pending.containsExpected(number);
+        || pending.containsExpected(number)) {
+      return Arrival.ARRIVING;
+    }
+    if (expectsPush && awaitsPush(number, now)) {
+      return largePushes.isReceiving(now) ? Arrival.ARRIVING : Arrival.AWAITED;
+    }
+    return Arrival.MISSING;
   }
 
   /**
    * Returns whether a block that is known to exist may still be pushed in one piece. A node that is
    * far behind does not wait. Needed by {@code StateTransferTest}.
    */
-  public boolean awaitsPush(long number, Now now) {
+  private boolean awaitsPush(long number, Now now) {
     return largePushes.await(number, now) && !isLowestGapLong();
   }
 
   /**
-   * Returns whether a block is not worth requesting, because it is {@linkplain #isArriving
-   * arriving} or its sender still has time to start. A pushed copy that is being verified does not
-   * count, because any peer can push a forged one.
+   * Returns whether a block is not worth requesting, because it is {@linkplain #arrivalOf arriving}
+   * or its sender still has time to start. A pushed copy that is being verified does not count,
+   * because any peer can push a forged one.
    */
   public boolean isInTransit(long number, Now now) {
     return pending.containsExpected(number)
