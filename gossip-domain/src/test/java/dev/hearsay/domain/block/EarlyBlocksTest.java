@@ -82,4 +82,20 @@ final class EarlyBlocksTest {
     assertThat(node.height()).isEqualTo(height);
     assertThat(node.rejections()).containsOnly(Rejection.EARLY_BLOCK).hasSizeLessThan(500);
   }
+
+  @Test
+  void earlyBlocksThatArePulledDoNotPauseRangeRequests() {
+    Node source = fixture.node("source").started();
+    source.publish(under(5, 7));
+    node.knows(source).statedHeights.put(source, 8L);
+    node.commit(1);
+    node.started().blocks.fetcher().heightClaimed(8);
+    fixture.advance(Duration.ofSeconds(20));
+
+    source.ledger.put(1L, FakeCrypto.blockUnder(0, BlockFixture.CHANNEL, 1));
+    // The node remembers for a minute that the source lacked the block.
+    fixture.advance(Duration.ofMinutes(1));
+
+    assertThat(node.delivered).containsExactly(1L);
+  }
 }

@@ -184,7 +184,7 @@ public final class BlockFetcher {
     }
     missing.check();
     if (copy.route() == BlockRoute.PULLED) {
-      stateTransfer.rejected(copy.from(), now);
+      stateTransfer.rejected(copy.number(), copy.from(), now);
     }
   }
 

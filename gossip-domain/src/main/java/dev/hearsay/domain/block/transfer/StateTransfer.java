@@ -18,6 +18,7 @@ import dev.hearsay.domain.compression.BlockCompression;
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
 import dev.hearsay.domain.message.GossipMessage;
@@ -32,6 +33,7 @@ import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -86,6 +88,9 @@ public final class StateTransfer {
   private final TransferPeers peers;
   private final BlockRequests allRequests;
   private final RangeRequests requests = new RangeRequests();
+
+  /** The senders of the latest blocks that were submitted for verification. */
+  private final Map<Long, PkiId> admitted = BoundedCollections.map(LookAhead.MAX_BLOCKS);
 
   /** The first block number in the gap as of the previous check, or -1 if there was no gap. */
   private long seen = -1;
@@ -259,7 +264,7 @@ public final class StateTransfer {
         .sentTo(peer)
         .ifPresent(request -> {
           expire(request, now);
-          rejected(peer, now);
+          pause(peer, now);
         });
   }
 
@@ -281,7 +286,7 @@ public final class StateTransfer {
       reports.rejected(Rejection.UNSOLICITED, from, nonce);
     } else if (payloads.size() > MAX_SPAN + 1) {
       reports.rejected(Rejection.TOO_MANY_ELEMENTS, from, payloads.size());
-      rejected(from, now);
+      pause(from, now);
     } else {
       long bytes = payloads.stream().mapToLong(payload -> payload.block().length()).sum();
       allRequests.answered(from, request.get().range().first(), bytes, now);
@@ -297,7 +302,9 @@ public final class StateTransfer {
         request.covers(payload.number())
             ? receiver.admit(block, request.peer(), now)
             : Optional.of(Rejection.UNEXPECTED_ELEMENT);
-    rejection.ifPresent(reason -> reports.rejected(reason, request.peer(), payload.number()));
+    rejection.ifPresentOrElse(
+        reason -> reports.rejected(reason, request.peer(), payload.number()),
+        () -> admitted.put(payload.number(), request.peer()));
   }
 
   /** Records how useful a response was, and requests more blocks. */
@@ -323,8 +330,18 @@ public final class StateTransfer {
     return wantedFrom(number).filter(range -> range.from() == number).isPresent();
   }
 
-  /** Pauses requests to a peer that returned an invalid block. */
-  public void rejected(PkiId peer, Now now) {
+  /**
+   * Pauses requests to a peer if its rejected block came in a range. Pull keeps fetching blocks
+   * that the ledger cannot verify yet, which would otherwise extend the pause indefinitely.
+   */
+  public void rejected(long number, PkiId peer, Now now) {
+    if (admitted.remove(number, peer)) {
+      peers.rejected(peer, now);
+    }
+    request(now);
+  }
+
+  private void pause(PkiId peer, Now now) {
     peers.rejected(peer, now);
     request(now);
   }
