@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 
@@ -28,6 +29,7 @@ import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 class ModulePathTest {
 
   @Test
+  @Tag("slow")
   void noClassUsesAPackageThatItsModuleDoesNotExport() {
     assertThat(usesOfConcealedPackages(ImportedClasses.PROGRAM)).isEmpty();
   }

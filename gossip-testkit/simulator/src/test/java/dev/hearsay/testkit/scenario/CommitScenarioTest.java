@@ -42,6 +42,7 @@ class CommitScenarioTest {
   }
 
   @Test
+  @Tag("slow")
   void sameSeedGivesTheSameRun() {
     ScenarioSettings settings =
         SMALL.withCommits(new Faults(List.of(FaultKind.CRASH_IN_COMMIT, FaultKind.FULL_DISK), 4));

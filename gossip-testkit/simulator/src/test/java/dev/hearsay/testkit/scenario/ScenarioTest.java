@@ -25,6 +25,7 @@ class ScenarioTest {
   }
 
   @Test
+  @Tag("smoke")
   void allBlocksArriveWithoutFaults() {
     ScenarioReport report = run(SETTINGS);
 
@@ -98,7 +99,6 @@ class ScenarioTest {
   }
 
   @Test
-  @Tag("smoke")
   void equalSettingsGiveEqualRuns() {
     assertThat(run(SETTINGS).run()).isEqualTo(run(SETTINGS).run());
   }

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MembershipTest {
@@ -56,6 +57,7 @@ class MembershipTest {
   }
 
   @Test
+  @Tag("slow")
   void noNodeIsDeclaredDeadWithoutAFault() {
     List<SimulatedNode> nodes = twoOrganizations(4, simulation);
 

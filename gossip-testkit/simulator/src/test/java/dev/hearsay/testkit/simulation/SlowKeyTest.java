@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.application.node.NodeSettings;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that need up to two seconds for a signature, since a busy hardware module creates it. */
@@ -15,6 +16,7 @@ class SlowKeyTest {
   private static final Duration LATENCY = Duration.ofMillis(5);
 
   @Test
+  @Tag("slow")
   void nobodyTakesThemForDead() {
     SimulationSettings slow =
         new SimulationSettings(

@@ -63,6 +63,7 @@ final class IdentityIT {
   }
 
   @Test
+  @Tag("nightly")
   void expiredNodeIsForgottenAndReturnsWithANewCertificate() {
     HearsayContainer node = network.node(NAME);
     network.awaitMembership();

@@ -16,6 +16,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LocalNetworkTest {
@@ -86,6 +87,7 @@ class LocalNetworkTest {
   }
 
   @Test
+  @Tag("slow")
   void nodeCanStartAfterItsPortWasInUse() throws IOException {
     try (LocalNetwork network =
         new LocalNetwork(
