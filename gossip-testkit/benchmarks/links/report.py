@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Formats results as a Markdown table. Each figure is the median over the rounds, except for leader counts."""
+from operator import sub
 from statistics import median
 
 
@@ -35,6 +36,8 @@ def rows(measure, scenario, result):
             yield f"Copies sent on the busiest uplink, {phase}", "{:.2f}", (max(stream["copiesOfEachUplink"]),)
             yield f"Throughput as a share of uplink bandwidth, {phase}", "{:.1%}", (stream["carried"],)
     if streams:
+        relayed = map(sub, streams[-1]["lastNodeSeconds"], streams[-1]["firstNodeSeconds"])
+        yield "Time from the first node to the last, last phase, p50", "{:,.0f} ms", (1e3 * median(relayed),)
         yield "CPU time per MB and node, last phase", "{:.0f} ms", (streams[-1]["cpuMillisPerMB"],)
     if late:
         yield "Time for a late node to start and catch up", "{:.1f} s", (late["seconds"],)

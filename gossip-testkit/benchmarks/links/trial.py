@@ -66,6 +66,7 @@ class Trial:
         total_bytes = len(numbers) * self.workload.block_bytes
         return {
             "lastNodeSeconds": [done[number] - cut[number] for number in numbers],
+            "firstNodeSeconds": [min(node.blocks[number] for node in self.nodes) - cut[number] for number in numbers],
             "leaderSeconds": [self.nodes[0].blocks[number] - cut[number] for number in numbers],
             "copiesOfEachUplink": [count / total_bytes for count in self._sent_since(sent)],
             "carried": len(numbers) * self.copy_seconds / max(done[self.height] - cut[first], len(numbers) * interval),
