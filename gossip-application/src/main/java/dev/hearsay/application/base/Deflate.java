@@ -17,17 +17,27 @@ public final class Deflate implements Compressor {
   /** The output of one native call. Garbage collection has to wait until such a call returns. */
   private static final int CHUNK_BYTES = 32 << 10;
 
+  /** How far back deflate can refer to earlier data. */
+  private static final int WINDOW_BYTES = 32 << 10;
+
   @Override
-  public Bytes compress(Bytes data) {
+  public Bytes compress(Bytes data, int from, int to) {
     Deflater deflater = new Deflater(Deflater.BEST_SPEED, /* nowrap= */ true);
     try {
-      deflater.setInput(data.asByteBuffer());
-      deflater.finish();
-      List<Bytes> chunks = new ArrayList<>();
-      while (!deflater.finished()) {
-        byte[] chunk = new byte[CHUNK_BYTES];
-        chunks.add(Bytes.wrap(chunk, 0, deflater.deflate(chunk)));
+      int earlier = Math.min(from, WINDOW_BYTES);
+      deflater.setDictionary(data.slice(from - earlier, earlier).asByteBuffer());
+      deflater.setInput(data.slice(from, to - from).asByteBuffer());
+      if (to == data.length()) {
+        deflater.finish();
       }
+      // Flushing ends the output at a byte boundary, where the next segment can start.
+      List<Bytes> chunks = new ArrayList<>();
+      int filled;
+      do {
+        byte[] chunk = new byte[CHUNK_BYTES];
+        filled = deflater.deflate(chunk, 0, CHUNK_BYTES, Deflater.SYNC_FLUSH);
+        chunks.add(Bytes.wrap(chunk, 0, filled));
+      } while (to == data.length() ? !deflater.finished() : filled == CHUNK_BYTES);
       return Bytes.concat(chunks);
     } finally {
       deflater.end();

@@ -90,9 +90,9 @@ class BlockCompressionTest {
     private long bytes;
 
     @Override
-    public Bytes compress(Bytes data) {
-      bytes += data.length();
-      return new Deflate().compress(data);
+    public Bytes compress(Bytes data, int from, int to) {
+      bytes += to - from;
+      return new Deflate().compress(data, from, to);
     }
 
     @Override

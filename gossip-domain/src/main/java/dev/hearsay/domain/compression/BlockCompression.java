@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  * The format of a compressed block. It is a {@link Payload} that holds a compressed data message in
  * place of the block, and a header with that message's size in place of the private data.
  *
- * <p>Stateless, and called outside the node loop.
+ * <p>Stateless. Compression and decompression run outside the node loop.
  */
 public final class BlockCompression {
   /** Smaller blocks have too few transactions to be worth compressing. */
@@ -89,23 +89,46 @@ public final class BlockCompression {
    * by less than a quarter.
    */
   public Optional<Payload> compress(SignedMessage message) {
+    return isCompressible(message)
+        ? payloadOf(message, compressor.compress(message.envelope().payload()))
+        : Optional.empty();
+  }
+
+  /** Returns whether a message may be compressed, and a sample of it shrinks. */
+  boolean isCompressible(SignedMessage message) {
     Bytes whole = message.envelope().payload();
     if (!(message.content() instanceof DataMessage(Payload block))
         || !block.privateData().isEmpty()
         || whole.length() < MIN_BYTES
-        || whole.length() > MAX_BYTES
-        || shrink(sampleOf(whole)).isEmpty()) {
+        || whole.length() > MAX_BYTES) {
+      return false;
+    }
+    Bytes sample = sampleOf(whole);
+    return hasShrunk(sample, compressor.compress(sample));
+  }
+
+  /** Compresses one of the {@code count} equal segments of a message. */
+  Bytes compressSegment(SignedMessage message, int index, int count) {
+    Bytes whole = message.envelope().payload();
+    long length = whole.length();
+    return compressor.compress(
+        whole, (int) (length * index / count), (int) (length * (index + 1) / count));
+  }
+
+  /** Adds the header to a compressed message. Returns empty if the message has barely shrunk. */
+  static Optional<Payload> payloadOf(SignedMessage message, Bytes compressed) {
+    Bytes whole = message.envelope().payload();
+    if (!hasShrunk(whole, compressed)) {
       return Optional.empty();
     }
     Bytes header =
         Bytes.wrap(ByteBuffer.allocate(HEADER_BYTES).putInt(MAGIC).putInt(whole.length()).array());
-    return shrink(whole)
-        .map(data -> new Payload(block.number(), pad(data, whole.length()), List.of(header)));
+    long number = BlockMessages.payloadOf(message).number();
+    return Optional.of(new Payload(number, pad(compressed, whole.length()), List.of(header)));
   }
 
-  private Optional<Bytes> shrink(Bytes data) {
-    return Optional.of(compressor.compress(data))
-        .filter(result -> result.length() <= data.length() / 4 * 3);
+  private static boolean hasShrunk(Bytes original, Bytes compressed) {
+    return compressed.length() <= original.length() / 4 * 3;
   }
 
   /** Returns evenly spaced slices, which show at little cost whether the data is incompressible. */

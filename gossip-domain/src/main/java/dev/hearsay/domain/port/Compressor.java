@@ -14,7 +14,16 @@ import java.util.Optional;
 @InternalApi
 public interface Compressor {
   /** Compresses data. */
-  Bytes compress(Bytes data);
+  default Bytes compress(Bytes data) {
+    return compress(data, 0, data.length());
+  }
+
+  /**
+   * Compresses the segment of the data from {@code from} up to {@code to}, exclusive. If
+   * consecutive segments cover the data, the concatenation of their results decompresses to the
+   * data.
+   */
+  Bytes compress(Bytes data, int from, int to);
 
   /**
    * Decompresses untrusted data, and ignores any bytes that follow it. Never throws, and allocates

@@ -19,8 +19,8 @@ public final class NoCompressor implements Compressor {
   }
 
   @Override
-  public Bytes compress(Bytes data) {
-    return data;
+  public Bytes compress(Bytes data, int from, int to) {
+    return data.slice(from, to - from);
   }
 
   @Override

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.Compressor;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,21 @@ public abstract class CompressorContract {
     for (int size : List.of(0, 1, 1_000, 1 << 18, 1_000_001)) {
       for (Bytes data : List.of(data(size, 0), data(size, size / 2), data(size, size))) {
         assertThat(compressor().decompress(compressor().compress(data), size)).contains(data);
+      }
+    }
+  }
+
+  @Test
+  void concatenatedSegmentsAreRestored() {
+    int size = 200_000;
+    Bytes repeated = Bytes.concat(Collections.nCopies(200, data(1_000, 900)));
+    for (Bytes data : List.of(data(size, 0), data(size, size), repeated)) {
+      for (int step : List.of(999, 1 << 15, 70_001, size - 1)) {
+        List<Bytes> segments = new ArrayList<>();
+        for (int from = 0; from < size; from += step) {
+          segments.add(compressor().compress(data, from, Math.min(size, from + step)));
+        }
+        assertThat(compressor().decompress(Bytes.concat(segments), size)).contains(data);
       }
     }
   }

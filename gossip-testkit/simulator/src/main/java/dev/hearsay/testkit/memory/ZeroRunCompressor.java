@@ -11,16 +11,16 @@ import java.util.Optional;
  * The compression algorithm of simulated nodes, which only removes runs of zeros. Unlike deflate,
  * it has the same output on every platform, so a seed always produces the same run.
  *
- * <p>The output is a list of segments: a count of zeros, a count of other bytes, and those bytes.
- * An empty segment ends the list.
+ * <p>The output is a list of entries: a count of zeros, a count of other bytes, and those bytes. An
+ * empty entry ends the list.
  */
 @InternalApi
 public final class ZeroRunCompressor implements Compressor {
   private static final int HEADER_BYTES = 2 * Integer.BYTES;
 
   @Override
-  public Bytes compress(Bytes data) {
-    byte[] input = data.toArray();
+  public Bytes compress(Bytes data, int from, int to) {
+    byte[] input = data.slice(from, to - from).toArray();
     ByteBuffer output = ByteBuffer.allocate(input.length + 2 * HEADER_BYTES);
     int at = 0;
     while (at < input.length) {
@@ -32,7 +32,8 @@ public final class ZeroRunCompressor implements Compressor {
       output.putInt(start - at).putInt(end - start).put(input, start, end - start);
       at = end;
     }
-    return Bytes.wrap(output.array(), 0, output.position() + HEADER_BYTES).compact();
+    int terminatorBytes = to == data.length() ? HEADER_BYTES : 0;
+    return Bytes.wrap(output.array(), 0, output.position() + terminatorBytes).compact();
   }
 
   private static int zerosAt(byte[] input, int start) {
