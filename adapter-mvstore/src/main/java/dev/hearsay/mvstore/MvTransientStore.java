@@ -8,6 +8,7 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.port.TransientStore;
+import dev.hearsay.domain.privatedata.UsageTracking;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * a failure, such as a full disk, the next call reopens the file. Only one process at a time can
  * open the file.
  */
-public final class MvTransientStore implements TransientStore, ThreadConfined {
+public final class MvTransientStore implements TransientStore, ThreadConfined, UsageTracking {
 
   /** The maximum number of calls saved in one commit. */
   private static final int MAX_BATCH = 1_000;
@@ -71,6 +72,9 @@ public final class MvTransientStore implements TransientStore, ThreadConfined {
 
   /** The earliest time at which the file may be rewritten again. */
   private long rewriteAt = System.nanoTime();
+
+  private volatile boolean wasOpenedEmpty;
+  private volatile boolean wasOfferedData;
 
   private MvTransientStore(Path path, long maxBytes) {
     this.path = path;
@@ -122,14 +126,22 @@ public final class MvTransientStore implements TransientStore, ThreadConfined {
     return thread;
   }
 
+  @InternalApi
+  @Override
+  public boolean isUnused() {
+    return wasOpenedEmpty && !wasOfferedData;
+  }
+
   @Override
   public Outcome put(ChannelId channel, PrivatePayload payload, Lifetime lifetime) {
+    wasOfferedData = true;
     return call(file -> file.data().put(channel, payload, lifetime));
   }
 
   @Override
   public Outcome put(
       ChannelId channel, PrivatePayload payload, Lifetime lifetime, WriteSets writeSets) {
+    wasOfferedData = true;
     return call(file -> file.data().put(channel, payload, lifetime, writeSets));
   }
 
@@ -268,6 +280,7 @@ public final class MvTransientStore implements TransientStore, ThreadConfined {
     try {
       StoreFile opened = StoreFile.open(path, maxBytes);
       file = opened;
+      wasOpenedEmpty = opened.data().bytes() == 0;
       unusable = null;
       return opened;
     } catch (UncheckedIOException failure) {

@@ -80,6 +80,20 @@ final class MvTransientStoreTest extends TransientStoreContract {
   }
 
   @Test
+  void storeIsUnusedUntilItGetsDataAndStaysUsedAfterARestart() {
+    try (MvTransientStore store = MvTransientStore.open(file(), SPACE)) {
+      store.committed(CHANNEL, 7, List.of("tx0"));
+      assertThat(store.isUnused()).isTrue();
+
+      store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG);
+      assertThat(store.isUnused()).isFalse();
+    }
+    try (MvTransientStore store = MvTransientStore.open(file(), SPACE)) {
+      assertThat(store.isUnused()).isFalse();
+    }
+  }
+
+  @Test
   void callOnTheStoresOwnThreadIsSavedWithoutWaitingForThatThread() throws Exception {
     try (MvTransientStore store = MvTransientStore.open(file(), SPACE)) {
       store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG);

@@ -34,6 +34,7 @@ import dev.hearsay.domain.port.TransientStore;
 import dev.hearsay.domain.port.TransientStore.Lifetime;
 import dev.hearsay.domain.port.TransientStore.Outcome;
 import dev.hearsay.domain.port.TransientStore.Purge;
+import dev.hearsay.domain.privatedata.UsageTracking;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -326,11 +327,22 @@ public final class PrivateDataHandler implements AutoCloseable {
     long begin = System.nanoTime();
     List<Purge> purges =
         format.writeSets().map(writeSets -> writeSets.purges(block)).orElse(List.of());
+    boolean keepsUp = storeHealthy && waiting.isEmpty();
     waiting.add(new WaitingBlock(channel, number, format.txIds(block), purges));
     if (!late.isDone()) {
       return;
     }
     CompletableFuture<Void> call = processWaitingBlocks();
+    // Without data or purges, the store saves nothing that a crash could lose.
+    boolean savesNothing =
+        purges.isEmpty() && store instanceof UsageTracking usage && usage.isUnused();
+    if (!savesNothing || !keepsUp) {
+      awaitStore(channel, call);
+    }
+    reportTime(channel, PrivateDataStep.PURGE, begin);
+  }
+
+  private void awaitStore(ChannelId channel, CompletableFuture<Void> call) {
     try {
       call.get(STORE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       storeHealthy = true;
@@ -342,7 +354,6 @@ public final class PrivateDataHandler implements AutoCloseable {
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
-    reportTime(channel, PrivateDataStep.PURGE, begin);
   }
 
   private CompletableFuture<Void> processWaitingBlocks() {

@@ -86,6 +86,10 @@ final class WaitingBlocks {
     }
   }
 
+  synchronized boolean isEmpty() {
+    return blocks.isEmpty();
+  }
+
   private synchronized @Nullable WaitingBlock first() {
     return blocks.peekFirst();
   }

@@ -15,6 +15,7 @@ import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.node.AckReport;
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.ServiceSettings;
+import dev.hearsay.application.platform.ThreadConfined;
 import dev.hearsay.application.privatedata.InMemoryTransientStore;
 import dev.hearsay.application.privatedata.PrivateDataFormat;
 import dev.hearsay.application.privatedata.PrivateDataHandler;
@@ -46,6 +47,7 @@ import dev.hearsay.domain.port.TransientStore;
 import dev.hearsay.domain.port.TransientStore.Lifetime;
 import dev.hearsay.domain.port.TransientStore.Purge;
 import dev.hearsay.domain.port.TransientStore.WriteSets;
+import dev.hearsay.domain.privatedata.UsageTracking;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -58,6 +60,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -66,6 +69,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A node that keeps private data, an endorser that sends them, and a peer that may not have them.
@@ -287,6 +292,58 @@ class PrivateDataHandlerTest {
     assertRefused("{\"failures\":{\"store failed\":1}}", push(CHANNEL, data("tx1", "content")));
     assertThat(request(endorser, digest("tx1", 9, 3))).isEmpty();
     assertThat(rejections()).containsExactly(Rejection.STORE_FAILED, Rejection.STORE_FAILED);
+  }
+
+  /** Runs only its first task by itself, so a ledger that waits for a later task times out. */
+  private static final class PausedStore extends StoreWithoutUse
+      implements ThreadConfined, UsageTracking {
+    private final List<Long> blocks = new ArrayList<>();
+    private final List<Runnable> tasks = new ArrayList<>();
+    private boolean isUnused = true;
+
+    @Override
+    public Executor executor() {
+      return blocks.isEmpty() ? Runnable::run : tasks::add;
+    }
+
+    @Override
+    public boolean isUnused() {
+      return isUnused;
+    }
+
+    @Override
+    public void committed(ChannelId channel, long block, List<String> txIds) {
+      blocks.add(block);
+    }
+  }
+
+  @Test
+  void unusedStoreLearnsOfABlockWithoutDelayingTheLedger() {
+    PausedStore paused = new PausedStore();
+    PrivateDataHandler handler = handle(paused);
+
+    handler.committed(CHANNEL, 9, Bytes.utf8("tx1"));
+    handler.committed(CHANNEL, 10, Bytes.utf8("tx2"));
+    paused.tasks.forEach(Runnable::run);
+
+    assertThat(rejections()).isEmpty();
+    assertThat(paused.blocks).containsExactly(9L, 10L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, tx, 1", "true, tx purged, 1", "true, tx, 2"})
+  @org.junit.jupiter.api.Tag("slow")
+  void ledgerWaitsForAStoreWithDataAPurgeOrABacklog(boolean isUnused, String block, int count) {
+    PausedStore paused = new PausedStore();
+    paused.isUnused = isUnused;
+    PrivateDataHandler handler = handle(paused);
+    handler.committed(CHANNEL, 9, Bytes.utf8("tx1"));
+
+    for (int i = 0; i < count; i++) {
+      handler.committed(CHANNEL, 10 + i, Bytes.utf8(block));
+    }
+
+    assertThat(rejections()).containsExactly(Rejection.STORE_FAILED);
   }
 
   @Test
