@@ -7,7 +7,6 @@ import dev.hearsay.domain.connection.Transfer;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.time.Now;
-import dev.hearsay.domain.time.SlowLink;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -26,8 +25,8 @@ import java.util.Set;
  *       response.
  *   <li>The size of the first large block cannot be predicted, so requests for that block time out
  *       too early if the transport does not report progress. To compensate, the timeout increases
- *       when many peers in a row fail to answer a request for the same block, unless requests are
- *       {@linkplain #heardFrom known to get lost}.
+ *       when many peers may be sending the same block. Requests that are {@linkplain #heardFrom
+ *       known to be lost} do not count.
  * </ul>
  */
 public final class BlockRequests {
@@ -53,18 +52,13 @@ public final class BlockRequests {
     private final long sentNanos;
 
     /**
-     * The number of peers, including this one, that have been asked for the same block one after
-     * another.
-     */
-    private int peersAsked = 1;
-
-    /**
      * Whether the peer was asked before, in which case its response may be to the earlier request.
      * Needed by {@code SlowTransfersTest}.
      */
     private boolean isRepeated;
 
     private boolean isAnswered;
+    private boolean isLost;
 
     Request(long expectedBytes, boolean isPull, long sentNanos) {
       this.isPull = isPull;
@@ -79,9 +73,6 @@ public final class BlockRequests {
   private final Map<PeerBlock, Request> byPeerAndBlock = BoundedCollections.map(REMEMBERED);
   private final Map<Long, Request> latest = BoundedCollections.map(REMEMBERED);
   private final Map<PkiId, Set<Request>> recentByPeer = BoundedCollections.map(REMEMBERED);
-
-  /** Whether a request has been lost since the last large response. */
-  private boolean isLossy;
 
   public BlockRequests(LookAhead lookAhead, Messenger messenger) {
     this.messenger = messenger;
@@ -101,12 +92,8 @@ public final class BlockRequests {
         .add(request);
     for (long number : numbers) {
       Request samePeer = byPeerAndBlock.remove(new PeerBlock(peer, number));
-      Request anyPeer = latest.remove(number);
+      latest.remove(number);
       request.isRepeated |= samePeer != null && !samePeer.isAnswered;
-      if (anyPeer != null && !anyPeer.isAnswered) {
-        int peers = anyPeer.peersAsked + (samePeer == null ? 1 : 0);
-        request.peersAsked = Math.max(request.peersAsked, peers);
-      }
       byPeerAndBlock.put(new PeerBlock(peer, number), request);
       latest.put(number, request);
     }
@@ -122,7 +109,6 @@ public final class BlockRequests {
     Request request = byPeerAndBlock.get(new PeerBlock(peer, number));
     if (request != null && !request.isAnswered) {
       request.isAnswered = true;
-      isLossy &= bytes < SlowLink.LARGE_BYTES;
       if (!request.isRepeated) {
         responseTime.learn(bytes, now.since(request.sentNanos));
       }
@@ -145,7 +131,7 @@ public final class BlockRequests {
    */
   public void heardFrom(PkiId peer, Now now) {
     for (Request request : recentByPeer.getOrDefault(peer, Collections.emptySet())) {
-      isLossy |= !request.isAnswered && now.hasPassed(FIRST_BACKOFF, request.sentNanos);
+      request.isLost = !request.isAnswered && now.hasPassed(FIRST_BACKOFF, request.sentNanos);
     }
   }
 
@@ -182,7 +168,7 @@ public final class BlockRequests {
     Request request = latest.get(number);
     return request == null || request.isAnswered
         ? Duration.ZERO
-        : timeoutOf(request).plus(backoffOf(request)).minus(now.since(request.sentNanos));
+        : timeoutOf(request).plus(backoffOf(number)).minus(now.since(request.sentNanos));
   }
 
   /**
@@ -230,9 +216,14 @@ public final class BlockRequests {
   }
 
   /** Needed by {@code FIRST_BLOCK_WITHOUT_PROGRESS}. */
-  private Duration backoffOf(Request request) {
-    int excess = request.peersAsked - PEERS_BEFORE_BACKOFF;
-    return excess < 0 || isLossy
+  private Duration backoffOf(long number) {
+    long possibleSenders =
+        recentByPeer.keySet().stream()
+            .map(peer -> byPeerAndBlock.get(new PeerBlock(peer, number)))
+            .filter(request -> request != null && !request.isAnswered && !request.isLost)
+            .count();
+    long excess = possibleSenders - PEERS_BEFORE_BACKOFF;
+    return excess < 0
         ? Duration.ZERO
         : FIRST_BACKOFF.multipliedBy(1L << Math.min(excess, MAX_DOUBLINGS));
   }
