@@ -74,7 +74,7 @@ public final class TransferPeers {
 
   /**
    * Randomly chooses a peer with no outstanding request, preferring peers that have answered
-   * before. Needed by {@code StateTransferTest}.
+   * before. Needed by {@code BEHIND_MANY_SILENT_PEERS}.
    */
   private Optional<Reachable> anyOf(List<Reachable> suitable, Predicate<Reachable> isFree) {
     return Stream.<Predicate<Reachable>>of(peer -> of(peer).hasAnswered(), peer -> true)
@@ -128,7 +128,7 @@ public final class TransferPeers {
 
   /**
    * Returns the peers that are not known to be missing any blocks, or the whole group if there are
-   * no such peers.
+   * no such peers. Needed by {@code BEHIND_PARTIAL_LEDGERS}.
    */
   private List<Reachable> withAllBlocks(List<Reachable> group, Now now) {
     List<Reachable> complete =

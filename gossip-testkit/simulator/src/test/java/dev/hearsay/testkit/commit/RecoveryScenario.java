@@ -14,6 +14,7 @@ import dev.hearsay.domain.message.PullType;
 import dev.hearsay.testkit.simulation.SimulationSettings;
 import java.time.Duration;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** The conditions under which nodes have to fetch missing blocks, or have to refrain from it. */
 enum RecoveryScenario {
@@ -146,6 +147,13 @@ enum RecoveryScenario {
               .nodes(5)
               .withholding(4, sent -> isDigest(sent) || blocksIn(sent) > 0)
               .join(1)),
+  BEHIND_MANY_SILENT_PEERS(
+      Latency.WAN,
+      run ->
+          run.history(1_500, 100)
+              .nodes(16)
+              .withholding(6, sent -> isDigest(sent) || blocksIn(sent) > 0)
+              .join(1)),
   /** A Fabric peer ignores a range that exceeds its batch size. */
   BEHIND_PEERS_WITH_SMALL_BATCHES(
       Latency.LAN,
@@ -173,7 +181,10 @@ enum RecoveryScenario {
   BEHIND_PARTIAL_LEDGERS(
       Latency.WAN,
       run -> {
-        run.history(400, 100).nodes(5).withholding(5, RecoveryScenario::isDigest);
+        run.history(400, 100).nodes(5);
+        // A restart empties the block store, which would otherwise serve the early blocks.
+        IntStream.range(1, 5).forEach(i -> run.fail(run.node(i), DEAD, 1));
+        run.seconds(5).history(0, 0).withholding(5, RecoveryScenario::isDigest);
         for (int i = 1; i < 5; i++) {
           SimulatedCommitter peer = run.node(i);
           run.network.serve(peer, number -> peer.disk().read(number).filter(block -> number > 300));
