@@ -30,7 +30,10 @@ class JoinAndLeaveInteropTest {
       start(process, node);
       assertThat(run(node, "channel", "join", genesis).out()).contains(channel + ": joined");
       network.awaitHeightOf(node);
-      assertThat(run(node, "channels").out()).contains("receives its blocks from orderer");
+      await("the node reaches an orderer")
+          .atMost(TIMEOUT)
+          .untilAsserted(() ->
+              assertThat(run(node, "channels").out()).contains("receives its blocks from orderer"));
 
       process.kill();
       network.addBlocks(2);
