@@ -6,13 +6,19 @@ import static dev.hearsay.testkit.commit.CommittingNetwork.ORG1;
 import static dev.hearsay.testkit.commit.CommittingNetwork.ORG2;
 
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.HeapLimits;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.config.ChannelConfig.Organization;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.testkit.condition.Loss;
 import dev.hearsay.testkit.condition.Probability;
 import dev.hearsay.testkit.memory.Traffic;
+import dev.hearsay.testkit.simulation.BlockContent;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import dev.hearsay.testkit.simulation.SimulationSettings;
@@ -130,6 +136,26 @@ final class RecoveryRun implements CommitObserver {
 
   RecoveryRun megabits(int rate) {
     return everywhere(node -> simulation.limitUplink(node, (long) rate * BYTES_PER_MEGABIT));
+  }
+
+  RecoveryRun megabitsAt(int index, int rate) {
+    simulation.limitUplink(node(index).node(), (long) rate * BYTES_PER_MEGABIT);
+    return this;
+  }
+
+  /** Joins the first nodes to another channel, which then carries large blocks for ten seconds. */
+  RecoveryRun busySecondChannel(int members) {
+    ChannelId name = ChannelId.of("busy");
+    List<Organization> orgs = List.of(new Organization(ORG1, Bytes.EMPTY, List.of(), List.of()));
+    Command join = new Command.JoinChannel(new ChannelConfig(name, 1, orgs, orgs));
+    nodes.subList(0, members).forEach(member -> member.node().command(join));
+    settle();
+    for (int number = 0; number < 10; number++) {
+      Bytes block = simulation.authority().newBlock(name, number, BlockContent.of(number, 500_000));
+      Command publish = simulation.gossip(name, number, block);
+      simulation.plan(Duration.ofSeconds(number), () -> node(1).node().command(publish));
+    }
+    return this;
   }
 
   RecoveryRun withoutProgress() {

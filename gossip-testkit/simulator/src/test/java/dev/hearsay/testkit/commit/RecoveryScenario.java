@@ -67,6 +67,31 @@ enum RecoveryScenario {
               .blocks(20, 1_024, 50)
               .blocks(1, 4_000_000, 50)
               .blocks(20, 1_024, 50)),
+  PARTS_WITH_FROZEN_RELAY(
+      Latency.LAN,
+      run -> run.nodes(6).megabits(5).fail(run.node(3), FROZEN, 4).blocks(1, 500_000, 0)),
+  PARTS_WITH_SLOW_RELAY(
+      Latency.LAN, run -> run.nodes(5).megabits(20).megabitsAt(3, 4).blocks(1, 9_000_000, 0)),
+  PART_STREAM_WITH_FROZEN_RELAY(
+      Latency.LAN,
+      run -> run.nodes(6).megabits(20).fail(run.node(3), FROZEN, 5).blocks(30, 200_000, 60)),
+  PART_STREAM_ON_UNEVEN_LINKS(
+      Latency.WAN, run -> run.nodes(6).megabits(5).megabitsAt(3, 3).blocks(10, 500_000, 700)),
+  PART_STREAM_WITH_BUSY_RELAY(
+      Latency.LAN,
+      run -> {
+        run.nodes(6).megabits(20).node(3).node().slowDown(Duration.ofMillis(3));
+        run.blocks(60, 100_000, 40);
+      }),
+  LOSS_NEXT_TO_BUSY_CHANNEL(
+      Latency.LAN,
+      run ->
+          run.strategy("prefix-tree-whole")
+              .nodes(6)
+              .megabits(20)
+              .busySecondChannel(4)
+              .lossPercent(5)
+              .blocks(40, 1_024, 250)),
   LOSS_AFTER_LARGE_BLOCKS(
       Latency.LAN,
       run ->
@@ -214,14 +239,16 @@ enum RecoveryScenario {
   BACKFILL(
       Latency.WAN,
       run -> run.history(300, 100).history(3, 400_000).nodes(2).megabits(5).backfill()),
+  BACKFILL_WITHOUT_PROGRESS(
+      Latency.LAN,
+      run -> run.history(12, 600_000).nodes(2).withoutProgress().megabits(1).backfill()),
   BACKFILL_AMONG_SILENT_PEERS(
       Latency.LAN,
       run -> run.history(500, 100).nodes(4).withholding(2, sent -> blocksIn(sent) > 0).backfill()),
   BACKFILL_UNTIL_LOCAL_PEER_RETURNS(
       Latency.LAN,
       run -> {
-        run.history(200, 100_000).nodes(1).otherOrganization();
-        run.simulation.limitUplink(run.node(1).node(), 125_000);
+        run.history(200, 100_000).nodes(1).otherOrganization().megabitsAt(1, 1);
         run.fail(run.node(0), DEAD, 10).backfill();
       }),
 
@@ -255,6 +282,12 @@ enum RecoveryScenario {
       Latency.LAN, run -> run.candidates(5).fail(run.leader(), DEAD, 20).blocks(30, 70_000, 700)),
   FROZEN_LEADER(
       Latency.LAN, run -> run.candidates(5).fail(run.leader(), FROZEN, 20).blocks(30, 70_000, 700)),
+  LEADER_KILLED_DURING_PARTS(
+      Latency.LAN,
+      run -> run.candidates(5).megabits(5).blocks(2, 500_000, 200).fail(run.leader(), DEAD, 20)),
+  LEADER_FROZEN_DURING_PARTS(
+      Latency.LAN,
+      run -> run.candidates(5).megabits(5).blocks(2, 500_000, 200).fail(run.leader(), FROZEN, 20)),
   LEADER_WITHOUT_ORDERERS(
       Latency.LAN, run -> run.candidates(5).fail(run.leader(), CUT_OFF, 20).blocks(30, 1_024, 700)),
   /** The blocks have to come from another organization. */
