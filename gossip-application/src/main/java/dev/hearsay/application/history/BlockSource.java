@@ -9,6 +9,9 @@ interface BlockSource {
   /** How long a source may send nothing before it counts as silent. */
   Duration SILENCE = Duration.ofSeconds(3);
 
+  /** How often to check whether a batch is still arriving. */
+  Duration RECHECK = Duration.ofSeconds(1);
+
   /**
    * Starts to fetch one batch from one member of the group.
    *

@@ -12,6 +12,7 @@ import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.OrdererListener;
+import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.time.Progress;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +44,10 @@ final class OrdererSource implements BlockSource {
   private @Nullable Fetch current;
   private long lastDelivery;
 
-  /** The number of consecutive timeouts. A client may not report the progress of a large block. */
+  /**
+   * The number of consecutive timeouts. A client may not report the progress of a large block.
+   * Needed by {@code BackfillTest}.
+   */
   private int timeouts;
 
   OrdererSource(HistoryPorts ports, Supplier<OrderingService> orderers) {
@@ -117,6 +121,9 @@ final class OrdererSource implements BlockSource {
     /** The number of the next block that the orderer will send. */
     private long next;
 
+    /** The time of the request, or of the latest progress since then. */
+    private long activeNanos = ports.now().elapsedNanos();
+
     Fetch(Orderer orderer, FetchTarget target, Runnable onSilence, Consumer<BatchResult> done) {
       this.orderer = orderer;
       this.target = target;
@@ -132,58 +139,34 @@ final class OrdererSource implements BlockSource {
           new DeliverRequest(ports.gossip().channel(), next, OrdererClient.Content.BLOCKS);
       client().deliverThrough(delivery, orderer, request, batch.range().to() - 1);
       client().request(delivery, 1);
-      expectProgress();
-      watchForSilence();
+      during(delivery, SILENCE, Fetch::check);
     }
 
-    private void watchForSilence() {
-      long awaited = next;
-      during(
-          delivery,
-          SILENCE,
-          fetch -> {
-            if (isStuckAt(awaited)) {
-              onSilence.run();
-            } else {
-              watchForSilence();
-            }
-          });
-    }
-
-    private boolean isStuckAt(long awaited) {
-      return next == awaited && !progress.isArriving(ports.now());
-    }
-
-    private void expectProgress() {
-      long awaited = next;
-      Duration timeout =
-          ports
-              .delivery()
-              .patience()
-              .lagTimeout()
-              .multipliedBy(1L << timeouts)
-              .plus(size.timeFor(1));
-      during(delivery, timeout, fetch -> fetch.checkProgress(awaited));
-    }
-
-    private void checkProgress(long awaited) {
-      if (isStuckAt(awaited)) {
-        timeouts = Math.min(timeouts + 1, MAX_DOUBLINGS);
-        finish(DeliveryEnd.LAGGING, "it does not respond");
-      } else {
-        expectProgress();
+    private void check() {
+      Now now = ports.now();
+      Duration timeout = ports.delivery().patience().lagTimeout().multipliedBy(1L << timeouts);
+      if (!progress.isArriving(now)) {
+        if (now.hasPassed(timeout.plus(size.timeFor(1)), activeNanos)) {
+          timeouts = Math.min(timeouts + 1, MAX_DOUBLINGS);
+          finish(DeliveryEnd.LAGGING, "it does not respond");
+        } else if (now.hasPassed(SILENCE, activeNanos)) {
+          onSilence.run();
+        }
       }
+      during(delivery, RECHECK, Fetch::check);
     }
 
     void advance(int bytes) {
       progress.advance(bytes, ports.now());
       if (progress.isArriving(ports.now())) {
+        activeNanos = ports.now().elapsedNanos();
         target.arriving();
       }
     }
 
     void receive(Bytes block) {
       progress.complete(ports.now());
+      activeNanos = ports.now().elapsedNanos();
       timeouts = 0;
       batch.add(List.of(new Payload(next++, block, List.of())));
       if (next == batch.range().to() || batch.isOver()) {

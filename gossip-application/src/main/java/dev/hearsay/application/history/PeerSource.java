@@ -39,9 +39,6 @@ final class PeerSource implements BlockSource {
 
   private static final int MAX_REQUESTS = 8;
 
-  /** How often to check whether a response is still arriving. */
-  private static final Duration RECHECK = Duration.ofSeconds(1);
-
   private final HistoryPorts ports;
   private final LoopScope loop;
   private final LongFunction<List<NetworkMember>> candidates;
@@ -112,9 +109,6 @@ final class PeerSource implements BlockSource {
 
     private Duration timeout = SILENCE;
 
-    /** The number of timers that have been set. Only the latest timer has any effect. */
-    private long timers;
-
     Fetch(NetworkMember peer, FetchTarget target, Runnable onSilence, Consumer<BatchResult> done) {
       this.peer = peer;
       this.state = stateOf(peer);
@@ -133,6 +127,7 @@ final class PeerSource implements BlockSource {
 
     void start() {
       send(requests, batch.range().to() - batch.range().from());
+      checkAfter(SILENCE);
     }
 
     private void send(List<RemoteStateRequest> ranges, long count) {
@@ -140,7 +135,6 @@ final class PeerSource implements BlockSource {
       unanswered.addAll(ranges);
       sentNanos = activeNanos;
       timeout = SILENCE.plus(size.timeFor(count));
-      checkAfter(SILENCE, ++timers);
       ranges.forEach(range ->
           loop.when(
               ports.gossip().fetch(peer.address(), range).thenApply(this::admit),
@@ -164,21 +158,21 @@ final class PeerSource implements BlockSource {
       return blocks.stream().mapToLong(each -> each.block().length()).sum();
     }
 
-    private void checkAfter(Duration delay, long timer) {
+    private void checkAfter(Duration delay) {
       loop.after(
           delay,
           () -> {
-            if (!isFinished && timer == timers) {
+            if (!isFinished) {
               loop.when(
                   ports.gossip().respondingPeers(ports.now().since(activeNanos)),
-                  responding -> check(responding, timer),
-                  failure -> check(List.of(), timer));
+                  this::check,
+                  failure -> check(List.of()));
             }
           });
     }
 
-    private void check(List<PkiId> responding, long timer) {
-      if (isFinished || timer != timers) {
+    private void check(List<PkiId> responding) {
+      if (isFinished) {
         return;
       }
       if (responding.contains(peer.pkiId())) {
@@ -188,7 +182,7 @@ final class PeerSource implements BlockSource {
       } else if (ports.now().hasPassed(SILENCE, activeNanos)) {
         onSilence.run();
       }
-      checkAfter(RECHECK, timer);
+      checkAfter(RECHECK);
     }
 
     /**

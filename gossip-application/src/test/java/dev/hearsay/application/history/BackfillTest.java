@@ -122,6 +122,25 @@ class BackfillTest extends ChannelFixture {
   }
 
   @Test
+  void timeoutGrowsUntilALargeBlockArrivesWithoutProgressReports() {
+    leadership = Leadership.STATIC;
+    join(CHAIN, 6);
+
+    int transferSeconds = 0;
+    for (int second = 0; second < 900 && transferSeconds < 120; second++) {
+      int requests = orderer.requests.size();
+      loop.advance(1);
+      transferSeconds = orderer.requests.size() == requests ? transferSeconds + 1 : 0;
+    }
+    orderer.send(CHAIN.block(5));
+    loop.advance(0);
+
+    assertThat(transferSeconds).isEqualTo(120);
+    assertThat(ledger.first()).isEqualTo(5);
+    assertThat(orderer.requests).filteredOn(first -> first == 5).hasSizeGreaterThan(1);
+  }
+
+  @Test
   void nextSourceIsAskedAsSoonAsALinkCloses() {
     leadership = Leadership.STATIC;
     gossip.peer("peer", 0, 7, CHAIN::block);
