@@ -13,6 +13,7 @@ import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -84,9 +86,13 @@ public final class TransferPeers {
 
   /** Forgets the peers that do not claim to have the given block. */
   void forgetAllWithout(long number) {
-    Set<PkiId> kept = new LinkedHashSet<>();
-    above(number).forEach(peer -> kept.add(peer.pkiId()));
-    known.keySet().retainAll(kept);
+    known.keySet().retainAll(idsOf(above(number)));
+  }
+
+  private static Set<PkiId> idsOf(List<Reachable> peers) {
+    return peers.stream()
+        .map(Reachable::pkiId)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
   private Optional<Target> search(BlockRange gap, Now now) {
@@ -108,38 +114,21 @@ public final class TransferPeers {
 
   /**
    * Returns the best peers to ask. A peer is considered only if it may have one of the gap's blocks
-   * below {@code end}. {@code StateTransferTest} needs each preference.
+   * below {@code end}. {@code StateTransferTest} and {@code BEHIND_PARTIAL_LEDGERS} need the
+   * preferences.
    */
   private List<Reachable> best(BlockRange gap, long end, Now now) {
-    List<Reachable> own = available(peers.ofOwnOrgAbove(gap.from()), end, now);
-    List<Reachable> others = available(peers.ofOtherOrgsAbove(gap.from()), end, now);
-    int fewest =
-        Stream.concat(own.stream(), others.stream())
-            .mapToInt(peer -> of(peer).timeouts())
-            .min()
-            .orElse(0);
-    return Stream.of(own, others)
-        .map(group -> group.stream().filter(peer -> of(peer).timeouts() == fewest).toList())
-        .filter(group -> !group.isEmpty())
-        .findFirst()
-        .map(group -> withAllBlocks(group, now))
-        .orElse(List.of());
-  }
-
-  /**
-   * Returns the peers that are not known to be missing any blocks, or the whole group if there are
-   * no such peers. Needed by {@code BEHIND_PARTIAL_LEDGERS}.
-   */
-  private List<Reachable> withAllBlocks(List<Reachable> group, Now now) {
-    List<Reachable> complete =
-        group.stream().filter(peer -> of(peer).absentBelow(now) == 0).toList();
-    return complete.isEmpty() ? group : complete;
-  }
-
-  private List<Reachable> available(List<Reachable> candidates, long end, Now now) {
-    return candidates.stream()
-        .filter(peer -> mayHaveBelow(end, peer, now) && of(peer).pauseLeft(now).isZero())
-        .toList();
+    Set<PkiId> own = idsOf(peers.ofOwnOrgAbove(gap.from()));
+    Comparator<Reachable> rank =
+        Comparator.<Reachable>comparingInt(peer -> of(peer).timeouts())
+            .thenComparing(peer -> !own.contains(peer.pkiId()))
+            .thenComparing(peer -> of(peer).absentBelow(now) != 0);
+    List<Reachable> ranked =
+        above(gap.from()).stream()
+            .filter(peer -> mayHaveBelow(end, peer, now) && of(peer).pauseLeft(now).isZero())
+            .sorted(rank)
+            .toList();
+    return ranked.stream().filter(peer -> rank.compare(peer, ranked.getFirst()) == 0).toList();
   }
 
   /**
