@@ -8,7 +8,7 @@ import java.time.Duration;
  * Decides how many blocks to request at a time. The size starts at one block, which makes it cheap
  * to ask a source that has nothing. It grows after each complete batch, up to a limit in bytes, and
  * starts over after any other batch. A batch is planned to fill half of its memory, which leaves
- * room for blocks that are larger than expected.
+ * room for blocks that are larger than expected. Needed by {@code BACKFILL}.
  */
 final class BatchSize {
 
@@ -42,7 +42,10 @@ final class BatchSize {
     memory.release();
   }
 
-  /** Returns how long a slow link takes to transfer the given number of blocks. */
+  /**
+   * Returns how long a slow link takes to transfer the given number of blocks. Needed by {@code
+   * BACKFILL_WITHOUT_PROGRESS}.
+   */
   Duration timeFor(long count) {
     return SlowLink.timeFor(count * blockBytes);
   }

@@ -225,7 +225,7 @@ final class Assembler {
   /**
    * Stops relying on a source's open blocks, although relays may still complete them. The blocks
    * count against the source, which could otherwise disconnect to get away with false
-   * announcements.
+   * announcements. Needed by {@code LEADER_KILLED_DURING_PARTS}.
    */
   void disconnected(PkiId source, Now now) {
     if (of(source).values().stream().anyMatch(PartialBlock::isPromised)) {

@@ -14,10 +14,12 @@ import java.time.Duration;
  * if:
  *
  * <ul>
- *   <li>no part arrives for 40% of the baseline, which indicates a dead or malicious relay; or
- *   <li>they are still incomplete after another 70% of the baseline, which indicates a slow relay.
- *       This allowance is doubled during a continuous stream of blocks, because slower links then
- *       fall further behind faster ones, and unnecessary retransmissions would reduce throughput.
+ *   <li>no part arrives for 40% of the baseline, which indicates a dead or malicious relay ({@code
+ *       PARTS_WITH_FROZEN_RELAY}); or
+ *   <li>they are still incomplete after another 70% of the baseline, which indicates a slow relay
+ *       ({@code PARTS_WITH_SLOW_RELAY}). This allowance is doubled during a continuous stream of
+ *       blocks, because slower links then fall further behind faster ones, and unnecessary
+ *       retransmissions would reduce throughput ({@code PART_STREAM_ON_UNEVEN_LINKS}).
  * </ul>
  *
  * <p>Until there is a baseline, parts are considered late after {@link Layout#longestGap} has
@@ -25,12 +27,16 @@ import java.time.Duration;
  */
 final class Deadlines {
 
-  /** The minimum baseline. Scheduling and network delays would make a shorter one meaningless. */
+  /**
+   * The minimum baseline. Scheduling and network delays would make a shorter one meaningless.
+   * Needed by {@code SpreadingTest}.
+   */
   private static final long MIN_BASELINE_NANOS = Duration.ofMillis(250).toNanos();
 
   /**
    * The minimum baseline during a continuous stream of blocks. The transfers of small blocks
-   * overlap when nodes are short of CPU time, and resending parts would add to the load.
+   * overlap when nodes are short of CPU time, and resending parts would add to the load. Needed by
+   * {@code PART_STREAM_WITH_BUSY_RELAY}.
    */
   private static final long MIN_STREAM_BASELINE_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -83,7 +89,8 @@ final class Deadlines {
    * Extends the deadlines, because this block may be queued behind an earlier block from the same
    * source. However, if the missing parts of the earlier block have already been requested, the
    * request for this block's parts is not postponed. A failed relay delays all blocks in flight,
-   * and one block's repair should not wait for another's.
+   * and one block's repair should not wait for another's. Needed by {@code
+   * PART_STREAM_ON_UNEVEN_LINKS} and {@code PART_STREAM_WITH_FROZEN_RELAY}.
    */
   void partOfEarlierBlockArrived(Deadlines earlier, int bytes, Now now) {
     postponeGivingUp(bytes, now);
@@ -104,7 +111,10 @@ final class Deadlines {
         Math.min(expirationNanos + SlowLink.timeFor(bytes).toNanos(), latestExpirationNanos(now));
   }
 
-  /** Records that the missing parts were requested, and backs off before the next request. */
+  /**
+   * Records that the missing parts were requested, and backs off before the next request. Needed by
+   * {@code PART_STREAM_WITH_FROZEN_RELAY}.
+   */
   void requested(Now now) {
     silentSinceNanos = now.elapsedNanos();
     if (baselineNanos > 0) {

@@ -204,7 +204,10 @@ final class PartialBlock {
     return deadlines.hasStalled(now);
   }
 
-  /** Records that this node could send the block itself, so that a stall is reason to give up. */
+  /**
+   * Records that this node could send the block itself, so that a stall is reason to give up.
+   * Needed by {@code LEADER_FROZEN_DURING_PARTS}.
+   */
   void markHoldingUp() {
     isHoldingUp = true;
   }

@@ -149,6 +149,20 @@ final class SlowTransfersTest {
   }
 
   @Test
+  void oneVeryLatePushDoesNotDelayFetchingForMinutes() {
+    SignedMessage late = fixture.block(0, MIB);
+    publish(source, late);
+    fixture.advance(Duration.ofSeconds(100));
+    node.push(late);
+    fixture.advanceMillis(10);
+
+    publish(source, fixture.block(1, MIB));
+    fixture.advance(Duration.ofSeconds(20));
+
+    assertThat(node.delivered).containsExactly(0L, 1L);
+  }
+
+  @Test
   void requestsForAFirstLargeBlockBackOffInsteadOfReachingEveryPeer() {
     // Links preserve the order of messages, so a response holds up all that follow it.
     fixture.delay = sent -> Duration.ofSeconds(asked().contains(sent.from()) ? 60 : 0);

@@ -204,7 +204,7 @@ final class ExpectedBlocks {
       if (!block.isDue(now) || free <= 0) {
         continue;
       }
-      if (pending.contains(number)) {
+      if (pending.contains(number)) { // Needed by FROZEN_FOLLOWER.
         wait(block, pushTimeout.get(), now);
         continue;
       }

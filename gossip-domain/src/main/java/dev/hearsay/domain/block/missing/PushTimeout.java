@@ -24,7 +24,8 @@ public final class PushTimeout {
   /**
    * Records the delay from learning that a block exists to receiving the block by push. The delay
    * is zero if the push came first. Delays of 500 ms or more are ignored, because they only show
-   * that the sender was paused. Needed by {@code LOSS_IN_STREAM}.
+   * that the sender was paused. Needed by {@code LOSS_IN_STREAM} and {@code
+   * LOSS_AFTER_LARGE_BLOCKS}.
    */
   public void learn(Duration delay) {
     long nanos = delay.toNanos();

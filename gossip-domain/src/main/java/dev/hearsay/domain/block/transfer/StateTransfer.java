@@ -98,7 +98,10 @@ public final class StateTransfer {
   /** Whether state transfer is being used to close the gap. */
   private boolean active;
 
-  /** Whether a request has returned blocks, and requests have been outstanding ever since. */
+  /**
+   * Whether a request has returned blocks, and requests have been outstanding ever since. Needed by
+   * {@code BEHIND_SILENT_PEERS}.
+   */
   private boolean isServed;
 
   private boolean waiting;
@@ -233,7 +236,7 @@ public final class StateTransfer {
     timers.schedule(pause, new BlockTimer.TransferPauseOver());
   }
 
-  /** Called when the pause in requests to a peer ends. */
+  /** Called when the pause in requests to a peer ends. Needed by {@code EarlyBlocksTest}. */
   public void pauseOver(Now now) {
     waiting = false;
     request(now);
