@@ -139,7 +139,7 @@ final class OrdererSource implements BlockSource {
           new DeliverRequest(ports.gossip().channel(), next, OrdererClient.Content.BLOCKS);
       client().deliverThrough(delivery, orderer, request, batch.range().to() - 1);
       client().request(delivery, 1);
-      during(delivery, SILENCE, Fetch::check);
+      during(delivery, RECHECK, Fetch::check);
     }
 
     private void check() {

@@ -7,10 +7,12 @@ import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.testing.Chain;
 import dev.hearsay.application.testing.ChannelFixture;
+import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -119,6 +121,19 @@ class BackfillTest extends ChannelFixture {
     orderer.send(CHAIN.block(5));
     loop.advance(0);
     assertThat(ledger.first()).isEqualTo(5);
+  }
+
+  @Test
+  void shortTimeoutEndsTheRequestToASilentOrderer() {
+    Duration second = Duration.ofSeconds(1);
+    delivery = new DeliverySettings(second, second, second, Duration.ofHours(1), second);
+    leadership = Leadership.STATIC;
+    join(CHAIN, 6);
+    assertThat(backfillTurns.availablePermits()).isZero();
+
+    loop.advance(2);
+
+    assertThat(backfillTurns.availablePermits()).isOne();
   }
 
   @Test

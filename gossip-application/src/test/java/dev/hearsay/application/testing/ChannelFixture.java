@@ -13,6 +13,8 @@ import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.history.BatchMemory;
 import dev.hearsay.application.loop.ThreadLoop;
+import dev.hearsay.domain.delivery.DeliverySettings;
+import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.Ledger;
 import java.util.ArrayList;
@@ -34,6 +36,7 @@ public abstract class ChannelFixture {
   protected BatchMemory batchMemory = new BatchMemory(Long.MAX_VALUE);
   protected FakeGossip gossip = newNode();
   protected Leadership leadership = Leadership.NONE;
+  protected DeliverySettings delivery = DeliverySettings.defaults();
   protected boolean isLedgerOptional = true;
 
   /** Opens {@link #ledger}, which starts with the join block if it was empty. */
@@ -76,7 +79,8 @@ public abstract class ChannelFixture {
                 name -> node,
                 ports(),
                 listeners,
-                DeliveryClientSettings.defaults(leadership),
+                new DeliveryClientSettings(
+                    leadership, ElectionSettings.defaults(), delivery, List.of(), true),
                 () -> orderer,
                 backfillTurns,
                 batchMemory)));
