@@ -4,7 +4,10 @@ package dev.hearsay.domain.block;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.id.PkiId;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The peers in a channel from which blocks can be fetched. These are the live peers whose StateInfo
@@ -42,4 +45,11 @@ public interface BlockPeers {
 
   /** Returns the unsigned ledger height that a peer claims, or 0 if its StateInfo is unknown. */
   long heightClaimedBy(PkiId peer);
+
+  /** Returns the PKI-IDs of the given peers, in the same order. */
+  static Set<PkiId> idsOf(List<Reachable> peers) {
+    return peers.stream()
+        .map(Reachable::pkiId)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
 }

@@ -11,7 +11,6 @@ import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.state.BlockContext;
 import dev.hearsay.domain.block.state.DeliveredBlocks;
 import dev.hearsay.domain.block.transfer.TransferPeers;
-import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.time.Now;
@@ -20,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Decides when to skip missing blocks, so that subscribers do not wait forever. Peers keep blocks
@@ -129,11 +127,7 @@ final class LostBlockDetector {
       return delivered.height();
     }
     watch(now);
-    updatePeers(
-        peers.ofOwnOrg().stream()
-            .map(Reachable::pkiId)
-            .collect(Collectors.toCollection(LinkedHashSet::new)),
-        now);
+    updatePeers(BlockPeers.idsOf(peers.ofOwnOrg()), now);
     BlockRange missing = new BlockRange(stuckAt, delivered.firstAboveGap());
     boolean hasAnyAnswered = !lowestOffers.isEmpty() || ranges.isAnyLacking(stuckAt, now);
     return hasAnyAnswered ? lostBelow(missing, now) : stuckAt;

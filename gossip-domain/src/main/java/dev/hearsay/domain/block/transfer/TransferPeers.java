@@ -15,13 +15,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -86,13 +84,7 @@ public final class TransferPeers {
 
   /** Forgets the peers that do not claim to have the given block. */
   void forgetAllWithout(long number) {
-    known.keySet().retainAll(idsOf(above(number)));
-  }
-
-  private static Set<PkiId> idsOf(List<Reachable> peers) {
-    return peers.stream()
-        .map(Reachable::pkiId)
-        .collect(Collectors.toCollection(LinkedHashSet::new));
+    known.keySet().retainAll(BlockPeers.idsOf(above(number)));
   }
 
   private Optional<Target> search(BlockRange gap, Now now) {
@@ -118,7 +110,7 @@ public final class TransferPeers {
    * preferences.
    */
   private List<Reachable> best(BlockRange gap, long end, Now now) {
-    Set<PkiId> own = idsOf(peers.ofOwnOrgAbove(gap.from()));
+    Set<PkiId> own = BlockPeers.idsOf(peers.ofOwnOrgAbove(gap.from()));
     Comparator<Reachable> rank =
         Comparator.<Reachable>comparingInt(peer -> of(peer).timeouts())
             .thenComparing(peer -> !own.contains(peer.pkiId()))
