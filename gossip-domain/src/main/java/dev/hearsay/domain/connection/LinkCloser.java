@@ -228,8 +228,7 @@ final class LinkCloser {
   }
 
   private static String textOf(LinkEnd cause, String detail) {
-    String text = EnumText.of(cause);
-    return detail.isEmpty() ? text : text + ": " + detail;
+    return Rejections.describe(EnumText.of(cause), detail);
   }
 
   /** Removes a link that was open, and redials the peer if necessary. */

@@ -28,6 +28,11 @@ public final class Rejections {
     this.subject = subject;
   }
 
+  /** Returns a summary for the log, followed by the detail if there is one. */
+  public static String describe(String summary, String detail) {
+    return detail.isEmpty() ? summary : summary + ": " + detail;
+  }
+
   /** Returns a reporter that prefixes each detail with {@code subject}. */
   public Rejections about(String subject) {
     return new Rejections(metrics, this.subject + subject);

@@ -4,6 +4,7 @@ package dev.hearsay.domain.parts;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.hearsay.domain.connection.Reachable;
+import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Rejection;
@@ -148,7 +149,7 @@ final class PartAuthenticator implements MemoryBudget.Holder {
     for (Waiting each : release(announcement)) {
       services
           .rejections()
-          .add(reason, each.from(), announcement.manifest().block() + ": " + detail);
+          .add(reason, each.from(), Rejections.describe(announcement.manifest().block(), detail));
     }
   }
 

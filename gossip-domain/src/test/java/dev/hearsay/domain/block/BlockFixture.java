@@ -366,7 +366,7 @@ public final class BlockFixture {
       checks++;
       VerificationResult<VerifiedBlock> result =
           overloaded
-              ? new VerificationResult.Failed<>(Rejection.OVERLOADED, "too much to do")
+              ? new VerificationResult.Failed<>(Rejection.OVERLOADED, "")
               : verifier.verify(check);
       time.after(checkDuration, later -> callback.accept(result, later));
     }

@@ -4,6 +4,7 @@ package dev.hearsay.domain.block;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.block.BlockFixture.Node;
+import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.pull.PullSettings;
@@ -144,5 +145,16 @@ class BlockLimitsTest {
 
   private Node nodeWith(BlockSettings.Checks checks) {
     return fixture.node("small", BlockFixture.settings(checks, 0, 100));
+  }
+
+  @Test
+  void rejectionWithoutDetailNamesOnlyTheBlock() {
+    node.overloaded = true;
+    node.push(fixture.block(7));
+    fixture.advanceMillis(5);
+
+    assertThat(node.events.of(GossipEvent.Rejected.class))
+        .extracting(GossipEvent.Rejected::detail)
+        .containsExactly("7");
   }
 }

@@ -25,6 +25,7 @@ import dev.hearsay.domain.compression.BlockCompression;
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.Reachable;
+import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.event.ResourceUsage;
@@ -571,7 +572,7 @@ public final class ChannelBlocks {
   }
 
   private static String named(long number, String detail) {
-    return Long.toUnsignedString(number) + ": " + detail;
+    return Rejections.describe(Long.toUnsignedString(number), detail);
   }
 
   /** Receives the blocks that arrive in parts. */
