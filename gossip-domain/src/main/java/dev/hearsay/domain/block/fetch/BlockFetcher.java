@@ -342,8 +342,16 @@ public final class BlockFetcher {
       return gate.mayPull() && missing.isOverdue() && !stateTransfer.isDelivering();
     }
 
+    /**
+     * A peer that is far ahead may serve the next block only in a range, however short the gap is.
+     * Needed by {@code FOLLOWER_FROZEN_DURING_PARTS}.
+     */
     @Override
     public void listed(PkiId peer, long lowest, Now now) {
+      long next = delivered.height();
+      if (lowest != next && MissingBlocks.isFarBelow(next, peers.heightClaimedBy(peer))) {
+        stateTransfer.start(now);
+      }
       lost.onListing(peer, lowest, now);
       skipLostBlocks(now);
     }

@@ -173,7 +173,8 @@ public final class MissingBlocks {
         .isPresent();
   }
 
-  private static boolean isFarBelow(long height, long other) {
+  /** Returns whether the distance between two heights is too great to close by pull. */
+  public static boolean isFarBelow(long height, long other) {
     return isBelow(height + DeliveredBlocks.FAR, other);
   }
 

@@ -167,6 +167,30 @@ final class StateTransferTest {
   }
 
   @Test
+  void singleBlockThatIsTooOldToPullIsRequestedAtOnce() {
+    missFirstBlockWhilePeerOffersFrom(1);
+
+    assertThatAllAreDelivered(102);
+    assertThat(requestedNumbers()).containsExactly(0L);
+  }
+
+  @Test
+  void singleOldBlockIsPulledIfThePeerStillOffersIt() {
+    missFirstBlockWhilePeerOffersFrom(0);
+
+    assertThatAllAreDelivered(102);
+    assertThat(requestedNumbers()).isEmpty();
+  }
+
+  private void missFirstBlockWhilePeerOffersFrom(long lowest) {
+    fixture.lost = sent -> false;
+    late.known.clear();
+    ledgers(1, 0, 102).getFirst().has(LongStream.range(lowest, 102).toArray());
+    late.push(LongStream.range(1, 102).toArray());
+    catchUpWith(102, Duration.ofSeconds(1));
+  }
+
+  @Test
   void nodeThatIsFarBehindOtherOrganizationsAsksThemAtOnce() {
     late.known.clear();
     late.foreign.addAll(ledgers(3, 0, 1_000));

@@ -24,6 +24,9 @@ enum RecoveryScenario {
   LOSS(Latency.LAN, run -> run.nodes(12).lossPercent(20).blocks(20, 1_024, 1_000)),
   LOSS_WAN(Latency.WAN, run -> run.nodes(16).lossPercent(20).blocks(20, 1_024, 1_000)),
   LOSS_IN_STREAM(Latency.LAN, run -> run.nodes(8).lossPercent(5).blocks(150, 1_024, 5)),
+  LOSS_IN_FAST_STREAM(Latency.WAN, run -> run.nodes(4).lossPercent(10).blocks(600, 10_000, 2)),
+  LOSS_IN_FAST_FABRIC_PUSH(
+      Latency.WAN, run -> run.strategy("fabric-push").nodes(6).lossPercent(10).blocks(600, 100, 2)),
   LOSS_WITH_FABRIC_PUSH(
       Latency.WAN,
       run -> run.strategy("fabric-push").nodes(12).lossPercent(20).blocks(20, 1_024, 1_000)),
@@ -255,6 +258,16 @@ enum RecoveryScenario {
   // ---- faults
   FROZEN_FOLLOWER(
       Latency.LAN, run -> run.nodes(8).fail(run.node(3), FROZEN, 10).blocks(120, 1_024, 100)),
+  /** The follower misses only a few blocks, but its peers no longer offer them by pull. */
+  FOLLOWER_FROZEN_DURING_PARTS(
+      Latency.LAN,
+      run ->
+          run.smallHeap()
+              .nodes(3)
+              .fail(run.node(2), FROZEN, 15)
+              .blocks(4, 700_000, 200)
+              .blocks(110, 100, 10)
+              .blocks(2, 700_000, 200)),
   RESTARTED_FOLLOWER(
       Latency.LAN, run -> run.nodes(6).fail(run.node(3), DEAD, 5).blocks(150, 1_024, 50)),
   HUNG_DISK_WITH_SMALL_HEAP(
