@@ -157,6 +157,9 @@
     <test.parallel>true</test.parallel>
     <test.jvms>1</test.jvms>
 
+    <!-- How long the contract tests wait for an adapter. Their default is too short for a busy CI machine. -->
+    <hearsay.contracts.timeoutSeconds>120</hearsay.contracts.timeoutSeconds>
+
     <!-- Additional options for the test JVM, such as -DargLine=-Xlog:gc. -->
     <argLine/>
     <!-- JIT compilation accounts for half of a test run's time. The C1 compiler is enough for most tests. -->
@@ -595,6 +598,9 @@
           <version>${maven-surefire.version}</version>
           <configuration>
             <argLine>@{argLine} ${test.jvm}</argLine>
+            <systemPropertyVariables>
+              <hearsay.contracts.timeoutSeconds>${hearsay.contracts.timeoutSeconds}</hearsay.contracts.timeoutSeconds>
+            </systemPropertyVariables>
             <excludedEnvironmentVariables>${test.without}</excludedEnvironmentVariables>
             <excludedGroups>${test.excluded}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
@@ -613,6 +619,9 @@
           <version>${maven-surefire.version}</version>
           <configuration>
             <argLine>@{argLine} ${test.jvm}</argLine>
+            <systemPropertyVariables>
+              <hearsay.contracts.timeoutSeconds>${hearsay.contracts.timeoutSeconds}</hearsay.contracts.timeoutSeconds>
+            </systemPropertyVariables>
             <excludedEnvironmentVariables>${test.without}</excludedEnvironmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${test.excluded}</excludedGroups>

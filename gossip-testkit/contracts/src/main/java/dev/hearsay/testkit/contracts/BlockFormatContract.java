@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Contract tests for {@link BlockFormat}. To test an adapter, extend this class and provide three
  * blocks in the adapter's format. The blocks' signatures need not be valid.
  */
-@ExtendWith(DisplayNameInFailure.class)
+@ExtendWith({FailFast.class, DisplayNameInFailure.class})
 public abstract class BlockFormatContract {
 
   /** The block number of {@link Chain#update}. */

@@ -12,11 +12,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Contract tests for {@link BlockReader}: every block in the ledger can be read by its number. */
+@ExtendWith(FailFast.class)
 public abstract class BlockReaderContract {
 
   private static final int THREADS = 4;
@@ -65,7 +66,7 @@ public abstract class BlockReaderContract {
                 () -> blocks.forEach((n, block) -> assertThat(ledger.read(n)).contains(block)),
                 threads));
       }
-      readers.forEach(reader -> reader.orTimeout(20, TimeUnit.SECONDS).join());
+      readers.forEach(CompletableFuture::join);
     }
   }
 }

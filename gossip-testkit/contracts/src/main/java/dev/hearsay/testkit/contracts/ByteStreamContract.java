@@ -37,7 +37,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
@@ -66,9 +65,12 @@ abstract class ByteStreamContract extends CommContract {
   /** Returns the provider. Each call in one test returns the same instance. */
   abstract TransportProvider sharedProvider();
 
-  /** Returns how long a test waits for a call to the byte stream. The default is 60 s. */
+  /**
+   * Returns how long a test waits for a call to the byte stream. The default is {@linkplain
+   * dev.hearsay.testkit.contracts the contracts' timeout}.
+   */
   protected Duration byteStreamTimeout() {
-    return Duration.ofSeconds(60);
+    return ContractTimeout.get();
   }
 
   // ---- listening and dialing
@@ -204,14 +206,17 @@ abstract class ByteStreamContract extends CommContract {
             call("write", () -> writeInPieces(ends.accepted(), sent)));
     writes.getFirst().endsWithin(QUIET);
 
-    List<Call<byte[]>> reads =
-        List.of(
-            call("reading all written bytes", () -> read(ends.accepted(), sent.length)),
-            call("reading all written bytes", () -> read(ends.dialed(), sent.length)));
-
-    reads.getFirst().endsWithin(byteStreamTimeout()); // A slow transport needs the extra time.
-    for (Call<byte[]> read : reads) {
-      assertThat(Arrays.mismatch(read.result(), sent)).as("first mismatch index").isNegative();
+    for (int at = 0; at < sent.length; at += MIB) { // Each piece has the whole timeout.
+      byte[] piece = Arrays.copyOfRange(sent, at, Math.min(at + MIB, sent.length));
+      List<Call<byte[]>> reads =
+          List.of(
+              call("reading all written bytes", () -> read(ends.accepted(), piece.length)),
+              call("reading all written bytes", () -> read(ends.dialed(), piece.length)));
+      for (Call<byte[]> read : reads) {
+        assertThat(Arrays.mismatch(read.result(), piece))
+            .as("the first mismatch after byte %d", at)
+            .isNegative();
+      }
     }
     writes.forEach(Call::result);
   }
@@ -277,7 +282,6 @@ abstract class ByteStreamContract extends CommContract {
 
   /** Starts no nodes for the tests of this class, because a broken stream could block them. */
   @BeforeEach
-  @Timeout(value = TIMEOUT_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   @Override
   void startTwoStations(TestInfo test) {
     if (test.getTestMethod().filter(ByteStreamFirst::testsTheStream).isEmpty()) {
@@ -462,12 +466,7 @@ abstract class ByteStreamContract extends CommContract {
     }
 
     boolean endsWithin(Duration time) {
-      try {
-        return thread.join(time);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new AssertionError("interrupted while waiting for " + what, e);
-      }
+      return FailFast.waiting(what, () -> thread.join(time));
     }
 
     void assertBlocks() {
@@ -479,7 +478,7 @@ abstract class ByteStreamContract extends CommContract {
     /** Asserts that the call returns or throws, and that no assertion in it has failed. */
     void assertEnds() {
       if (!endsWithin(byteStreamTimeout())) {
-        throw new AssertionError(what + " is still blocked after " + byteStreamTimeout());
+        throw new ContractTimeout.Expired(what + " is still blocked", byteStreamTimeout());
       }
       if (hasThrown() && task.exceptionNow() instanceof AssertionError failed) {
         throw failed;

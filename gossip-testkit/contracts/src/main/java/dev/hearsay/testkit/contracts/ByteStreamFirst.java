@@ -13,8 +13,8 @@ import org.junit.jupiter.api.extension.TestWatcher;
 
 /**
  * Runs the tests of {@link ByteStreamContract} first, and skips the other tests if one of them
- * fails. On a broken stream, each of the other tests could wait for its timeout, which would take
- * many minutes and bury the test that identifies the bug.
+ * fails. On a broken stream, the other tests would fail too and bury the test that identifies the
+ * bug.
  */
 final class ByteStreamFirst implements MethodOrderer, TestWatcher, ExecutionCondition {
 

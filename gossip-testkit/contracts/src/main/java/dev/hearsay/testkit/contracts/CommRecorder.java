@@ -29,9 +29,6 @@ import java.util.function.Predicate;
  */
 public final class CommRecorder implements CommListener {
 
-  /** A generous timeout, because only a failing test waits this long. */
-  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
-
   private final Duration timeout;
 
   private final List<CommReport> reports = new ArrayList<>();
@@ -41,9 +38,12 @@ public final class CommRecorder implements CommListener {
   private final Set<LinkId> inCall = new TreeSet<>();
   private final Map<LinkId, Long> progress = new TreeMap<>();
 
-  /** Creates a recorder whose {@code await} methods fail after 60 s. */
+  /**
+   * Creates a recorder whose {@code await} methods fail after {@linkplain
+   * dev.hearsay.testkit.contracts the contracts' timeout}.
+   */
   public CommRecorder() {
-    this(DEFAULT_TIMEOUT);
+    this(ContractTimeout.get());
   }
 
   /** Creates a recorder whose {@code await} methods fail after {@code timeout}. */
@@ -199,20 +199,22 @@ public final class CommRecorder implements CommListener {
    * @param what a description of the condition, used in the failure message
    */
   public synchronized void awaitThat(String what, BooleanSupplier condition) {
-    long deadline = System.nanoTime() + timeout.toNanos();
-    try {
-      while (!condition.getAsBoolean()) {
-        long remaining = deadline - System.nanoTime();
-        if (remaining <= 0) {
-          throw new AssertionError(
-              "timed out after " + timeout + " waiting for " + what + "; reports: " + reports);
-        }
-        TimeUnit.NANOSECONDS.timedWait(this, remaining);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted while waiting for " + what, e);
+    if (!FailFast.waiting(what, () -> holdsInTime(condition))) {
+      throw new ContractTimeout.Expired(
+          "timed out waiting for " + what + " (reports: " + reports + ")", timeout);
     }
+  }
+
+  private synchronized boolean holdsInTime(BooleanSupplier condition) throws InterruptedException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    while (!condition.getAsBoolean()) {
+      long remaining = deadline - System.nanoTime();
+      if (remaining <= 0) {
+        return false;
+      }
+      TimeUnit.NANOSECONDS.timedWait(this, remaining);
+    }
+    return true;
   }
 
   /** Fails if the transport called the listener in the wrong order. */

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInfo;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * The fixture for {@link CommContract}. It starts two transports, Alice's and Bob's, before each
@@ -22,11 +22,8 @@ import org.junit.jupiter.api.Timeout;
  * the tests expect every capability except {@link #reportsProgress()}. If a subclass overrides one
  * of these methods to return false, the tests expect that capability to be absent.
  */
-@Timeout(value = CommTestBed.TIMEOUT_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@ExtendWith(FailFast.class)
 public abstract class CommTestBed {
-
-  /** The deadline for a test, and for its setup and cleanup, even if it ignores interrupts. */
-  static final int TIMEOUT_SECONDS = 300;
 
   private final List<CommStation> stations = new ArrayList<>();
   private CommStation alice;
@@ -73,14 +70,12 @@ public abstract class CommTestBed {
   }
 
   @BeforeEach
-  @Timeout(value = TIMEOUT_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void startTwoStations(TestInfo test) {
     alice = added(newStation("alice")).start();
     bob = added(newStation("bob")).start();
   }
 
   @AfterEach
-  @Timeout(value = TIMEOUT_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void closeAllAndCheckTheOrderOfReports() {
     stations.forEach(station -> station.comm().close());
     stations.forEach(station -> station.recorder().assertOrderly());

@@ -12,11 +12,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Contract tests for {@link Compressor}: data is restored exactly, and only at the declared size.
  */
 @InternalApi
+@ExtendWith(FailFast.class)
 public abstract class CompressorContract {
   private final Random random = new Random(1);
 

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Contract tests for {@link DisseminationStrategy}: blocks are sent only to eligible members, and
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
  * every member receive a block. Use {@code hearsay simulate --strategy} to see whether a block
  * reaches every member and how long that takes.
  */
+@ExtendWith(FailFast.class)
 public abstract class DisseminationStrategyContract {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
   private static final int MOST_MEMBERS = 12;

@@ -20,15 +20,16 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Contract tests for {@link GossipMetrics}: a listener accepts every event from any thread, never
  * throws an exception, and never blocks its caller.
  */
+@ExtendWith(FailFast.class)
 public abstract class GossipMetricsContract {
   private static final int THREADS = 4;
   private static final int EVENTS_EACH = 2_000;
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** Creates the listener under test. */
   protected abstract GossipMetrics listener();
@@ -39,9 +40,12 @@ public abstract class GossipMetricsContract {
    */
   protected abstract long messagesSent(GossipMetrics listener);
 
-  /** Returns how long a call may take before it is considered blocked. The default is 60 s. */
+  /**
+   * Returns how long a call may take before it is considered blocked. The default is {@linkplain
+   * dev.hearsay.testkit.contracts the contracts' timeout}.
+   */
   protected Duration patience() {
-    return TIMEOUT;
+    return ContractTimeout.get();
   }
 
   @Test
@@ -120,15 +124,17 @@ public abstract class GossipMetricsContract {
   }
 
   private void await(CompletableFuture<Void> action) {
-    try {
-      action.get(patience().toMillis(), TimeUnit.MILLISECONDS);
-    } catch (ExecutionException e) {
-      throw new AssertionError("the listener threw an exception", e.getCause());
-    } catch (TimeoutException e) {
-      throw new AssertionError("the listener blocked its caller", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted", e);
-    }
+    FailFast.waiting(
+        "the listener",
+        () -> {
+          try {
+            action.get(patience().toMillis(), TimeUnit.MILLISECONDS);
+            return action;
+          } catch (ExecutionException e) {
+            throw new AssertionError("the listener threw an exception", e.getCause());
+          } catch (TimeoutException e) {
+            throw new ContractTimeout.Expired("the listener's caller is still blocked", patience());
+          }
+        });
   }
 }

@@ -10,12 +10,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Contract tests for {@link Ledger}: blocks are appended in order and survive a restart. */
+@ExtendWith(FailFast.class)
 public abstract class LedgerContract {
 
   private static final int BLOCKS = 2_000;
@@ -148,7 +149,7 @@ public abstract class LedgerContract {
         ledger.append(number, block(number), false);
         appended.set(number + 1);
       }
-      reading.orTimeout(20, TimeUnit.SECONDS).join();
+      reading.join();
     }
   }
 

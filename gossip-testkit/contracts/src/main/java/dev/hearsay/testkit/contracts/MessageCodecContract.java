@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Contract tests for {@link MessageCodec}: decoding returns what was encoded, the received bytes
  * are preserved, and the codec does not throw on any input.
  */
-@ExtendWith(DisplayNameInFailure.class)
+@ExtendWith({FailFast.class, DisplayNameInFailure.class})
 public abstract class MessageCodecContract {
 
   private static final int SEEDS = 40;

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Contract tests for {@link Offload}: each job produces one result, results within an offload lane
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
  * <p>Behavior that the port does not promise, such as timing or ordering across lanes, is not
  * tested.
  */
+@ExtendWith(FailFast.class)
 public abstract class OffloadContract {
 
   private static final int JOBS = 300;
@@ -55,9 +57,12 @@ public abstract class OffloadContract {
     return false;
   }
 
-  /** Returns how long a test waits for a result, in real time. The default is 60 s. */
+  /**
+   * Returns how long a test waits for a result, in real time. The default is {@linkplain
+   * dev.hearsay.testkit.contracts the contracts' timeout}.
+   */
   protected Duration patience() {
-    return Duration.ofSeconds(60);
+    return ContractTimeout.get();
   }
 
   @BeforeEach

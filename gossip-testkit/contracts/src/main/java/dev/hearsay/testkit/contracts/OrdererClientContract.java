@@ -16,11 +16,13 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Contract tests for {@link OrdererClient}: which blocks arrive, how many arrive, and how the end
  * of a delivery is reported.
  */
+@ExtendWith(FailFast.class)
 public abstract class OrdererClientContract {
 
   /** The channel that the orderers serve. */

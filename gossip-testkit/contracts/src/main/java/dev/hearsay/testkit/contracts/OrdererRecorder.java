@@ -5,7 +5,6 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererListener;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,9 +13,6 @@ import java.util.function.BooleanSupplier;
 /** A listener that records an orderer client's callbacks and lets a test wait for them. */
 @InternalApi
 public final class OrdererRecorder implements OrdererListener {
-
-  /** A generous timeout, because only a failing test waits this long. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final Map<Long, ResultQueue<Report>> reports = new ConcurrentHashMap<>();
   private final BooleanSupplier advance;
@@ -43,7 +39,8 @@ public final class OrdererRecorder implements OrdererListener {
   public record Ended(DeliveryEnd cause, String detail) implements Report {}
 
   private ResultQueue<Report> reports(long delivery) {
-    return reports.computeIfAbsent(delivery, ignored -> new ResultQueue<>(advance, TIMEOUT));
+    return reports.computeIfAbsent(
+        delivery, ignored -> new ResultQueue<>(advance, ContractTimeout.get()));
   }
 
   @Override

@@ -13,6 +13,7 @@ import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Contract tests for {@link Randomness}: numbers are uniformly distributed, streams are
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>For a correct source, the statistical tests fail less than once in 10<sup>15</sup> runs.
  */
+@ExtendWith(FailFast.class)
 public abstract class RandomnessContract {
 
   private static final int DRAWS = 6_000;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.contracts;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,8 +43,12 @@ final class ResultQueue<T> implements Consumer<T> {
     while (results.isEmpty() && advanced) {
       advanced = advance.getAsBoolean();
     }
-    T next = poll();
-    assertThat(next).as("a result within %s", timeout).isNotNull();
+    T next =
+        FailFast.<@Nullable T>waiting(
+            "a result", () -> results.poll(timeout.toNanos(), TimeUnit.NANOSECONDS));
+    if (next == null) {
+      throw new ContractTimeout.Expired("the adapter has not delivered the next result", timeout);
+    }
     return next;
   }
 
@@ -62,14 +64,5 @@ final class ResultQueue<T> implements Consumer<T> {
   /** Returns the results that have not been removed yet. */
   List<T> remaining() {
     return List.copyOf(results);
-  }
-
-  private @Nullable T poll() {
-    try {
-      return results.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted", e);
-    }
   }
 }

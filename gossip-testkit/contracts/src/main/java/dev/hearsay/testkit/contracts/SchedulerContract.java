@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Contract tests for {@link Scheduler}: each timer fires exactly once, never early, and never from
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>The port does not promise that timers fire on time, so that is not tested.
  */
+@ExtendWith(FailFast.class)
 public abstract class SchedulerContract {
 
   private static final Duration SHORT = Duration.ofMillis(3);
@@ -52,9 +54,12 @@ public abstract class SchedulerContract {
     return false;
   }
 
-  /** Returns how long a test waits for a timer, in real time. The default is 60 s. */
+  /**
+   * Returns how long a test waits for a timer, in real time. The default is {@linkplain
+   * dev.hearsay.testkit.contracts the contracts' timeout}.
+   */
   protected Duration patience() {
-    return Duration.ofSeconds(60);
+    return ContractTimeout.get();
   }
 
   @BeforeEach

@@ -8,9 +8,9 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.TlsTrust;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Contract tests for {@link TlsTrust}: a new link is accepted if and only if the server's
@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * <p>The port makes no promises about links that are already open when the trusted CAs change, so
  * such links are not tested.
  */
+@ExtendWith(FailFast.class)
 public abstract class TlsTrustContract {
 
   /** A CA that issues TLS server certificates. */
@@ -110,7 +111,6 @@ public abstract class TlsTrustContract {
     CompletableFuture.runAsync(
             () -> site.trust().replaceTrusted(List.of(site.pem(Authority.SECOND))),
             task -> Thread.ofPlatform().daemon().start(task))
-        .orTimeout(20, TimeUnit.SECONDS)
         .join();
 
     assertThat(site.links(Authority.SECOND)).as("whether the new CA is trusted").isTrue();

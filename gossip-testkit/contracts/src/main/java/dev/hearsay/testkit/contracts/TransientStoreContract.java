@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Contract tests for {@link TransientStore}: what is stored, for how long, and what is evicted
  * first. To test an implementation, extend this class and implement the method that opens a store.
  */
-@ExtendWith(DisplayNameInFailure.class)
+@ExtendWith({FailFast.class, DisplayNameInFailure.class})
 public abstract class TransientStoreContract {
 
   /** A channel with private data. */
