@@ -5,6 +5,9 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.Ledger;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes a ledger backfillable by keeping its older blocks in a {@link HistoryLog}. The two files
@@ -13,9 +16,14 @@ import java.util.Optional;
  */
 final class LedgerWithHistory implements BackfillableLedger {
 
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+
   private final String name;
   private final Ledger recent;
   private final HistoryLog history;
+
+  /** False once a caller has used the methods for backfill, or has been warned. */
+  private final AtomicBoolean mayBeWrapped = new AtomicBoolean(true);
 
   /**
    * Combines two open logs.
@@ -35,11 +43,13 @@ final class LedgerWithHistory implements BackfillableLedger {
 
   @Override
   public boolean prepend(long number, Bytes block) {
+    mayBeWrapped.set(false);
     return history.prepend(recent.first(), number, block);
   }
 
   @Override
   public long firstVerified() {
+    mayBeWrapped.set(false);
     return history.firstVerified(recent.first());
   }
 
@@ -65,7 +75,28 @@ final class LedgerWithHistory implements BackfillableLedger {
 
   @Override
   public Optional<Bytes> configuration() {
+    if (mayBeWrapped.getAndSet(false)) {
+      warnIfUnverified();
+    }
     return recent.configuration();
+  }
+
+  /**
+   * A node that opens a ledger calls {@link #firstVerified} before {@link #configuration}. If a
+   * wrapper hides the former, the node treats all blocks as verified.
+   */
+  private void warnIfUnverified() {
+    long first = first();
+    long verified = firstVerified();
+    if (first != verified) {
+      LOG.warn(
+          "{}: blocks {} to {} are served although their signatures are not verified, because the"
+              + " ledger is wrapped; make the wrapper implement BackfillableLedger and forward all"
+              + " of its methods",
+          name,
+          Long.toUnsignedString(first),
+          Long.toUnsignedString(verified - 1));
+    }
   }
 
   @Override

@@ -40,12 +40,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Defines all of a node's Prometheus metrics, and updates them from the node's events.
@@ -62,6 +65,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PrometheusGossipMetrics implements GossipMetrics, Metric.Sink {
 
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
   private static final String CHANNEL = "channel";
   private static final String ROUTE = "route";
   private static final double NANOS_PER_SECOND = 1e9;
@@ -72,6 +76,9 @@ public final class PrometheusGossipMetrics implements GossipMetrics, Metric.Sink
   };
 
   private final PrometheusRegistry registry = new PrometheusRegistry();
+
+  /** True until a {@link Metric} arrives, or until the warning that none does has been logged. */
+  private final AtomicBoolean mayBeWrapped = new AtomicBoolean(true);
 
   /** For each metric whose first label is {@link #CHANNEL}, removes the series of a channel. */
   private final List<Consumer<String>> seriesRemovers = new ArrayList<>();
@@ -365,8 +372,10 @@ public final class PrometheusGossipMetrics implements GossipMetrics, Metric.Sink
           set(ledgerHeight, height.channel(), unsigned(height.height()));
       case GossipEvent.BlocksWaiting waiting ->
           set(waitingBlocks, waiting.channel(), waiting.count());
-      case GossipEvent.LeaderChanged changed ->
-          set(leader, changed.channel(), changed.leader() ? 1 : 0);
+      case GossipEvent.LeaderChanged changed -> {
+        warnIfWrapped();
+        set(leader, changed.channel(), changed.leader() ? 1 : 0);
+      }
       case GossipEvent.BlockCommitted committed ->
           observe(commitDuration, committed.channel(), committed.elapsed());
       case GossipEvent.BlockDelivered delivered ->
@@ -417,10 +426,24 @@ public final class PrometheusGossipMetrics implements GossipMetrics, Metric.Sink
   @InternalApi
   @Override
   public void measured(Metric metric, ChannelId id, long value) {
+    mayBeWrapped.set(false);
     if (metric.isPerChannel()) {
       ifConfigured(id, channel -> series(metric, channel).accept(unsigned(value)));
     } else {
       series(metric).accept(unsigned(value));
+    }
+  }
+
+  /**
+   * A node reports a {@link Metric} before it joins an election. An application's wrapper forwards
+   * the events of the election, but cannot forward that report.
+   */
+  private void warnIfWrapped() {
+    if (mayBeWrapped.getAndSet(false)) {
+      LOG.warn(
+          "the metrics {} stay at 0 because PrometheusGossipMetrics is wrapped; register it next to"
+              + " your own listener instead, for example with GossipMetrics.all",
+          Stream.of(Metric.values()).map(Metric::seriesName).collect(Collectors.joining(", ")));
     }
   }
 

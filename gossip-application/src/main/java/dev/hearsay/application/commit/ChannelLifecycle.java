@@ -292,7 +292,7 @@ public final class ChannelLifecycle {
       }
       follower.then(() -> {
         startFetching();
-        committer.backfillable().ifPresent(this::startBackfill);
+        committer.backfillable().ifPresentOrElse(this::startBackfill, this::reportNoBackfill);
         state = new Running();
         joined.complete(null);
       });
@@ -353,6 +353,16 @@ public final class ChannelLifecycle {
     private void resign() {
       Optional.ofNullable(delivery).ifPresent(ChannelDelivery::stop);
       delivery = null;
+    }
+
+    /** Logs no warning, because a custom ledger does not have to support backfill. */
+    private void reportNoBackfill() {
+      if (by.ports().ledgers().backfills() && committer.lacksOldBlocks()) {
+        LOG.info(
+            "channel '{}': old blocks are not backfilled, because the ledger or its wrapper does"
+                + " not implement BackfillableLedger",
+            start.channel());
+      }
     }
 
     private void startBackfill(BackfillableLedger ledger) {

@@ -600,6 +600,12 @@ public final class Committer implements ChannelLedger, AutoCloseable {
     return ledger instanceof NoLedger none ? none.problem() : "";
   }
 
+  /** Returns whether a stored ledger starts later than the block after the genesis block. */
+  boolean lacksOldBlocks() {
+    boolean isEmpty = ledger.first() == ledger.height();
+    return isStored() && isBelow(1, isEmpty ? height() : ledger.first());
+  }
+
   /** Returns the ledger if it can be backfilled, or empty otherwise. */
   Optional<BackfillableLedger> backfillable() {
     return ledger instanceof BackfillableLedger older ? Optional.of(older) : Optional.empty();

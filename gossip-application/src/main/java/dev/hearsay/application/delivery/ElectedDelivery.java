@@ -4,6 +4,7 @@ package dev.hearsay.application.delivery;
 import dev.hearsay.application.ledger.LedgerFollower;
 import dev.hearsay.application.ledger.ServiceGossip;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.HiddenCapabilities;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.ChannelId;
@@ -44,6 +45,7 @@ public final class ElectedDelivery implements AutoCloseable {
     this.service = service;
     this.delivery = delivery;
     this.settings = settings;
+    HiddenCapabilities.reportForElections(service);
   }
 
   /**

@@ -117,6 +117,7 @@ public final class RunningNode extends NodeApi implements GossipService {
     for (SecurityCheck missing : SecurityCheck.missingFrom(ports.crypto())) {
       LOG.warn("reduced security: {}", missing.warning());
     }
+    HiddenCapabilities.reportForTransport(ports);
     HeapLimits heap = HeapLimits.ofThisProcess();
     NodePorts logged = ports.metrics().replacesLog() ? ports : logged(ports, self.identity());
     RunningNode running =

@@ -6,6 +6,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A transport that carries streams of envelopes to and from other nodes.
@@ -139,14 +140,19 @@ public interface Comm extends AutoCloseable {
     List<String> addressesOf(Endpoint name);
 
     /**
-     * Returns the resolver of a node's transport. An application that wraps a transport usually
-     * still passes the transport itself as the {@link TlsTrust}.
+     * Returns the resolver of a node's transport, if it has one. An application that wraps a
+     * transport usually still passes the transport itself as the {@link TlsTrust}.
      */
-    static Resolver of(Comm comm, TlsTrust tls) {
+    static Optional<Resolver> find(Comm comm, TlsTrust tls) {
       if (comm instanceof Resolver resolver) {
-        return resolver;
+        return Optional.of(resolver);
       }
-      return tls instanceof Resolver wrapped ? wrapped : name -> List.of();
+      return tls instanceof Resolver wrapped ? Optional.of(wrapped) : Optional.empty();
+    }
+
+    /** Returns the resolver that {@link #find} finds, or one that knows no addresses. */
+    static Resolver of(Comm comm, TlsTrust tls) {
+      return find(comm, tls).orElse(name -> List.of());
     }
   }
 }
