@@ -216,7 +216,7 @@
       info.picocli:picocli, com.fasterxml.jackson.jr:jackson-jr-objects, org.slf4j:slf4j-api
     </allowed.adapter-cli>
     <allowed.gossip-testkit-contracts>
-      dev.hearsay:gossip-pki, org.junit.jupiter:junit-jupiter-api, org.assertj:assertj-core
+      dev.hearsay:gossip-pki, org.junit.jupiter:junit-jupiter, org.assertj:assertj-core
     </allowed.gossip-testkit-contracts>
     <!-- The codec is injected. -->
     <allowed.gossip-testkit-simulator>dev.hearsay:gossip-application</allowed.gossip-testkit-simulator>

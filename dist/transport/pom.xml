@@ -29,9 +29,10 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- The contracts run on JUnit 5 and 6. This project differs from Hearsay's version, so that Hearsay's build checks both. -->
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
-      <version>5.14.5</version>
+      <version>6.1.3</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -28,10 +28,24 @@
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-pki</artifactId>
     </dependency>
+    <!-- Supplies junit-jupiter-api indirectly, so that a project's own JUnit is nearer and wins as a whole. A direct dependency
+         would tie with the API under the project's junit-jupiter, and could pair this version with another version's engine.
+         The engine is excluded for the same reason: the project or Surefire supplies the one that matches the API. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter-api</artifactId>
+      <artifactId>junit-jupiter</artifactId>
       <scope>compile</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter-engine</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-engine</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.assertj</groupId>
