@@ -46,6 +46,9 @@ public final class Deflate implements Compressor {
 
   @Override
   public Optional<Bytes> decompress(Bytes compressed, int length) {
+    if (length < 0) {
+      return Optional.empty();
+    }
     Inflater inflater = new Inflater(/* nowrap= */ true);
     try {
       inflater.setInput(compressed.asByteBuffer());

@@ -46,6 +46,9 @@ public final class ZeroRunCompressor implements Compressor {
 
   @Override
   public Optional<Bytes> decompress(Bytes compressed, int length) {
+    if (length < 0) {
+      return Optional.empty();
+    }
     ByteBuffer input = compressed.asByteBuffer();
     byte[] output = new byte[length];
     int at = 0;
