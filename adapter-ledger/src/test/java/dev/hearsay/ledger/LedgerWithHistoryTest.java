@@ -7,12 +7,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BackfillableLedger;
+import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.testkit.contracts.BackfillableLedgerContract;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +28,10 @@ final class LedgerWithHistoryTest extends BackfillableLedgerContract {
   private static final Bytes BLOCK = Bytes.utf8("an old block ".repeat(20));
 
   @TempDir private Path directory;
+
+  /** After a crash, a block log has its caller recognize the configuration blocks. */
+  private Optional<Bytes> configuration = Optional.empty();
+
   private boolean isDiskLow;
   private boolean precedesLog = true;
 
@@ -35,9 +43,26 @@ final class LedgerWithHistoryTest extends BackfillableLedgerContract {
     return directory.resolve("blocks.history");
   }
 
+  /** Continues with a copy of the files as they were before the ledger was closed. */
+  @Override
+  protected void simulateCrash(Ledger ledger) {
+    configuration = ledger.configuration();
+    try (ledger;
+        Stream<Path> files = Files.list(directory)) {
+      List<Path> written = files.toList();
+      directory = Files.createDirectory(directory.resolve("after the crash"));
+      for (Path file : written) {
+        Files.copy(file, directory.resolve(file.getFileName()));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   @Override
   protected BackfillableLedger open() {
-    BlockLog recent = BlockLog.openLedger(log(), 0, (ledger, block) -> false);
+    BlockLog recent =
+        BlockLog.openLedger(log(), 0, (ledger, block) -> configuration.equals(Optional.of(block)));
     DiskReserve reserve = ignored -> DiskReserve.require(isDiskLow ? 1 : 100, 100);
     return new LedgerWithHistory(
         "blocks", recent, new HistoryLog(log(), recent.first(), ignored -> precedesLog, reserve));

@@ -2,7 +2,9 @@
 package dev.hearsay.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.Ledger;
@@ -11,12 +13,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Contract tests for {@link Ledger}: blocks are appended in order and survive a restart. */
-@ExtendWith(FailFast.class)
+@ExtendWith({FailFast.class, DisplayNameInFailure.class})
 public abstract class LedgerContract {
 
   private static final int BLOCKS = 2_000;
@@ -27,6 +32,16 @@ public abstract class LedgerContract {
    * method again.
    */
   protected abstract Ledger open();
+
+  /**
+   * Ends a ledger as a crash would, so that the next call to {@link #open} finds only what was
+   * durable. For example, copy the ledger's files, close it, and restore the copies. The default
+   * implementation closes the ledger and skips the test.
+   */
+  protected void simulateCrash(Ledger ledger) {
+    ledger.close();
+    Assumptions.abort("override simulateCrash to test that force() makes blocks durable");
+  }
 
   static Bytes block(long number) {
     return Bytes.utf8("block ".repeat(50) + number);
@@ -42,12 +57,26 @@ public abstract class LedgerContract {
   static void assertHas(Ledger ledger, long first, long height) {
     assertThat(ledger.first()).as("first()").isEqualTo(first);
     assertThat(ledger.height()).as("height()").isEqualTo(height);
-    assertThat(LongStream.range(first, height))
-        .allSatisfy(number -> assertThat(ledger.read(number)).contains(block(number)));
-    assertThat(ledger.read(height)).isEmpty();
+    assertHasBlocks(ledger, LongStream.range(0, height - first).map(i -> first + i).toArray());
+    assertLacks(ledger, height);
+  }
+
+  static void assertHasBlocks(Ledger ledger, long... numbers) {
+    for (long number : numbers) {
+      assertThat(ledger.read(number))
+          .as("read(%s)", Long.toUnsignedString(number))
+          .contains(block(number));
+    }
+  }
+
+  static void assertLacks(Ledger ledger, long... numbers) {
+    for (long number : numbers) {
+      assertThat(ledger.read(number)).as("read(%s)", Long.toUnsignedString(number)).isEmpty();
+    }
   }
 
   @Test
+  @DisplayName("a new ledger has no blocks and no configuration")
   void newLedgerIsEmpty() {
     try (Ledger ledger = open()) {
       assertThat(ledger.first()).isEqualTo(ledger.height());
@@ -57,6 +86,34 @@ public abstract class LedgerContract {
   }
 
   @Test
+  @DisplayName("an empty ledger can be forced and reopened")
+  void emptyLedgerIsStillEmptyAfterARestart() {
+    try (Ledger ledger = open()) {
+      assertThatCode(ledger::force).as("force()").doesNotThrowAnyException();
+    }
+    try (Ledger ledger = open()) {
+      assertThat(ledger.first()).as("first()").isEqualTo(ledger.height());
+      append(ledger, 0);
+      assertHas(ledger, 0, 1);
+    }
+  }
+
+  @Test
+  @DisplayName("an appended block and its configuration are visible before force()")
+  void blockIsVisibleBeforeItIsDurable() {
+    try (Ledger ledger = open()) {
+      append(ledger, 0);
+      assertHas(ledger, 0, 1);
+
+      ledger.append(1, block(1), true);
+
+      assertHas(ledger, 0, 2);
+      assertThat(ledger.configuration()).contains(block(1));
+    }
+  }
+
+  @Test
+  @DisplayName("blocks survive a restart")
   void blocksAreThereAfterARestart() {
     try (Ledger ledger = open()) {
       append(ledger, 5, 6, 7);
@@ -70,6 +127,89 @@ public abstract class LedgerContract {
   }
 
   @Test
+  @DisplayName("blocks and configurations that are appended after a restart survive the next one")
+  void blocksAreThereAfterEveryRestart() {
+    for (long number = 0; number < 3; number++) {
+      try (Ledger ledger = open()) {
+        ledger.append(number, block(number), true);
+        ledger.force();
+      }
+      try (Ledger ledger = open()) {
+        assertHas(ledger, 0, number + 1);
+        assertThat(ledger.configuration()).contains(block(number));
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("force() makes blocks and their configuration durable")
+  void forcedBlocksSurviveACrash() {
+    Ledger crashing = open();
+    append(crashing, 0);
+    crashing.append(1, block(1), true);
+    append(crashing, 2);
+
+    simulateCrash(crashing);
+
+    try (Ledger ledger = open()) {
+      assertHas(ledger, 0, 3);
+      assertThat(ledger.configuration()).contains(block(1));
+    }
+  }
+
+  @Test
+  @DisplayName("a block is binary data, and is stored byte for byte")
+  void binaryBlockIsStoredExactly() {
+    assertStoredExactly(Buffers.binary(300, 1));
+  }
+
+  @Test
+  @DisplayName("a block may be a view of a larger array")
+  void viewOfALargerArrayIsStoredExactly() {
+    assertStoredExactly(Buffers.view(block(1)));
+  }
+
+  @Test
+  @DisplayName("a block may have several megabytes")
+  void largeBlockIsStoredExactly() {
+    assertStoredExactly(Bytes.utf8("block 1 ".repeat(Buffers.LARGE / 8)));
+  }
+
+  private void assertStoredExactly(Bytes block) {
+    Bytes expected = Buffers.copy(block);
+    try (Ledger ledger = open()) {
+      append(ledger, 0);
+      assertHas(ledger, 0, 1);
+
+      ledger.append(1, block, true);
+      append(ledger, 2);
+
+      assertThat(ledger.read(1)).contains(expected);
+    }
+    try (Ledger ledger = open()) {
+      assertThat(ledger.read(1)).as("the block after a restart").contains(expected);
+      assertThat(ledger.configuration()).as("configuration()").contains(expected);
+      assertHasBlocks(ledger, 0, 2);
+    }
+  }
+
+  @Test
+  @DisplayName("a block that was read is not changed by later calls")
+  void returnedBlockIsNotOverwritten() {
+    try (Ledger ledger = open()) {
+      append(ledger, 1, 2);
+      Optional<Bytes> read = ledger.read(1);
+      assertThat(read).contains(block(1));
+
+      append(ledger, 3);
+      assertHasBlocks(ledger, 2, 3);
+
+      assertThat(read).contains(block(1));
+    }
+  }
+
+  @Test
+  @DisplayName("the last block cannot be overwritten")
   void blockIsNotAppendedTwice() {
     try (Ledger ledger = open()) {
       append(ledger, 5, 6);
@@ -83,6 +223,92 @@ public abstract class LedgerContract {
   }
 
   @Test
+  @DisplayName("append rejects every number below the height, also after a restart")
+  void numberBelowTheHeightIsRejected() {
+    assertRejectsNumbersBelowTheHeight(
+        (ledger, number) -> ledger.append(number, block(number), false));
+  }
+
+  @Test
+  @DisplayName("appendInvalidConfiguration rejects every number below the height")
+  void invalidConfigurationBelowTheHeightIsRejected() {
+    assertRejectsNumbersBelowTheHeight(
+        (ledger, number) -> ledger.appendInvalidConfiguration(number, block(number)));
+  }
+
+  private void assertRejectsNumbersBelowTheHeight(ObjLongConsumer<Ledger> append) {
+    try (Ledger ledger = open()) {
+      append(ledger, 5, 6);
+      append.accept(ledger, 7);
+      ledger.force();
+      assertHas(ledger, 5, 8);
+
+      assertRejects(ledger, append, 7, 6, 5, 4, 0);
+    }
+    try (Ledger ledger = open()) {
+      assertRejects(ledger, append, 7, 6, 5, 4, 0);
+      assertHas(ledger, 5, 8);
+      assertLacks(ledger, 4, 0);
+    }
+  }
+
+  private static void assertRejects(
+      Ledger ledger, ObjLongConsumer<Ledger> append, long... numbers) {
+    for (long number : numbers) {
+      assertThat(catchThrowable(() -> append.accept(ledger, number)))
+          .as("the exception for block %s", Long.toUnsignedString(number))
+          .isInstanceOf(IllegalArgumentException.class);
+    }
+  }
+
+  @Test
+  @DisplayName("a block that was never appended is missing")
+  void blockThatWasNeverAppendedIsMissing() {
+    try (Ledger ledger = open()) {
+      append(ledger, 2, 3, 7, 8);
+      assertHas(ledger, 7, 9);
+
+      assertLacks(ledger, 0, 1, 4, 6, 10, (1L << 32) + 7, Long.MIN_VALUE + 7, -1);
+    }
+  }
+
+  @Test
+  @DisplayName("first() follows the latest gap, however small it is")
+  void ledgerRestartsAfterEveryGap() {
+    try (Ledger ledger = open()) {
+      append(ledger, 1, 2, 7, 8);
+      assertHas(ledger, 7, 9);
+
+      append(ledger, 10);
+
+      assertHas(ledger, 10, 11);
+    }
+    try (Ledger ledger = open()) {
+      assertHas(ledger, 10, 11);
+    }
+  }
+
+  @Test
+  @DisplayName("the block after a gap may be a configuration, valid or not")
+  void configurationMayFollowAGap() {
+    try (Ledger ledger = open()) {
+      ledger.append(0, block(0), true);
+
+      ledger.append(4, block(4), true);
+      assertThat(ledger.configuration()).contains(block(4));
+
+      ledger.appendInvalidConfiguration(8, block(8));
+      ledger.force();
+      assertHas(ledger, 8, 9);
+    }
+    try (Ledger ledger = open()) {
+      assertHas(ledger, 8, 9);
+      assertThat(ledger.configuration()).contains(block(4));
+    }
+  }
+
+  @Test
+  @DisplayName("after a gap, first() is the block after the gap and the configuration is kept")
   void ledgerRestartsAfterAGap() {
     try (Ledger ledger = open()) {
       ledger.append(1, block(1), true);
@@ -98,6 +324,7 @@ public abstract class LedgerContract {
   }
 
   @Test
+  @DisplayName("configuration() returns the latest block that configures")
   void latestConfigurationIsReturned() {
     try (Ledger ledger = open()) {
       ledger.append(0, block(0), true);
@@ -115,10 +342,12 @@ public abstract class LedgerContract {
   }
 
   @Test
+  @DisplayName("an invalid configuration is stored but never takes effect")
   void invalidConfigurationIsStoredButNeverTakesEffect() {
     try (Ledger ledger = open()) {
       ledger.append(0, block(0), true);
       ledger.appendInvalidConfiguration(1, block(1));
+      assertThat(ledger.configuration()).contains(block(0));
       append(ledger, 2);
     }
     try (Ledger ledger = open()) {
@@ -128,6 +357,7 @@ public abstract class LedgerContract {
   }
 
   @Test
+  @DisplayName("block numbers are unsigned")
   void numbersAreUnsigned() {
     try (Ledger ledger = open()) {
       append(ledger, Long.MAX_VALUE, Long.MIN_VALUE);
@@ -139,30 +369,61 @@ public abstract class LedgerContract {
   }
 
   @Test
-  void blocksCanBeReadWhileOthersAreAppended() {
-    try (Ledger ledger = open();
-        ExecutorService reader = Executors.newSingleThreadExecutor()) {
-      AtomicLong appended = new AtomicLong();
-      CompletableFuture<Void> reading =
-          CompletableFuture.runAsync(() -> readUpTo(BLOCKS, ledger, appended), reader);
-      for (long number = 0; number < BLOCKS; number++) {
-        ledger.append(number, block(number), false);
-        appended.set(number + 1);
-      }
-      reading.join();
+  @DisplayName("append compares block numbers as unsigned values")
+  void numberBelowAnUnsignedHeightIsRejected() {
+    try (Ledger ledger = open()) {
+      append(ledger, Long.MAX_VALUE, Long.MIN_VALUE);
+      assertHasBlocks(ledger, Long.MAX_VALUE, Long.MIN_VALUE);
+
+      assertRejects(ledger, (to, number) -> append(to, number), Long.MAX_VALUE, 1);
     }
   }
 
-  private static void readUpTo(long height, Ledger ledger, AtomicLong appended) {
-    for (long now = appended.get(); now < height; now = appended.get()) {
-      if (now != 0) {
-        assertThat(ledger.read(now - 1)).contains(block(now - 1));
-        assertThat(ledger.read(now / 2)).contains(block(now / 2));
+  @Test
+  @DisplayName("a reopened ledger orders its blocks by their unsigned 64-bit numbers")
+  void orderOfBlocksSurvivesARestart() {
+    // Each pair is out of order as text, as a signed or unsigned int, or as a signed long.
+    for (long lower : new long[] {9, Integer.MAX_VALUE, (1L << 32) - 1, Long.MAX_VALUE}) {
+      try (Ledger ledger = open()) {
+        ledger.append(lower, block(lower), true);
+        ledger.append(lower + 1, block(lower + 1), true);
+        ledger.force();
+        assertHas(ledger, lower, lower + 2);
+      }
+      try (Ledger ledger = open()) {
+        assertHas(ledger, lower, lower + 2);
+        assertThat(ledger.configuration()).contains(block(lower + 1));
       }
     }
   }
 
   @Test
+  @DisplayName("other threads can read while blocks are appended")
+  void blocksCanBeReadWhileOthersAreAppended() {
+    try (Ledger ledger = open();
+        ExecutorService reader = Executors.newSingleThreadExecutor()) {
+      append(ledger, 0);
+      AtomicLong appended = new AtomicLong(1);
+      CompletableFuture<Void> reading =
+          CompletableFuture.runAsync(() -> readUpTo(BLOCKS, ledger, appended), reader);
+      for (long number = 1; number < BLOCKS; number++) {
+        ledger.append(number, block(number), false);
+        appended.set(number + 1);
+      }
+      Concurrently.join(reading);
+    }
+  }
+
+  private static void readUpTo(long height, Ledger ledger, AtomicLong appended) {
+    long now;
+    do {
+      now = appended.get();
+      assertHasBlocks(ledger, now - 1, now / 2);
+    } while (now < height);
+  }
+
+  @Test
+  @DisplayName("an interrupted thread can use the ledger and stays interrupted")
   void interruptedThreadCanAppendAndRead() {
     try (Ledger ledger = open()) {
       Thread.currentThread().interrupt();
@@ -176,12 +437,14 @@ public abstract class LedgerContract {
   }
 
   @Test
+  @DisplayName("closing or reading a closed ledger does not throw")
   void closingOrReadingAClosedLedgerDoesNotThrow() {
     Ledger ledger = open();
     append(ledger, 1);
     ledger.close();
-    ledger.close();
 
+    assertThatCode(ledger::close).as("the second close()").doesNotThrowAnyException();
+    assertThatCode(() -> ledger.read(1)).as("read(1)").doesNotThrowAnyException();
     assertThat(ledger.read(1)).isIn(Optional.empty(), Optional.of(block(1)));
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BackfillableLedger;
+import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.testkit.contracts.BackfillableLedgerContract;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +16,11 @@ final class SimulatedDiskTest extends BackfillableLedgerContract {
   @Override
   protected BackfillableLedger open() {
     return disk;
+  }
+
+  @Override
+  protected void simulateCrash(Ledger ledger) {
+    disk.loseUnforced();
   }
 
   @Test

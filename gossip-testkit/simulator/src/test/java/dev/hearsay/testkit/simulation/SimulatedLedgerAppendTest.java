@@ -12,4 +12,8 @@ class SimulatedLedgerAppendTest extends LedgerContract {
   protected Ledger open() {
     return ledger;
   }
+
+  /** The ledger outlives the simulated node, so a crash loses nothing. */
+  @Override
+  protected void simulateCrash(Ledger crashed) {}
 }
