@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -63,6 +64,7 @@ public abstract class TransientStoreContract {
   }
 
   @Test
+  @DisplayName("names may contain any characters")
   public void namesMayContainAnything() {
     try (TransientStore store = open(SPACE)) {
       List<String> names = List.of("a", "a\0", "a\0b", "\0", "", "ä\uD83D\uDE00", "a".repeat(300));
@@ -120,6 +122,7 @@ public abstract class TransientStoreContract {
   }
 
   @Test
+  @DisplayName("a transaction is found by its position in a block")
   public void transactionsAreFoundByTheirPositionInABlock() {
     try (TransientStore store = open(SPACE)) {
       store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG);
@@ -136,6 +139,7 @@ public abstract class TransientStoreContract {
   }
 
   @Test
+  @DisplayName("a block may be reported again")
   public void aBlockMayBeReportedAgain() {
     try (TransientStore store = open(SPACE)) {
       store.put(CHANNEL, data("tx1", "secrets", 5, LARGE), LONG);
@@ -240,6 +244,135 @@ public abstract class TransientStoreContract {
       }
       store.committed(CHANNEL, 100, List.of());
       assertThat(putLarge(store, "tx101", "tx102", "tx103")).containsExactly(true, true, false);
+    }
+  }
+
+  @Test
+  @DisplayName("different data is kept even if it was endorsed at the same height")
+  void versionsOfTheSameHeightAreAllKept() {
+    try (TransientStore store = open(SPACE)) {
+      PrivatePayload one = writes(5, "tx1", "secrets", "alice=1");
+      PrivatePayload other = writes(5, "tx1", "secrets", "alice=2");
+      store.put(CHANNEL, one, LONG);
+      assertThat(find(store, "tx1", "secrets")).containsExactly(one);
+
+      store.put(CHANNEL, other, LONG);
+
+      assertThat(find(store, "tx1", "secrets")).containsExactlyInAnyOrder(one, other);
+    }
+  }
+
+  @Test
+  @DisplayName("the same data is kept separately for each namespace")
+  void namespacesAreSeparate() {
+    try (TransientStore store = open(SPACE)) {
+      PrivatePayload one = data("tx1", "secrets", 5, 100);
+      store.put(CHANNEL, one, LONG);
+      assertThat(find(store, "tx1", "secrets")).containsExactly(one);
+
+      PrivatePayload other = inNamespace("other", one);
+      store.put(CHANNEL, other, LONG);
+
+      assertThat(store.find(CHANNEL, "tx1", "other", "secrets")).containsExactly(other);
+      assertThat(find(store, "tx1", "secrets")).containsExactly(one);
+    }
+  }
+
+  @Test
+  @DisplayName("data may be a view of a larger array")
+  void viewOfALargerArrayIsStoredExactly() {
+    try (TransientStore store = open(SPACE)) {
+      for (UnaryOperator<Bytes> form :
+          List.<UnaryOperator<Bytes>>of(Buffers::copy, Buffers::view)) {
+        Bytes bytes = form.apply(Buffers.binary(100, find(store, "tx1", "secrets").size()));
+        PrivatePayload data = new PrivatePayload("secrets", "chaincode", "tx1", bytes, 5, bytes);
+
+        store.put(CHANNEL, data, LONG);
+
+        assertThat(find(store, "tx1", "secrets")).contains(data);
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("a block commits only the transactions of its own channel")
+  void blockOfAnotherChannelCommitsNothing() {
+    try (TransientStore store = open(SPACE)) {
+      store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG);
+      store.put(OTHER, data("tx1", "secrets", 5, 100), LONG);
+
+      store.committed(CHANNEL, 7, List.of("tx1"));
+
+      assertThat(store.txIdAt(CHANNEL, 7, 0)).contains("tx1");
+      assertThat(store.txIdAt(OTHER, 7, 0)).isEmpty();
+    }
+  }
+
+  @Test
+  @DisplayName("block numbers and positions are unsigned 64-bit values")
+  void numbersHave64Bits() {
+    try (TransientStore store = open(SPACE)) {
+      long block = Long.MIN_VALUE + 7;
+      store.put(CHANNEL, data("tx1", "secrets", 5, 100), new Lifetime(block + 1, 0));
+      store.put(CHANNEL, data("tx2", "secrets", 5, 100), LONG);
+
+      store.committed(CHANNEL, block, List.of("tx1"));
+
+      assertThat(found(store, "tx1", "tx2")).containsExactly(true, false);
+      assertThat(store.txIdAt(CHANNEL, block, 0)).contains("tx1");
+      assertThat(store.txIdAt(CHANNEL, 7, 0)).isEmpty();
+      assertThat(store.txIdAt(CHANNEL, block, 1L << 32)).isEmpty();
+    }
+  }
+
+  @Test
+  @DisplayName("blockToLive does not keep data beyond the height of its lifetime")
+  void lifetimeEndsAtItsHeightDespiteBlockToLive() {
+    try (TransientStore store = open(SPACE)) {
+      store.put(CHANNEL, data("tx1", "secrets", 5, 100), new Lifetime(10, 100));
+      store.committed(CHANNEL, 9, List.of("tx1"));
+      assertThat(find(store, "tx1", "secrets")).hasSize(1);
+
+      store.committed(CHANNEL, 10, List.of());
+
+      assertThat(find(store, "tx1", "secrets")).isEmpty();
+    }
+  }
+
+  @Test
+  @DisplayName("the size limit applies to all channels together")
+  void channelsShareTheSpace() {
+    try (TransientStore store = open(SPACE)) {
+      assertThat(store.put(OTHER, data("tx1", "secrets", 5, LARGE), LONG))
+          .isEqualTo(new Outcome.Kept());
+
+      assertThat(putLarge(store, "tx2", "tx3")).containsExactly(true, false);
+
+      store.committed(OTHER, 7, List.of("tx1"));
+      assertThat(putLarge(store, "tx3")).as("once the other data is committed").containsOnly(true);
+    }
+  }
+
+  @Test
+  @DisplayName("even an empty store rejects data that exceeds its size limit")
+  void dataLargerThanTheStoreIsRejected() {
+    try (TransientStore store = open(SPACE)) {
+      assertThat(store.put(CHANNEL, data("tx1", "secrets", 5, LARGE), new Lifetime(7, 0)))
+          .isEqualTo(new Outcome.Kept());
+      store.committed(CHANNEL, 7, List.of());
+
+      assertThat(store.put(CHANNEL, data("tx1", "secrets", 5, 3 * LARGE), LONG))
+          .isInstanceOf(Outcome.Refused.class);
+    }
+  }
+
+  @Test
+  @DisplayName("a full store accepts data that it already has")
+  void fullStoreAcceptsADuplicate() {
+    try (TransientStore store = open(SPACE)) {
+      assertThat(putLarge(store, "tx1", "tx2", "tx3")).containsExactly(true, true, false);
+
+      assertThat(putLarge(store, "tx1")).containsExactly(true);
     }
   }
 
@@ -370,6 +503,98 @@ public abstract class TransientStoreContract {
     }
   }
 
+  @Test
+  @DisplayName("a purge affects only its own namespace")
+  void purgeSparesOtherNamespaces() {
+    try (TransientStore store = open(SPACE)) {
+      PrivatePayload other = inNamespace("other", writes(5, "tx1", "secrets", "alice=1 bob=1"));
+      putWrites(store, 5, "tx1", "alice=1 bob=1");
+      store.put(CHANNEL, other, LONG, new TextWrites());
+
+      purge(store, 6, List.of("tx1"), "secrets", Map.of("alice", 0L));
+
+      assertThat(writes(store, "tx1")).isEqualTo("bob=1");
+      assertThat(store.find(CHANNEL, "tx1", "other", "secrets")).containsExactly(other);
+    }
+  }
+
+  @Test
+  @DisplayName("all purges of a block apply, each key up to its own position")
+  void everyPurgeOfABlockIsApplied() {
+    try (TransientStore store = open(SPACE)) {
+      putWrites(store, 5, "tx1", "alice=1 bob=1 carol=1");
+      putWrites(store, 5, "tx2", "alice=2 bob=2 carol=2");
+      Map<Bytes, Long> keys = Map.of(TextWrites.hash("alice"), 0L, TextWrites.hash("bob"), 1L);
+      store.committed(CHANNEL, 6, List.of("tx1", "tx2"));
+
+      purge(
+          store,
+          6,
+          List.of(new Purge("chaincode", "others", keys), new Purge("chaincode", "secrets", keys)));
+
+      assertThat(writes(store, "tx1")).isEqualTo("carol=1");
+      assertThat(writes(store, "tx2")).isEqualTo("alice=2 carol=2");
+    }
+  }
+
+  @Test
+  @DisplayName("a purge that is reported again spares the transactions after it")
+  void purgeMayBeReportedAgain() {
+    try (TransientStore store = open(SPACE)) {
+      putWrites(store, 5, "tx1", "alice=1 bob=1");
+      purge(store, 6, List.of("tx1"), "secrets", Map.of("alice", 0L));
+      putWrites(store, 7, "tx2", "alice=2");
+      store.committed(CHANNEL, 7, List.of("tx2"));
+      assertThat(writes(store, "tx2")).isEqualTo("alice=2");
+
+      purge(store, 6, List.of("tx1"), "secrets", Map.of("alice", 0L));
+
+      assertThat(writes(store, "tx1")).isEqualTo("bob=1");
+      assertThat(writes(store, "tx2")).isEqualTo("alice=2");
+    }
+  }
+
+  @Test
+  @DisplayName("late data is rejected if any of its keys was purged")
+  void lateDataIsCheckedForEveryKey() {
+    try (TransientStore store = open(SPACE)) {
+      purge(store, 6, List.of("tx1"), "secrets", Map.of("alice", 0L));
+      putWrites(store, 5, "tx2", "bob=2 carol=2");
+
+      PrivatePayload late = writes(5, "tx3", "secrets", "bob=2 alice=2");
+
+      assertThat(store.put(CHANNEL, late, LONG, new TextWrites()))
+          .isInstanceOf(Outcome.Refused.class);
+    }
+  }
+
+  @Test
+  @DisplayName("a purge rejects no late data of another channel, namespace or collection")
+  void lateDataOfOtherCollectionsIsAccepted() {
+    try (TransientStore store = open(SPACE)) {
+      PrivatePayload late = writes(5, "tx2", "secrets", "alice=2");
+      WriteSets parser = new TextWrites();
+      purge(store, 6, List.of("tx1"), "secrets", Map.of("alice", 0L));
+
+      assertThat(
+              List.of(
+                  store.put(OTHER, late, LONG, parser),
+                  store.put(CHANNEL, inNamespace("other", late), LONG, parser),
+                  store.put(CHANNEL, writes(5, "tx2", "others", "alice=2"), LONG, parser)))
+          .containsOnly(new Outcome.Kept());
+    }
+  }
+
+  private static PrivatePayload inNamespace(String namespace, PrivatePayload data) {
+    return new PrivatePayload(
+        data.collection(),
+        namespace,
+        data.txId(),
+        data.rwset(),
+        data.simulationHeight(),
+        data.collectionConfigs());
+  }
+
   /** Private data in a human-readable format: {@code key=value key=value}. */
   private static final class TextWrites implements WriteSets {
     @Override
@@ -440,9 +665,12 @@ public abstract class TransientStoreContract {
     Map<Bytes, Long> hashes = new HashMap<>();
     keys.forEach((key, position) -> hashes.put(TextWrites.hash(key), position));
     store.committed(CHANNEL, block, txIds);
+    purge(store, block, List.of(new Purge("chaincode", collection, hashes)));
+  }
+
+  private static void purge(TransientStore store, long block, List<Purge> purges) {
     try {
-      store.purge(
-          CHANNEL, block, List.of(new Purge("chaincode", collection, hashes)), new TextWrites());
+      store.purge(CHANNEL, block, purges, new TextWrites());
     } catch (UnsupportedOperationException unable) {
       Assumptions.abort(unable.getMessage());
     }
@@ -459,6 +687,26 @@ public abstract class TransientStoreContract {
     assertThatThrownBy(() -> find(store, "tx1", "secrets"))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("closed");
+  }
+
+  @Test
+  @DisplayName("a closed store also rejects put, committed and txIdAt")
+  void closedStoreRejectsEveryCall() {
+    TransientStore store = open(SPACE);
+    PrivatePayload data = writes(5, "tx1", "secrets", "alice=1");
+    List<Runnable> calls =
+        List.of(
+            () -> store.put(CHANNEL, data, LONG),
+            () -> store.put(CHANNEL, data, LONG, new TextWrites()),
+            () -> store.committed(CHANNEL, 7, List.of("tx1")),
+            () -> store.txIdAt(CHANNEL, 7, 0));
+    try (store) {
+      calls.forEach(Runnable::run);
+    }
+
+    assertThat(calls)
+        .allSatisfy(
+            call -> assertThatThrownBy(call::run).isInstanceOf(IllegalStateException.class));
   }
 
   @Test
