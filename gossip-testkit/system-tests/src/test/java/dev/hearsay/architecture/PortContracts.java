@@ -82,12 +82,14 @@ public final class PortContracts {
     return ports().stream().filter(port -> adaptersOf(port) < 2).toList();
   }
 
+  /** The test of a contract itself plants bugs in an adapter, and is not another adapter. */
   private long adaptersOf(String port) {
     String contracts = IN_TRANSPORT_CONTRACT.contains(port) ? "(Transport|" + port + ")" : port;
     Pattern extension = Pattern.compile("\\bextends\\s+" + contracts + "Contract\\b");
     return sources.files().stream()
         .filter(file -> sources.text(file).contains("Contract")) // much faster than the pattern
         .filter(file -> extension.matcher(sources.text(file)).find())
+        .filter(file -> !file.endsWith(port + "ContractTest.java"))
         .map(PortContracts::moduleOf)
         .filter(module -> !module.endsWith("contracts"))
         .distinct()

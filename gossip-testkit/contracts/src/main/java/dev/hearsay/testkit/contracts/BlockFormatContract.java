@@ -2,7 +2,9 @@
 package dev.hearsay.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
@@ -19,6 +21,7 @@ import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.BlockFormat.ConfigTransaction;
 import dev.hearsay.domain.port.BlockFormat.SignedUpdate;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
@@ -68,6 +71,7 @@ public abstract class BlockFormatContract {
   protected abstract Chain chain();
 
   @Test
+  @DisplayName("a summary has the channel, the number, the counts, and the last configuration")
   public void summaryHasTheNumberAndTheLastConfiguration() {
     Chain chain = chain();
     ChannelId channel = chain.channel();
@@ -80,6 +84,7 @@ public abstract class BlockFormatContract {
   }
 
   @Test
+  @DisplayName("an ordinary block has no configuration")
   public void ordinaryBlockHasNoConfiguration() {
     Bytes block = chain().ordinary();
 
@@ -89,6 +94,7 @@ public abstract class BlockFormatContract {
   }
 
   @Test
+  @DisplayName("a genesis block has members and orderers, but no update")
   public void genesisBlockHasMembersAndOrderersButNoUpdate() {
     Chain chain = chain();
 
@@ -100,6 +106,7 @@ public abstract class BlockFormatContract {
   }
 
   @Test
+  @DisplayName("an update block has the next configuration")
   public void updateHasTheNextConfiguration() {
     Chain chain = chain();
     ConfigTransaction transaction = transaction(chain.update());
@@ -113,6 +120,7 @@ public abstract class BlockFormatContract {
   }
 
   @Test
+  @DisplayName("an update lists its channel and its signers")
   public void updateListsItsChannelAndItsSigners() {
     Chain chain = chain();
     SignedUpdate update = transaction(chain.update()).lastUpdate().orElseThrow();
@@ -150,6 +158,7 @@ public abstract class BlockFormatContract {
   }
 
   @Test
+  @DisplayName("other bytes are not a block")
   public void otherBytesAreNotABlock() {
     Bytes text = Bytes.utf8("not a block");
 
@@ -157,26 +166,38 @@ public abstract class BlockFormatContract {
     assertThat(format().summarize(text)).isEmpty();
     assertThat(format().configTransaction(Bytes.EMPTY)).isEmpty();
     assertThat(format().configTransaction(text)).isEmpty();
-    assertThatThrownBy(() -> format().configuration(text))
+    assertThat(format().configSequence(text)).isEmpty();
+    assertThat(catchThrowable(() -> format().configuration(text)))
+        .as("the exception from configuration")
         .isInstanceOf(InvalidConfigException.class);
   }
 
   @Test
   @DisplayName("a corrupt block causes only InvalidConfigException")
   public void damagedBlockFailsOnlyAsAnInvalidConfiguration() {
-    Bytes block = chain().update();
+    for (Bytes block : damagedCopiesOf(chain().update())) {
+      assertThatCode(() -> readDamaged(block)).doesNotThrowAnyException();
+    }
+  }
+
+  /** Returns copies that are truncated, and copies in which one byte is changed. */
+  private static List<Bytes> damagedCopiesOf(Bytes block) {
+    List<Bytes> copies = new ArrayList<>();
     for (int at = 0; at < block.length(); at += at < 200 ? 1 : block.length() / 200 + 1) {
       byte[] changed = block.toArray();
       changed[at] ^= 0x55;
-      readDamaged(Bytes.wrap(changed));
-      readDamaged(block.slice(0, at));
+      copies.add(Bytes.wrap(changed));
+      copies.add(block.slice(0, at));
     }
+    return copies;
   }
 
   private void readDamaged(Bytes block) {
     assertThat(format().summarize(block)).isEqualTo(format().summarize(block));
     Optional<ConfigTransaction> transaction = format().configTransaction(block);
     transaction.ifPresent(found -> assertThat(found.signature()).isNotNull());
+    transaction.ifPresent(found -> assertThat(found.channel()).isNotNull());
+    assertThat(format().configSequence(block)).isNotNull();
     List<Runnable> reads =
         List.of(
             () -> format().configuration(block),
@@ -190,6 +211,102 @@ public abstract class BlockFormatContract {
         assertThat(refused.getMessage()).isNotBlank();
       }
     }
+  }
+
+  @Test
+  @DisplayName("every configuration block has its channel and its orderers")
+  void updateHasTheChannelAndTheOrderers() {
+    Chain chain = chain();
+
+    for (Bytes block : List.of(chain.genesis(), chain.update())) {
+      assertThat(config(block).channel()).isEqualTo(chain.channel());
+      assertThat(config(block).ordererOrgs()).isNotEmpty();
+      assertThat(format().orderingService(block))
+          .hasValueSatisfying(service -> assertThat(service.orderers()).isNotEmpty());
+    }
+  }
+
+  @Test
+  @DisplayName("configSequence returns the sequence number of a block's own configuration")
+  void configSequenceMatchesTheConfiguration() {
+    Chain chain = chain();
+
+    for (Bytes block : List.of(chain.genesis(), chain.update())) {
+      assertThat(format().configSequence(block)).contains(config(block).sequence());
+    }
+    assertThat(format().configSequence(chain.ordinary())).isEmpty();
+  }
+
+  /** Otherwise, the administrators' signatures would be valid for a forged update too. */
+  @Test
+  @DisplayName("the data that an administrator signs covers the update")
+  void signedDataChangesWithTheUpdate() {
+    Bytes block = chain().update();
+    SignedUpdate valid = transaction(block).lastUpdate().orElseThrow();
+    Bytes signed = valid.signatures().getFirst().data();
+    assertThat(signed.isEmpty()).as("whether the signed data is empty").isFalse();
+
+    for (Bytes damaged : damagedCopiesOf(block)) {
+      updateIn(damaged)
+          .filter(update -> update.writeSet().firstDifference(valid.writeSet()).isPresent())
+          .ifPresent(forged ->
+              assertThat(forged.signatures()).map(SignedData::data).doesNotContain(signed));
+    }
+  }
+
+  private Optional<SignedUpdate> updateIn(Bytes block) {
+    try {
+      return format().configTransaction(block).flatMap(ConfigTransaction::lastUpdate);
+    } catch (InvalidConfigException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  @Test
+  @DisplayName("a block may be a view of a larger array")
+  void viewOfALargerArrayIsRead() {
+    Chain chain = chain();
+
+    assertReadsUpdate(format(), chain, Buffers.copy(chain.update()));
+    assertReadsUpdate(format(), chain, Buffers.view(chain.update()));
+  }
+
+  @Test
+  @DisplayName("a transaction is not changed by reading another block")
+  void transactionKeepsItsOwnBlock() {
+    Chain chain = chain();
+    BlockFormat format = format();
+    long sequence = config(chain.genesis()).sequence();
+    assertThat(transaction(chain.genesis()).sequence()).isEqualTo(sequence);
+
+    ConfigTransaction first = format.configTransaction(chain.genesis()).orElseThrow();
+    assertThat(format.configTransaction(chain.update())).isPresent();
+
+    assertThat(first.sequence()).isEqualTo(sequence);
+    assertThat(first.lastUpdate()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("the format is thread-safe")
+  void manyThreadsMayUseOneFormat() {
+    Chain chain = chain();
+    BlockFormat format = format();
+    assertReadsUpdate(format, chain, chain.update());
+
+    Concurrently.run(thread -> {
+      for (int i = 0; i < 20; i++) {
+        assertThat(format.summarize(chain.genesis()).map(BlockSummary::number)).contains(0L);
+        assertReadsUpdate(format, chain, chain.update());
+      }
+    });
+  }
+
+  private static void assertReadsUpdate(BlockFormat format, Chain chain, Bytes block) {
+    assertThat(format.summarize(block))
+        .contains(new BlockSummary(chain.channel(), UPDATE_NUMBER, 1, 1, UPDATE_NUMBER));
+    assertThat(format.configTransaction(block).flatMap(ConfigTransaction::lastUpdate)).isPresent();
+    assertThat(format.configuration(block).map(ChannelConfig::channel)).contains(chain.channel());
+    assertThat(format.orderingService(block)).isPresent();
   }
 
   private ChannelConfig config(Bytes block) {

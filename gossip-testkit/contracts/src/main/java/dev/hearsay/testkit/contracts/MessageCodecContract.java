@@ -3,10 +3,13 @@ package dev.hearsay.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PeerIdentity;
+import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.DecodeFailure;
@@ -19,6 +22,10 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.MessageCodec;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -67,6 +74,7 @@ public abstract class MessageCodecContract {
   }
 
   @Test
+  @DisplayName("an empty secret differs from no secret")
   public void anEmptySecretIsNotTheSameAsNoSecret() {
     Envelope withoutSecret = Envelope.unsigned(Bytes.utf8("payload"));
     Envelope withSecret = withoutSecret.withSecret(new SecretEnvelope(Bytes.EMPTY, Bytes.EMPTY));
@@ -86,6 +94,7 @@ public abstract class MessageCodecContract {
   }
 
   @Test
+  @DisplayName("a handshake without a PKI-ID is not encoded")
   public void aMessageWithoutThePkiIdOfItsAuthorIsNotEncoded() {
     GossipMessage withoutPkiId =
         GossipMessage.of(
@@ -93,6 +102,115 @@ public abstract class MessageCodecContract {
     assertThatThrownBy(() -> codec().encode(withoutPkiId))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("PKI-ID");
+  }
+
+  @Test
+  @DisplayName("no message type is encoded without its required PKI-ID")
+  void everyRequiredPkiIdIsChecked() {
+    PeerTime time = new PeerTime(1, 2);
+    List<Function<PkiId, Content>> contents =
+        List.of(
+            id ->
+                new Content.AliveMessage(
+                    new Content.Member(Endpoint.NONE, Bytes.EMPTY, id), time, PeerIdentity.NONE),
+            id -> new Content.PeerIdentityMessage(id, PeerIdentity.NONE, Bytes.EMPTY),
+            id ->
+                new Content.StateInfo(
+                    time, id, Bytes.EMPTY, new Content.Properties(1, false, List.of())),
+            id -> new Content.LeadershipMessage(id, time, true));
+    for (Function<PkiId, Content> content : contents) {
+      assertRoundTrip(GossipMessage.of(content.apply(new PkiId(Bytes.utf8("author")))));
+
+      GossipMessage anonymous = GossipMessage.of(content.apply(PkiId.NONE));
+
+      assertThat(catchThrowable(() -> codec().encode(anonymous)))
+          .as("the exception for %s", anonymous.content())
+          .isInstanceOf(IllegalArgumentException.class);
+    }
+  }
+
+  @Test
+  @DisplayName("a message may have several megabytes")
+  void largeMessageSurvivesARoundTrip() {
+    assertRoundTrip(blockMessage(Buffers.binary(300, 1)));
+
+    GossipMessage large = blockMessage(Buffers.binary(Buffers.LARGE, 1));
+
+    assertRoundTrip(large);
+    Envelope envelope = Envelope.unsigned(codec().encode(large));
+    assertThat(codec().decodeEnvelope(codec().encodeEnvelope(envelope)))
+        .isEqualTo(new Decoded.Value<>(envelope));
+  }
+
+  @Test
+  @DisplayName("the input may be a view of a larger array")
+  void viewOfALargerArrayIsDecoded() {
+    MessageGenerator generator = new MessageGenerator(4);
+    for (UnaryOperator<Bytes> form : List.<UnaryOperator<Bytes>>of(Buffers::copy, Buffers::view)) {
+      GossipMessage message = generator.message();
+      Envelope envelope = Envelope.unsigned(form.apply(codec().encode(message)));
+      Secret secret = new Secret(Endpoint.of("peer0", 7051));
+
+      assertThat(decoded(envelope)).isEqualTo(message);
+      assertThat(codec().decodeEnvelope(form.apply(codec().encodeEnvelope(envelope))))
+          .isEqualTo(new Decoded.Value<>(envelope));
+      assertThat(codec().decodeSecret(form.apply(codec().encodeSecret(secret))))
+          .isEqualTo(new Decoded.Value<>(secret));
+    }
+  }
+
+  // ---- the codec has no state ------------------------------------------------------------------
+
+  @Test
+  @DisplayName("encoded bytes are not changed by later calls")
+  void encodedBytesAreNotOverwritten() {
+    MessageCodec codec = codec();
+    assertKeepsResult(seed -> codec.encode(blockMessage(Buffers.binary(100, seed))));
+    assertKeepsResult(seed -> codec.encodeEnvelope(Envelope.unsigned(Buffers.binary(100, seed))));
+    assertKeepsResult(seed -> codec.encodeSecret(new Secret(Endpoint.of("peer" + seed, 7051))));
+  }
+
+  private static void assertKeepsResult(IntFunction<Bytes> encode) {
+    Bytes encoded = encode.apply(1);
+    Bytes expected = Buffers.copy(encoded);
+
+    assertThat(encode.apply(2)).isNotEqualTo(expected);
+
+    assertThat(encoded).isEqualTo(expected);
+  }
+
+  /** The node verifies the signature of the envelope that the codec returns. */
+  @Test
+  @DisplayName("a payload that was decoded before is returned with its new signature")
+  void samePayloadIsDecodedWithEachSignature() {
+    MessageCodec codec = codec();
+    GossipMessage message = new MessageGenerator(5).message();
+    Bytes payload = codec.encode(message);
+
+    for (String signature : List.of("first", "second")) {
+      Envelope envelope = Envelope.signed(payload, Bytes.utf8(signature));
+      assertThat(codec.decode(envelope))
+          .isEqualTo(new Decoded.Value<>(new SignedMessage(envelope, message)));
+    }
+  }
+
+  @Test
+  @DisplayName("the codec is thread-safe")
+  void manyThreadsMayUseOneCodec() {
+    MessageCodec codec = codec();
+    IntConsumer roundTrips =
+        seed -> {
+          MessageGenerator generator = new MessageGenerator(seed);
+          for (int i = 0; i < 200; i++) {
+            GossipMessage message = generator.message();
+            Envelope envelope = Envelope.unsigned(codec.encode(message));
+            assertThat(codec.decode(envelope))
+                .isEqualTo(new Decoded.Value<>(new SignedMessage(envelope, message)));
+          }
+        };
+    roundTrips.accept(0);
+
+    Concurrently.run(roundTrips);
   }
 
   // ---- the received bytes are kept -------------------------------------------------------------
@@ -202,10 +320,40 @@ public abstract class MessageCodecContract {
             failed -> assertThat(failed.reason()).isEqualTo(DecodeFailure.MISSING_PAYLOAD));
   }
 
+  @Test
+  @DisplayName("input that lacks its last byte is rejected")
+  void truncatedInputIsRejected() {
+    GossipMessage message = blockMessage(Buffers.binary(300, 1));
+    assertRejectsTruncated(codec().encode(message), cut -> codec().decode(Envelope.unsigned(cut)));
+    assertRejectsTruncated(
+        codec().encodeEnvelope(Envelope.signed(Bytes.utf8("payload"), Bytes.utf8("signature"))),
+        codec()::decodeEnvelope);
+    assertRejectsTruncated(
+        codec().encodeSecret(new Secret(Endpoint.of("peer0", 7051))), codec()::decodeSecret);
+  }
+
+  private static void assertRejectsTruncated(Bytes whole, Function<Bytes, Decoded<?>> decode) {
+    assertThat(decode.apply(whole)).isInstanceOf(Decoded.Value.class);
+    assertThat(decode.apply(whole.slice(0, whole.length() - 1))).isInstanceOf(Decoded.Failed.class);
+  }
+
+  @Test
+  @DisplayName("decoding deeply nested fields never throws")
+  void deepNestingGivesAValueOrANamedFailure() {
+    // The unknown field 15 starts a group with 0x7b, and ends it with 0x7c.
+    for (int depth : List.of(1, 100_000)) {
+      assertAllDecodersReturn(Bytes.hex("7b".repeat(depth) + "7c".repeat(depth)));
+    }
+  }
+
   private void assertAllDecodersReturn(Bytes bytes) {
-    assertThat(codec().decode(Envelope.unsigned(bytes))).isNotNull();
-    assertThat(codec().decodeEnvelope(bytes)).isNotNull();
-    assertThat(codec().decodeSecret(bytes)).isNotNull();
+    try {
+      assertThat(codec().decode(Envelope.unsigned(bytes))).isNotNull();
+      assertThat(codec().decodeEnvelope(bytes)).isNotNull();
+      assertThat(codec().decodeSecret(bytes)).isNotNull();
+    } catch (RuntimeException | StackOverflowError thrown) {
+      fail("Decoding " + bytes + " threw " + thrown, thrown);
+    }
   }
 
   private static Bytes withFlippedBit(Bytes bytes, int bit) {
@@ -220,6 +368,10 @@ public abstract class MessageCodecContract {
     for (long seed = 0; seed < SEEDS; seed++) {
       test.accept(new MessageGenerator(seed));
     }
+  }
+
+  private static GossipMessage blockMessage(Bytes block) {
+    return GossipMessage.of(new Content.DataMessage(new Content.Payload(7, block, List.of())));
   }
 
   private GossipMessage decoded(Envelope envelope) {
