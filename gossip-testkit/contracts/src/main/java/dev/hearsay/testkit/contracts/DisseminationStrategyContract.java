@@ -3,6 +3,7 @@
 package dev.hearsay.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.emitter.EmitterSettings;
@@ -22,9 +23,11 @@ import dev.hearsay.domain.routing.PeerMessage;
 import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.domain.routing.PushingNode;
 import dev.hearsay.domain.routing.StrategyProvider;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -34,7 +37,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * every member receive a block. Use {@code hearsay simulate --strategy} to see whether a block
  * reaches every member and how long that takes.
  */
-@ExtendWith(FailFast.class)
+@ExtendWith({FailFast.class, DisplayNameInFailure.class})
 public abstract class DisseminationStrategyContract {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
   private static final int MOST_MEMBERS = 12;
@@ -107,30 +110,87 @@ public abstract class DisseminationStrategyContract {
   }
 
   @Test
+  @DisplayName("a block goes only to eligible members, once each, and never back to its sender")
   void blocksGoToEligibleMembersOnceAndNotBackToTheirSender() {
     for (int count = 1; count <= MOST_MEMBERS; count++) {
       List<NetworkMember> members = members(count);
       DisseminationStrategy strategy = create();
       for (OutgoingMessage block : blocks(count)) {
-        List<PeerMessage> copies =
-            strategy.selectTargets(List.of(block), members, new SeededNumbers(count));
-
-        assertThat(copies).allMatch(copy -> copy.message().equals(block.signed()));
-        assertThat(copies.stream().map(PeerMessage::target))
-            .isSubsetOf(members)
-            .doesNotHaveDuplicates()
-            .noneMatch(target -> target.pkiId().equals(block.from()));
+        assertValidCopies(strategy, block, members);
       }
     }
   }
 
+  private static void assertValidCopies(
+      DisseminationStrategy strategy, OutgoingMessage block, List<NetworkMember> members) {
+    List<PeerMessage> copies = new ArrayList<>();
+    Randomness randomness = new SeededNumbers(members.size());
+    assertThatCode(() -> copies.addAll(strategy.selectTargets(List.of(block), members, randomness)))
+        .doesNotThrowAnyException();
+
+    assertThat(copies).allMatch(copy -> copy.message().equals(block.signed()));
+    assertThat(copies.stream().map(PeerMessage::target))
+        .isSubsetOf(members)
+        .doesNotHaveDuplicates()
+        .noneMatch(target -> target.pkiId().equals(block.from()));
+  }
+
   @Test
+  @DisplayName("a member that is no longer eligible receives no blocks")
+  void formerMembersReceiveNothing() {
+    DisseminationStrategy strategy = create();
+    List<NetworkMember> members = members(MOST_MEMBERS);
+
+    for (int left = 0; left < MOST_MEMBERS; left++) {
+      assertValidCopies(strategy, block(left, PkiId.NONE), members.subList(left, MOST_MEMBERS));
+    }
+  }
+
+  @Test
+  @DisplayName("the sender of a block does not have to be eligible")
+  void senderMayBeUnknown() {
+    DisseminationStrategy strategy = create();
+
+    assertValidCopies(strategy, block(1, peer(MOST_MEMBERS)), members(MOST_MEMBERS));
+    assertValidCopies(strategy, block(2, peer(MOST_MEMBERS + 1)), members(MOST_MEMBERS));
+  }
+
+  @Test
+  @DisplayName("block numbers are unsigned")
+  void blockNumbersAreUnsigned() {
+    DisseminationStrategy strategy = create();
+
+    for (long number : new long[] {1, (1L << 31) + 1, Long.MAX_VALUE, Long.MIN_VALUE + 1, -2}) {
+      assertValidCopies(strategy, block(number, PkiId.NONE), members(MOST_MEMBERS));
+    }
+  }
+
+  @Test
+  @DisplayName("an organization may have hundreds of members")
+  void largeOrganizationIsSupported() {
+    assertValidCopies(create(), block(1, peer(1)), members(MOST_MEMBERS));
+    assertValidCopies(create(), block(1, peer(1)), members(250));
+  }
+
+  @Test
+  @DisplayName("only a strategy that is part of the prefix tree splits large blocks")
+  void splittingRequiresThePrefixTree() {
+    DisseminationStrategy strategy = create();
+
+    assertThat(strategy.splitsLargeBlocks() && !strategy.isPrefixTree())
+        .as("splitsLargeBlocks() && !isPrefixTree()")
+        .isFalse();
+  }
+
+  @Test
+  @DisplayName("each block of a batch goes to a member once, and never back to its sender")
   void batchCanMixBlocksFromManyPeers() {
     List<OutgoingMessage> batch = blocks(MOST_MEMBERS);
 
     List<PeerMessage> copies =
         create().selectTargets(batch, members(MOST_MEMBERS), new SeededNumbers(1));
 
+    assertThat(copies.stream().map(PeerMessage::target)).isSubsetOf(members(MOST_MEMBERS));
     assertThat(copies)
         .doesNotHaveDuplicates()
         .allMatch(copy ->
@@ -141,6 +201,7 @@ public abstract class DisseminationStrategyContract {
   }
 
   @Test
+  @DisplayName("nothing is sent if no member is eligible")
   void nothingIsSentWithoutEligibleMembers() {
     assertThat(create().selectTargets(blocks(0), List.of(), new SeededNumbers(1))).isEmpty();
   }
@@ -150,6 +211,7 @@ public abstract class DisseminationStrategyContract {
    * recording is replayed with the recorded random numbers.
    */
   @Test
+  @DisplayName("the same random numbers select the same recipients")
   void sameRandomNumbersSelectTheSameRecipients() {
     DisseminationStrategy one = create();
     DisseminationStrategy another = create();
@@ -171,6 +233,7 @@ public abstract class DisseminationStrategyContract {
 
   /** Setting {@code peer.gossip.propagateIterations: 0} must turn push off. */
   @Test
+  @DisplayName("nothing is pushed if the settings disable push")
   void nothingIsPushedIfTheSettingsDisablePush() {
     PushSettings usual = PushSettings.defaults();
     EmitterSettings emitter = usual.emitter();

@@ -9,9 +9,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -21,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>For a correct source, the statistical tests fail less than once in 10<sup>15</sup> runs.
  */
-@ExtendWith(FailFast.class)
+@ExtendWith({FailFast.class, DisplayNameInFailure.class})
 public abstract class RandomnessContract {
 
   private static final int DRAWS = 6_000;
@@ -42,6 +45,7 @@ public abstract class RandomnessContract {
   // ---- numbers ---------------------------------------------------------------------------------
 
   @Test
+  @DisplayName("nextInt stays between 0 and its bound")
   void numbersStayBelowTheirBound() {
     Randomness randomness = randomness();
 
@@ -53,6 +57,7 @@ public abstract class RandomnessContract {
   }
 
   @Test
+  @DisplayName("nextInt rejects a bound that is not positive")
   void nonPositiveBoundIsRejected() {
     for (int bound : List.of(0, -1, Integer.MIN_VALUE)) {
       assertThatThrownBy(() -> randomness().nextInt(bound))
@@ -61,6 +66,7 @@ public abstract class RandomnessContract {
   }
 
   @Test
+  @DisplayName("all numbers below a bound are equally likely")
   void allNumbersBelowABoundAreEquallyLikely() {
     Randomness randomness = randomness();
 
@@ -68,6 +74,41 @@ public abstract class RandomnessContract {
   }
 
   @Test
+  @DisplayName("numbers below a large bound are uniformly distributed")
+  void numbersBelowALargeBoundAreEquallyLikely() {
+    Randomness randomness = randomness();
+    int third = 1 << 29;
+
+    // A remainder of 31 or 32 random bits favors some thirds of this range.
+    assertUniform(
+        3, Stream.generate(() -> randomness.nextInt(3 * third) / third).limit(10 * DRAWS).toList());
+  }
+
+  @Test
+  @DisplayName("a number does not depend on the previous one")
+  void consecutiveNumbersAreIndependent() {
+    Randomness randomness = randomness();
+
+    assertUniform(
+        4,
+        Stream.generate(() -> 2 * randomness.nextInt(2) + randomness.nextInt(2))
+            .limit(DRAWS)
+            .toList());
+  }
+
+  @Test
+  @DisplayName("every bit of a long is random")
+  void everyBitOfALongIsRandom() {
+    List<Long> draws = Stream.generate(randomness()::nextLong).limit(1_000).toList();
+
+    for (int bit = 0; bit < Long.SIZE; bit++) {
+      int shift = bit;
+      assertUniform(2, draws.stream().map(bits -> (int) (bits >>> shift) & 1).toList());
+    }
+  }
+
+  @Test
+  @DisplayName("both halves of a long are random")
   void bothHalvesOfALongAreRandom() {
     assertThat(distinctIn1000Draws(bits -> bits >>> 32)).isGreaterThan(990);
     assertThat(distinctIn1000Draws(bits -> bits & 0xFFFF_FFFFL)).isGreaterThan(990);
@@ -85,6 +126,7 @@ public abstract class RandomnessContract {
   // ---- streams ---------------------------------------------------------------------------------
 
   @Test
+  @DisplayName("streams repeat if and only if they are reproducible")
   void streamsRepeatOnlyIfTheyAreReproducible() {
     assertThat(draws(randomness()).equals(draws(randomness()))).isEqualTo(isReproducible());
     assertThat(draws(randomness().fork("push")).equals(draws(randomness().fork("push"))))
@@ -92,6 +134,7 @@ public abstract class RandomnessContract {
   }
 
   @Test
+  @DisplayName("different labels give different streams")
   void differentLabelsGiveDifferentStreams() {
     Randomness parent = randomness();
 
@@ -111,6 +154,41 @@ public abstract class RandomnessContract {
   }
 
   @Test
+  @DisplayName("nextInt and choose repeat if and only if the stream is reproducible")
+  void everyKindOfDrawRepeatsOnlyIfItIsReproducible() {
+    List<Integer> candidates = IntStream.range(0, 100).boxed().toList();
+    List<Function<Randomness, List<Integer>>> kinds =
+        List.of(
+            source -> Stream.generate(() -> source.nextInt(100)).limit(20).toList(),
+            source -> source.choose(candidates, 20, n -> true));
+
+    for (Function<Randomness, List<Integer>> draw : kinds) {
+      assertThat(draw.apply(randomness()).equals(draw.apply(randomness())))
+          .isEqualTo(isReproducible());
+    }
+  }
+
+  @Test
+  @DisplayName("a stream depends on all of its labels, and on their order")
+  void differentPathsOfLabelsGiveDifferentStreams() {
+    Randomness parent = randomness();
+
+    List<List<Long>> streams =
+        Stream.of(
+                parent.fork("channel-of-the-first-organization"),
+                parent.fork("channel-of-the-first-organizations"),
+                parent.fork("push").fork("pull"),
+                parent.fork("pull").fork("push"),
+                parent.fork("push").fork("push"),
+                parent)
+            .map(RandomnessContract::draws)
+            .toList();
+
+    assertThat(streams).doesNotHaveDuplicates();
+  }
+
+  @Test
+  @DisplayName("drawing from one fork does not change another")
   void drawsFromOneForkDoNotChangeAnother() {
     Randomness parent = randomness();
     parent.nextLong();
@@ -121,6 +199,7 @@ public abstract class RandomnessContract {
   }
 
   @Test
+  @DisplayName("a fork does not affect its parent")
   void forkDoesNotAffectItsParent() {
     Randomness parent = randomness();
     parent.fork("child").nextLong();
@@ -135,6 +214,7 @@ public abstract class RandomnessContract {
   // ---- choice ----------------------------------------------------------------------------------
 
   @Test
+  @DisplayName("chosen elements are distinct and match the filter")
   void chosenItemsAreDistinctAndMatchTheFilter() {
     List<Integer> candidates = IntStream.range(0, 100).boxed().toList();
 
@@ -145,6 +225,7 @@ public abstract class RandomnessContract {
   }
 
   @Test
+  @DisplayName("choose returns no more than the count and the candidates allow")
   void chooseClampsTheCountToTheAvailableCandidates() {
     List<Integer> candidates = List.of(1, 2, 3);
 
@@ -156,6 +237,7 @@ public abstract class RandomnessContract {
   }
 
   @Test
+  @DisplayName("every candidate is equally likely at each position")
   void everyCandidateIsEquallyLikelyAtEachPosition() {
     Randomness randomness = randomness();
     List<Integer> candidates = IntStream.range(0, 6).boxed().toList();
@@ -172,9 +254,47 @@ public abstract class RandomnessContract {
     assertUniform(6, second);
   }
 
+  @Test
+  @DisplayName("every pair of candidates is equally likely")
+  void everyPairOfCandidatesIsEquallyLikely() {
+    assertUniformChoices(12, List.of(0, 1, 2, 3), 2, n -> true);
+  }
+
+  @Test
+  @DisplayName("choose shuffles the candidates if it returns all of them")
+  void allCandidatesAreReturnedInRandomOrder() {
+    assertUniformChoices(6, List.of(0, 1, 2), 3, n -> true);
+  }
+
+  @Test
+  @DisplayName("a filter does not favor the neighbors of the candidates that it rejects")
+  void filteredCandidatesAreEquallyLikely() {
+    assertUniformChoices(3, List.of(0, 1, 2, 3, 4, 5), 1, n -> n >= 3);
+  }
+
+  private void assertUniformChoices(
+      int outcomes, List<Integer> candidates, int count, Predicate<Integer> filter) {
+    Randomness randomness = randomness();
+
+    assertUniform(
+        outcomes,
+        Stream.generate(() -> randomness.choose(candidates, count, filter)).limit(DRAWS).toList());
+  }
+
+  @Test
+  @DisplayName("choose does not change the collection of candidates")
+  void candidatesAreLeftUnchanged() {
+    List<Integer> original = IntStream.range(0, 100).boxed().toList();
+    List<Integer> candidates = new ArrayList<>(original);
+
+    assertThat(randomness().choose(candidates, 20, n -> true)).hasSize(20);
+
+    assertThat(candidates).isEqualTo(original);
+  }
+
   /** Asserts that each count is within nine standard deviations of the mean. */
-  private static void assertUniform(int values, List<Integer> drawn) {
-    Map<Integer, Integer> counts = new LinkedHashMap<>();
+  private static void assertUniform(int values, List<?> drawn) {
+    Map<Object, Integer> counts = new LinkedHashMap<>();
     drawn.forEach(value -> counts.merge(value, 1, Integer::sum));
     double expected = (double) drawn.size() / values;
     double tolerance = 9 * Math.sqrt(expected);

@@ -8,6 +8,7 @@ import dev.hearsay.domain.emitter.EmitterSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.routing.DisseminationStrategy;
@@ -16,9 +17,12 @@ import dev.hearsay.domain.routing.PeerMessage;
 import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.domain.routing.PushingNode;
 import dev.hearsay.domain.routing.StrategyProvider;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +88,94 @@ class DisseminationStrategyContractTest {
     Contract contract = new Contract(new Buggy(bug, new AtomicInteger()));
 
     assertThatThrownBy(() -> bug.test.accept(contract)).isInstanceOf(AssertionError.class);
+  }
+
+  /** A bug that only some inputs reveal, and the contract test that has such an input. */
+  enum RareBug {
+    REMEMBERS_FORMER_MEMBERS(DisseminationStrategyContract::formerMembersReceiveNothing),
+    EXPECTS_AN_ELIGIBLE_SENDER(DisseminationStrategyContract::senderMayBeUnknown),
+    INDEXES_BY_A_SIGNED_BLOCK_NUMBER(DisseminationStrategyContract::blockNumbersAreUnsigned),
+    SUPPORTS_64_MEMBERS(DisseminationStrategyContract::largeOrganizationIsSupported),
+    SENDS_BATCHES_TO_A_STRANGER(DisseminationStrategyContract::batchCanMixBlocksFromManyPeers),
+    SPLITS_BLOCKS_WITHOUT_THE_TREE(DisseminationStrategyContract::splittingRequiresThePrefixTree);
+
+    @SuppressWarnings("ImmutableEnumChecker") // The method references have no state.
+    private final Consumer<DisseminationStrategyContract> test;
+
+    RareBug(Consumer<DisseminationStrategyContract> test) {
+      this.test = test;
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void contractFindsTheRareBug(RareBug bug) {
+    Contract contract = new Contract(new AlmostFlood(bug));
+
+    assertThatThrownBy(() -> bug.test.accept(contract)).isInstanceOf(AssertionError.class);
+  }
+
+  /** Creates strategies that send each block to all members, apart from their bug. */
+  private record AlmostFlood(RareBug bug) implements StrategyProvider {
+    @Override
+    public String name() {
+      return "almost-flood";
+    }
+
+    @Override
+    public DisseminationStrategy create(PushingNode node) {
+      return new DisseminationStrategy() {
+        private final Set<NetworkMember> seen = new LinkedHashSet<>();
+
+        @Override
+        public EmitterSettings batching() {
+          return node.settings().emitter();
+        }
+
+        @Override
+        public boolean splitsLargeBlocks() {
+          return bug == RareBug.SPLITS_BLOCKS_WITHOUT_THE_TREE;
+        }
+
+        @Override
+        public List<PeerMessage> selectTargets(
+            List<OutgoingMessage> blocks, List<NetworkMember> eligible, Randomness randomness) {
+          if (eligible.isEmpty()) {
+            return List.of();
+          }
+          seen.addAll(eligible);
+          List<NetworkMember> members =
+              switch (bug) {
+                case REMEMBERS_FORMER_MEMBERS -> List.copyOf(seen);
+                case SENDS_BATCHES_TO_A_STRANGER -> blocks.size() > 1 ? List.of(other()) : eligible;
+                default -> eligible;
+              };
+          return blocks.stream()
+              .flatMap(block -> block.copiesFor(targets(block, members)).stream())
+              .toList();
+        }
+      };
+    }
+
+    private static NetworkMember other() {
+      PkiId id = new PkiId(Bytes.utf8("other"));
+      return new NetworkMember(
+          id, Endpoint.NONE, Endpoint.NONE, Bytes.EMPTY, Envelope.unsigned(Bytes.EMPTY));
+    }
+
+    private List<NetworkMember> targets(OutgoingMessage block, List<NetworkMember> members) {
+      List<PkiId> ids = members.stream().map(NetworkMember::pkiId).toList();
+      long number = ((Content.DataMessage) block.content()).payload().number();
+      return switch (bug) {
+        case EXPECTS_AN_ELIGIBLE_SENDER ->
+            members.subList(block.isOwn() ? 0 : ids.indexOf(block.from()), members.size());
+        case INDEXES_BY_A_SIGNED_BLOCK_NUMBER ->
+            List.of(members.get((int) (number % members.size())));
+        case SUPPORTS_64_MEMBERS ->
+            IntStream.range(0, members.size()).mapToObj(i -> members.get(i % 64)).toList();
+        default -> members;
+      };
+    }
   }
 
   /** A strategy that all nodes share. It ignores its settings and its random numbers. */

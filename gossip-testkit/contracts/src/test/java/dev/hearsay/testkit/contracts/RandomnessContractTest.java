@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.contracts;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.port.Randomness;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +36,18 @@ class RandomnessContractTest {
     CHOOSES_A_CANDIDATE_TWICE(RandomnessContract::chosenItemsAreDistinctAndMatchTheFilter),
     IGNORES_THE_FILTER(RandomnessContract::chosenItemsAreDistinctAndMatchTheFilter),
     CHOOSES_AT_LEAST_ONE(RandomnessContract::chooseClampsTheCountToTheAvailableCandidates),
-    CHOOSES_THE_FIRST_CANDIDATES(RandomnessContract::everyCandidateIsEquallyLikelyAtEachPosition);
+    CHOOSES_THE_FIRST_CANDIDATES(RandomnessContract::everyCandidateIsEquallyLikelyAtEachPosition),
+    NEVER_SETS_THE_SIGN_BIT(RandomnessContract::everyBitOfALongIsRandom),
+    TAKES_THE_REMAINDER_OF_31_BITS(RandomnessContract::numbersBelowALargeBoundAreEquallyLikely),
+    DRAWS_ONLY_16_BITS(RandomnessContract::numbersBelowALargeBoundAreEquallyLikely),
+    COUNTS_UP(RandomnessContract::consecutiveNumbersAreIndependent),
+    SEEDS_ONLY_ITS_LONGS(RandomnessContract::everyKindOfDrawRepeatsOnlyIfItIsReproducible),
+    TRUNCATES_LABELS(RandomnessContract::differentPathsOfLabelsGiveDifferentStreams),
+    IGNORES_THE_ORDER_OF_LABELS(RandomnessContract::differentPathsOfLabelsGiveDifferentStreams),
+    CHOOSES_NEIGHBORS(RandomnessContract::everyPairOfCandidatesIsEquallyLikely),
+    KEEPS_THE_ORDER_OF_ALL_CANDIDATES(RandomnessContract::allCandidatesAreReturnedInRandomOrder),
+    CHOOSES_THE_NEXT_MATCH(RandomnessContract::filteredCandidatesAreEquallyLikely),
+    SHUFFLES_A_MUTABLE_LIST(RandomnessContract::candidatesAreLeftUnchanged);
 
     @SuppressWarnings("ImmutableEnumChecker") // The method references have no state.
     private final Consumer<RandomnessContract> test;
@@ -60,6 +74,7 @@ class RandomnessContractTest {
 
   static class Contract extends RandomnessContract {
     private final @Nullable Bug bug;
+    private final SplittableRandom shared = new SplittableRandom(1);
     private int streams;
 
     Contract(@Nullable Bug bug) {
@@ -80,6 +95,7 @@ class RandomnessContractTest {
     private final class Source implements Randomness {
       private final String seed;
       private final SplittableRandom random;
+      private int drawn;
 
       Source(String seed) {
         this.seed = seed;
@@ -88,7 +104,11 @@ class RandomnessContractTest {
 
       @Override
       public long nextLong() {
-        return bug == Bug.DRAWS_32_OF_64_BITS ? random.nextInt() : random.nextLong();
+        return switch (bug) {
+          case DRAWS_32_OF_64_BITS -> random.nextInt();
+          case NEVER_SETS_THE_SIGN_BIT -> random.nextLong() >>> 1;
+          case null, default -> random.nextLong();
+        };
       }
 
       @Override
@@ -97,8 +117,19 @@ class RandomnessContractTest {
           case COUNTS_FROM_ONE -> 1 + random.nextInt(bound);
           case ACCEPTS_ANY_BOUND -> random.nextInt(Math.max(1, bound));
           case PREFERS_SMALL_NUMBERS -> random.ints(2, 0, bound).min().orElseThrow();
+          case TAKES_THE_REMAINDER_OF_31_BITS -> (random.nextInt() >>> 1) % positive(bound);
+          case DRAWS_ONLY_16_BITS -> random.nextInt(1 << 16) % positive(bound);
+          case COUNTS_UP -> drawn++ % positive(bound);
+          case SEEDS_ONLY_ITS_LONGS -> shared.nextInt(bound);
           case null, default -> random.nextInt(bound);
         };
+      }
+
+      private static int positive(int bound) {
+        if (bound <= 0) {
+          throw new IllegalArgumentException("the bound must be positive");
+        }
+        return bound;
       }
 
       @Override
@@ -108,6 +139,11 @@ class RandomnessContractTest {
           case RETURNS_ITSELF_AS_A_FORK -> this;
           case SEEDS_A_FORK_FROM_ITS_PARENT, DRAWS_A_NUMBER_FOR_EACH_FORK ->
               new Source(label + nextLong());
+          case TRUNCATES_LABELS ->
+              new Source(seed + "/" + label.substring(0, Math.min(8, label.length())));
+          case IGNORES_THE_ORDER_OF_LABELS ->
+              new Source(
+                  Stream.of((seed + "/" + label).split("/", -1)).sorted().collect(joining("/")));
           case null, default -> new Source(seed + "/" + label);
         };
       }
@@ -125,8 +161,30 @@ class RandomnessContractTest {
               Randomness.super.choose(candidates, Math.max(1, count), filter);
           case CHOOSES_THE_FIRST_CANDIDATES ->
               candidates.stream().filter(filter).limit(count).toList();
+          case CHOOSES_NEIGHBORS -> fromRandomStart(candidates, count, filter);
+          case CHOOSES_THE_NEXT_MATCH ->
+              count == 1
+                  ? fromRandomStart(candidates, count, filter)
+                  : Randomness.super.choose(candidates, count, filter);
+          case KEEPS_THE_ORDER_OF_ALL_CANDIDATES ->
+              count >= candidates.size()
+                  ? candidates.stream().filter(filter).toList()
+                  : Randomness.super.choose(candidates, count, filter);
+          case SHUFFLES_A_MUTABLE_LIST -> {
+            if (candidates instanceof ArrayList<T> mutable) {
+              Collections.shuffle(mutable, random);
+            }
+            yield Randomness.super.choose(candidates, count, filter);
+          }
           case null, default -> Randomness.super.choose(candidates, count, filter);
         };
+      }
+
+      private <T> List<T> fromRandomStart(
+          Collection<T> candidates, int count, Predicate<? super T> filter) {
+        List<T> rotated = new ArrayList<>(candidates);
+        Collections.rotate(rotated, nextInt(rotated.size()));
+        return rotated.stream().filter(filter).limit(Math.max(0, count)).toList();
       }
     }
   }
