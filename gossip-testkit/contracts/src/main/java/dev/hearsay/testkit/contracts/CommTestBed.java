@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * the tests expect every capability except {@link #reportsProgress()}. If a subclass overrides one
  * of these methods to return false, the tests expect that capability to be absent.
  */
-@ExtendWith(FailFast.class)
+@ExtendWith({FailFast.class, DisplayNameInFailure.class})
 public abstract class CommTestBed {
 
   private final List<CommStation> stations = new ArrayList<>();

@@ -3,6 +3,7 @@ package dev.hearsay.testkit.contracts;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.Sha256;
 import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.wire.der.Der;
 import dev.hearsay.wire.der.PemBlock;
@@ -18,6 +19,7 @@ import java.security.KeyPairGenerator;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A TLS CA for tests, which writes P-256 keys and certificates to PEM files. It encodes the
@@ -33,6 +35,7 @@ public final class TlsAuthority {
   private static final int GENERALIZED_TIME = 0x18;
   private static final int VERSION = 0xa0;
   private static final int EXTENSIONS = 0xa3;
+  private static final int KEY_IDENTIFIER = 0x80;
   private static final int DNS_NAME = 0x82;
   private static final int IP_ADDRESS = 0x87;
 
@@ -40,22 +43,51 @@ public final class TlsAuthority {
   private static final String COMMON_NAME = "550403";
   private static final String BASIC_CONSTRAINTS = "551d13";
   private static final String ALTERNATIVE_NAMES = "551d11";
+  private static final String SUBJECT_KEY = "551d0e";
+  private static final String AUTHORITY_KEY = "551d23";
   private static final Bytes TRUE = Bytes.hex("0101ff");
+
+  /** The one thing that is wrong with a certificate. */
+  enum Flaw {
+    NONE,
+    EXPIRED,
+    NOT_YET_VALID,
+    SIGNED_WITH_ANOTHER_KEY
+  }
 
   private final Path directory;
   private final String name;
   private final KeyPair keys = newKeys();
   private final byte[] certificate;
   private final Path root;
+
+  /** The intermediate certificates, in PEM format, that a node sends after its own certificate. */
+  private final String chain;
+
   private long serial;
 
   /** Creates a CA that writes its files to {@code directory}. */
   public TlsAuthority(Path directory, String name) {
+    this(directory, name, null, true);
+  }
+
+  private TlsAuthority(Path directory, String name, @Nullable TlsAuthority parent, boolean isCa) {
     this.directory = directory;
     this.name = name;
+    byte[] constraints = extension(BASIC_CONSTRAINTS, isCa ? sequence(TRUE.toArray()) : sequence());
     this.certificate =
-        sign(name, keys.getPublic(), extension(BASIC_CONSTRAINTS, sequence(TRUE.toArray())));
-    this.root = write(name + ".crt", PemBlock.CERTIFICATE, certificate);
+        (parent == null ? this : parent).sign(name, keys.getPublic(), constraints, Flaw.NONE);
+    this.root = write(name + ".crt", pem().toUtf8());
+    this.chain = parent == null ? "" : pem().toUtf8() + parent.chain;
+  }
+
+  /**
+   * Issues the certificate of an intermediate CA.
+   *
+   * @param isCa whether the certificate allows its owner to issue certificates
+   */
+  TlsAuthority intermediate(String subject, boolean isCa) {
+    return new TlsAuthority(directory, subject, this, isCa);
   }
 
   /** Returns the PEM file of this CA's certificate. */
@@ -80,8 +112,13 @@ public final class TlsAuthority {
    * @param trusted the CA that the node trusts
    */
   public TlsCredentials issue(String host, TlsAuthority trusted) {
-    String server = issue(host);
-    String client = issue("client.invalid");
+    return issue(host, trusted, Flaw.NONE);
+  }
+
+  /** Issues a node's certificates, of which only the server certificate has the flaw. */
+  TlsCredentials issue(String host, TlsAuthority trusted, Flaw flaw) {
+    String server = issueFiles(host, flaw);
+    String client = issueFiles("client.invalid", Flaw.NONE);
     return new TlsCredentials(
         directory.resolve(server + ".crt"),
         directory.resolve(server + ".key"),
@@ -91,12 +128,15 @@ public final class TlsAuthority {
   }
 
   /** Writes a certificate and its key, and returns their file name without the extension. */
-  private String issue(String host) {
+  private String issueFiles(String host, Flaw flaw) {
     String subject = name + "-" + serial;
     KeyPair issued = newKeys();
     byte[] names = extension(ALTERNATIVE_NAMES, sequence(alternativeName(host)));
-    write(subject + ".crt", PemBlock.CERTIFICATE, sign(subject, issued.getPublic(), names));
-    write(subject + ".key", "PRIVATE KEY", issued.getPrivate().getEncoded());
+    byte[] der = sign(subject, issued.getPublic(), names, flaw);
+    write(subject + ".crt", PemBlock.encode(PemBlock.CERTIFICATE, der).toUtf8() + chain);
+    write(
+        subject + ".key",
+        PemBlock.encode("PRIVATE KEY", issued.getPrivate().getEncoded()).toUtf8());
     return subject;
   }
 
@@ -110,7 +150,7 @@ public final class TlsAuthority {
     }
   }
 
-  private byte[] sign(String subject, PublicKey key, byte[] extension) {
+  private byte[] sign(String subject, PublicKey key, byte[] extension, Flaw flaw) {
     byte[] algorithm = sequence(identifier(ECDSA_WITH_SHA256));
     byte[] content =
         sequence(
@@ -118,18 +158,37 @@ public final class TlsAuthority {
             Der.integer(BigInteger.valueOf(++serial)),
             algorithm,
             distinguishedName(name),
-            sequence(text(UTC_TIME, "200101000000Z"), text(GENERALIZED_TIME, "99991231235959Z")),
+            sequence(
+                flaw == Flaw.NOT_YET_VALID
+                    ? text(GENERALIZED_TIME, "99990101000000Z")
+                    : text(UTC_TIME, "200101000000Z"),
+                flaw == Flaw.EXPIRED
+                    ? text(UTC_TIME, "210101000000Z")
+                    : text(GENERALIZED_TIME, "99991231235959Z")),
             distinguishedName(subject),
             key.getEncoded(),
-            Der.primitive(EXTENSIONS, sequence(extension)));
+            Der.primitive(
+                EXTENSIONS,
+                sequence(
+                    extension,
+                    extension(SUBJECT_KEY, Der.octetString(keyIdentifier(key))),
+                    extension(
+                        AUTHORITY_KEY,
+                        sequence(
+                            Der.primitive(KEY_IDENTIFIER, keyIdentifier(keys.getPublic())))))));
     try {
       Signature signature = Signature.getInstance("SHA256withECDSA");
-      signature.initSign(keys.getPrivate());
+      signature.initSign((flaw == Flaw.SIGNED_WITH_ANOTHER_KEY ? newKeys() : keys).getPrivate());
       signature.update(content);
       return sequence(content, algorithm, Der.bitString(signature.sign()));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("the JDK cannot sign a certificate", e);
     }
+  }
+
+  /** Some TLS libraries need key identifiers to distinguish CAs that have the same name. */
+  private static byte[] keyIdentifier(PublicKey key) {
+    return Sha256.digest().digest(key.getEncoded());
   }
 
   private static byte[] distinguishedName(String commonName) {
@@ -163,9 +222,9 @@ public final class TlsAuthority {
     }
   }
 
-  private Path write(String file, String type, byte[] der) {
+  private Path write(String file, String pem) {
     try {
-      return Files.write(directory.resolve(file), PemBlock.encode(type, der).toArray());
+      return Files.writeString(directory.resolve(file), pem);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

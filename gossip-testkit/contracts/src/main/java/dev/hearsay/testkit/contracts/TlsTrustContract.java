@@ -2,13 +2,16 @@
 package dev.hearsay.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.TlsTrust;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -19,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>The port makes no promises about links that are already open when the trusted CAs change, so
  * such links are not tested.
  */
-@ExtendWith(FailFast.class)
+@ExtendWith({FailFast.class, DisplayNameInFailure.class})
 public abstract class TlsTrustContract {
 
   /** A CA that issues TLS server certificates. */
@@ -83,12 +86,53 @@ public abstract class TlsTrustContract {
   }
 
   @Test
+  @DisplayName("a CA can be removed while another CA remains trusted")
+  void removingOneCaKeepsTheOther() {
+    Site site = site();
+    site.trust().replaceTrusted(List.of(site.pem(Authority.FIRST), site.pem(Authority.SECOND)));
+    assertTrustsOnly(site, Authority.FIRST, Authority.SECOND);
+
+    site.trust().replaceTrusted(List.of(site.pem(Authority.SECOND)));
+
+    assertTrustsOnly(site, Authority.SECOND);
+  }
+
+  /** An organization can belong to several channels. */
+  @Test
+  @DisplayName("a certificate may be listed more than once")
+  void duplicateCertificatesAreAccepted() {
+    Site site = site();
+    Bytes pem = site.pem(Authority.SECOND);
+
+    assertThatCode(() -> site.trust().replaceTrusted(List.of(pem, pem, site.der(Authority.SECOND))))
+        .doesNotThrowAnyException();
+
+    assertTrustsOnly(site, Authority.SECOND);
+  }
+
+  @Test
+  @DisplayName("the caller may change its list and pass it again")
+  void listCanBeReused() {
+    Site site = site();
+    List<Bytes> certificates = new ArrayList<>(List.of(site.pem(Authority.FIRST)));
+    site.trust().replaceTrusted(certificates);
+
+    certificates.set(0, site.pem(Authority.SECOND));
+    site.trust().replaceTrusted(certificates);
+
+    assertTrustsOnly(site, Authority.SECOND);
+  }
+
+  @Test
   void emptyListTrustsNoServer() {
     Site site = site();
+    assertTrustsOnly(site, Authority.FIRST);
 
     site.trust().replaceTrusted(List.of());
 
     assertTrustsOnly(site);
+    site.trust().replaceTrusted(List.of(site.pem(Authority.FIRST)));
+    assertTrustsOnly(site, Authority.FIRST);
   }
 
   @Test

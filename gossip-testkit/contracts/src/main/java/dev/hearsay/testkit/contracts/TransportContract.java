@@ -2,24 +2,23 @@
 package dev.hearsay.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.id.OrgId;
-import dev.hearsay.domain.id.Sha256;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.port.LinkEnd;
-import dev.hearsay.domain.port.LinkInfo;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.domain.provider.TransportProvider;
-import dev.hearsay.wire.der.PemBlock;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -27,6 +26,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>If the transport does not use TLS, override {@link #secured()} to return false.
  */
-public abstract class TransportContract extends ByteStreamContract {
+public abstract class TransportContract extends TransportTlsContract {
 
   private static final int MAX_MESSAGE_BYTES = 9 * 1024 * 1024;
   private static final int SMALL_MAX_MESSAGE_BYTES = 256 * 1024;
@@ -51,7 +51,6 @@ public abstract class TransportContract extends ByteStreamContract {
   private @Nullable TransportProvider provider;
   private @Nullable TlsAuthority authority;
   private int nodes;
-  private long dials = 100;
 
   /** Creates the provider of the transport under test. It creates all nodes of one test. */
   protected abstract TransportProvider provider();
@@ -89,6 +88,40 @@ public abstract class TransportContract extends ByteStreamContract {
 
     assertThat(awaitEnvelopesOrEnd(dialer, out, 2)).containsExactly(envelopeOf(1));
     assertThat(dialer.recorder().awaitDown(out).cause()).isEqualTo(LinkEnd.OVERSIZED);
+  }
+
+  @Test
+  @DisplayName("a message slightly below the configured size limit arrives in both directions")
+  void envelopeJustBelowTheSizeLimitArrives() {
+    CommStation dialer = start(create(0, credentials(), SMALL_MAX_MESSAGE_BYTES));
+    CommStation acceptor = start(create(0, credentials(), SMALL_MAX_MESSAGE_BYTES));
+    LinkId out = dialer.connect(1, acceptor);
+    LinkId in = acceptor.recorder().awaitInbound().link();
+    List<Envelope> envelopes = List.of(envelopeOf(1), envelopeOf(SMALL_MAX_MESSAGE_BYTES - 1024));
+    dialer.comm().request(out, 2);
+    acceptor.comm().request(in, 2);
+
+    dialer.writeAll(out, envelopes);
+    assertThat(awaitEnvelopesOrEnd(acceptor, in, 2)).isEqualTo(envelopes);
+
+    acceptor.writeAll(in, envelopes);
+    assertThat(awaitEnvelopesOrEnd(dialer, out, 2)).isEqualTo(envelopes);
+  }
+
+  // ---- dialing
+
+  /** For a transport that does not use TCP, nothing is listening at the silent server's address. */
+  @Test
+  @DisplayName("a server that never responds delays neither the caller nor other dials")
+  void silentServerDoesNotDelayOtherDials() throws IOException {
+    try (ServerSocket silent = new ServerSocket(0, 8, InetAddress.getAllByName(HOST)[0])) {
+      Endpoint endpoint = Endpoint.of(HOST, silent.getLocalPort());
+
+      alice().comm().dial(LinkId.outbound(1), endpoint);
+      alice().comm().ping(1, endpoint);
+
+      assertThat(dials(alice(), bob())).as("whether another dial succeeds").isTrue();
+    }
   }
 
   // ---- the end of a link
@@ -177,43 +210,16 @@ public abstract class TransportContract extends ByteStreamContract {
 
   // ---- TLS
 
-  @Test
-  void serverCertificateMustBeValidForTheDialedHost() {
-    assumeTls();
-    CommStation impostor = start(authority().issue("other.invalid", authority()));
-
-    assertThat(dials(alice(), impostor)).as("link opened despite a host name mismatch").isFalse();
-  }
-
-  @Test
-  void tlsHashesMatchTheClientAndServerCertificates() throws IOException {
-    assumeTls();
-    TlsCredentials client = credentials();
-    TlsCredentials server = credentials();
-    CommStation dialer = start(client);
-    CommStation acceptor = start(server);
-
-    LinkInfo outbound = dialer.recorder().awaitUp(dialer.connect(1, acceptor)).info();
-    LinkInfo inbound = acceptor.recorder().awaitInbound().info();
-
-    Bytes clientHash = hash(client.clientCertificate());
-    Bytes serverHash = hash(server.certificate());
-    assertThat(outbound.ownTlsHash()).as("the dialer's own hash").isEqualTo(clientHash);
-    assertThat(outbound.remoteTlsHash()).as("the dialer's remote hash").isEqualTo(serverHash);
-    assertThat(inbound.ownTlsHash()).as("the acceptor's own hash").isEqualTo(serverHash);
-    assertThat(inbound.remoteTlsHash()).as("the acceptor's remote hash").isEqualTo(clientHash);
-  }
-
   /** Runs {@link TlsTrustContract} against {@link TransportAdapter#trust()}. */
   @Nested
   class Trust extends TlsTrustContract {
     @Override
     protected Site site() {
       assumeTls();
-      TransportAdapter adapter = create(0, credentials(), MAX_MESSAGE_BYTES);
+      TransportAdapter adapter = create(credentials());
       CommStation dialer = start(adapter);
       TlsAuthority first = authority();
-      TlsAuthority second = new TlsAuthority(directory, "second-" + nodes);
+      TlsAuthority second = newAuthority("second");
       CommStation secondServer = start(second.issue(HOST, first));
       return new Site() {
         @Override
@@ -263,15 +269,21 @@ public abstract class TransportContract extends ByteStreamContract {
     return MAX_MESSAGE_BYTES;
   }
 
-  private TlsAuthority authority() {
+  @Override
+  final TlsAuthority authority() {
     if (authority == null) {
-      authority = new TlsAuthority(directory, "first");
+      authority = newAuthority("first");
     }
     return authority;
   }
 
-  private TlsCredentials credentials() {
-    return authority().issue(HOST, authority());
+  @Override
+  final TlsAuthority newAuthority(String name) {
+    try {
+      return new TlsAuthority(Files.createTempDirectory(directory, name), name);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Override
@@ -280,6 +292,11 @@ public abstract class TransportContract extends ByteStreamContract {
       provider = provider();
     }
     return provider;
+  }
+
+  @Override
+  final TransportAdapter create(TlsCredentials files) {
+    return create(0, files, MAX_MESSAGE_BYTES);
   }
 
   private TransportAdapter create(int port, TlsCredentials files, int maxMessageBytes) {
@@ -292,23 +309,9 @@ public abstract class TransportContract extends ByteStreamContract {
     return CommStation.of(adapter.comm(), () -> Endpoint.of(HOST, adapter.port().getAsInt()));
   }
 
-  private CommStation start(TransportAdapter adapter) {
+  @Override
+  final CommStation start(TransportAdapter adapter) {
     return added(station(adapter)).start();
-  }
-
-  private CommStation start(TlsCredentials files) {
-    return start(create(0, files, MAX_MESSAGE_BYTES));
-  }
-
-  private void assumeTls() {
-    assumeTrue(secured(), "the transport does not use TLS");
-  }
-
-  /** Dials and returns whether the link came up. */
-  private boolean dials(CommStation dialer, CommStation acceptor) {
-    LinkId link = LinkId.outbound(++dials);
-    dialer.comm().dial(link, acceptor.endpoint());
-    return dialer.recorder().awaitDialled(link);
   }
 
   private static List<Envelope> awaitEnvelopesOrEnd(CommStation station, LinkId link, int count) {
@@ -324,11 +327,6 @@ public abstract class TransportContract extends ByteStreamContract {
 
   private static Envelope envelopeOf(int bytes) {
     return Envelope.unsigned(Bytes.wrap(new byte[bytes]));
-  }
-
-  private static Bytes hash(Path certificate) throws IOException {
-    Bytes der = PemBlock.first(Bytes.wrap(Files.readAllBytes(certificate))).orElseThrow().content();
-    return Bytes.wrap(Sha256.digest().digest(der.toArray()));
   }
 
   /** The configuration of a node that has no MSP and stores no private data. */

@@ -25,6 +25,12 @@ class TlsTrustContractTest {
     NEVER_REMOVES_A_CA(TlsTrustContract::eachReplacementAppliesToNewLinks),
     REPLACES_ONLY_ONCE(TlsTrustContract::eachReplacementAppliesToNewLinks),
     IGNORES_AN_EMPTY_LIST(TlsTrustContract::emptyListTrustsNoServer),
+    NEVER_RECOVERS_FROM_AN_EMPTY_LIST(TlsTrustContract::emptyListTrustsNoServer),
+    KEEPS_THE_CONFIGURED_CA(TlsTrustContract::eachReplacementAppliesToNewLinks),
+    RESUMES_SESSIONS(TlsTrustContract::eachReplacementAppliesToNewLinks),
+    UPDATES_ONLY_FOR_A_NEW_CA(TlsTrustContract::removingOneCaKeepsTheOther),
+    REJECTS_DUPLICATES(TlsTrustContract::duplicateCertificatesAreAccepted),
+    COMPARES_WITH_THE_CALLERS_LIST(TlsTrustContract::listCanBeReused),
     IGNORES_OTHER_THREADS(TlsTrustContract::trustCanBeReplacedFromAnyThread),
     READS_ONLY_THE_FIRST(TlsTrustContract::pemAndDerCertificatesAreBothTrusted),
     READS_ONLY_PEM(TlsTrustContract::pemAndDerCertificatesAreBothTrusted),
@@ -70,6 +76,8 @@ class TlsTrustContractTest {
     private final class TextSite implements Site, TlsTrust {
       private final Thread creator = Thread.currentThread();
       private volatile Set<Authority> trusted = Set.of(Authority.FIRST);
+      private final Set<Authority> sessions = new HashSet<>();
+      private @Nullable List<Bytes> previous;
       private int replacements;
 
       @Override
@@ -77,15 +85,27 @@ class TlsTrustContractTest {
         replacements++;
         if ((bug == Bug.REPLACES_ONLY_ONCE && replacements > 1)
             || (bug == Bug.IGNORES_AN_EMPTY_LIST && certificates.isEmpty())
+            || (bug == Bug.NEVER_RECOVERS_FROM_AN_EMPTY_LIST && trusted.isEmpty())
+            || (bug == Bug.COMPARES_WITH_THE_CALLERS_LIST && certificates.equals(previous))
             || (bug == Bug.IGNORES_OTHER_THREADS && !Thread.currentThread().equals(creator))) {
           return;
+        }
+        previous = certificates;
+        if (bug == Bug.REJECTS_DUPLICATES
+            && Set.copyOf(certificates).size() < certificates.size()) {
+          throw new IllegalArgumentException("duplicate certificate");
         }
         Set<Authority> next = new HashSet<>(bug == Bug.NEVER_REMOVES_A_CA ? trusted : Set.of());
         if (bug == Bug.REPLACES_WHILE_READING) {
           trusted = next;
         }
         considered(certificates.stream()).map(this::read).forEach(next::add);
-        trusted = next;
+        if (bug == Bug.KEEPS_THE_CONFIGURED_CA) {
+          next.add(Authority.FIRST);
+        }
+        if (bug != Bug.UPDATES_ONLY_FOR_A_NEW_CA || next.isEmpty() || !trusted.containsAll(next)) {
+          trusted = next;
+        }
       }
 
       private Stream<Bytes> considered(Stream<Bytes> all) {
@@ -122,7 +142,11 @@ class TlsTrustContractTest {
 
       @Override
       public boolean links(Authority authority) {
-        return bug == Bug.TRUSTS_EVERY_CA || trusted.contains(authority);
+        if (bug == Bug.TRUSTS_EVERY_CA || trusted.contains(authority)) {
+          sessions.add(authority);
+          return true;
+        }
+        return bug == Bug.RESUMES_SESSIONS && sessions.contains(authority);
       }
     }
   }

@@ -5,6 +5,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.port.Comm;
+import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.LinkInfo;
 import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.domain.provider.TransportAdapter;
@@ -13,6 +14,8 @@ import dev.hearsay.socket.StreamTransport;
 import dev.hearsay.socket.TcpTransport;
 import dev.hearsay.testkit.contracts.TransportContract;
 import java.io.IOException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,10 +31,8 @@ class TransportContractTest {
   enum Bug {
     /** The server's frame limit was raised, but the client still has its library's default. */
     SMALL_FRAME_LIMIT_FOR_THE_DIALER("largeEnvelopeReachesTheDialerToo"),
-    /** Verifies the server's certificate against the name in it instead of the dialed host. */
-    NO_HOST_NAME_CHECK("serverCertificateMustBeValidForTheDialedHost"),
-    /** Both sides swap the hashes, so they still agree with each other. */
-    SWAPPED_HASHES("tlsHashesMatchTheClientAndServerCertificates"),
+    SIZE_LIMIT_COUNTS_KILOBYTES("envelopeJustBelowTheSizeLimitArrives"),
+    ONE_DIAL_AT_A_TIME("silentServerDoesNotDelayOtherDials"),
     /** Sends no reason if it exceeds the 123 bytes that fit in a WebSocket close frame. */
     LONG_REASON_IS_LOST("beginningOfAVeryLongAbortReasonArrives");
 
@@ -78,24 +79,33 @@ class TransportContractTest {
 
     @Override
     public Connection dial(Endpoint address) throws IOException {
-      return new TcpTransport().dial(Endpoint.of("127.0.0.1", address.port()));
+      return new TcpTransport().dial(address);
     }
 
     @Override
     public TransportAdapter create(ConfiguredNode node) {
       TransportAdapter correct = StreamTransport.super.create(node);
-      return new TransportAdapter(new BuggyComm(correct.comm()), correct.trust(), correct.port());
+      return new TransportAdapter(
+          new BuggyComm(correct.comm(), node.maxMessageBytes()), correct.trust(), correct.port());
     }
 
     private final class BuggyComm extends ModifiedComm {
-      BuggyComm(Comm correct) {
+      private final Set<LinkId> dialing = ConcurrentHashMap.newKeySet();
+      private final int limit;
+
+      BuggyComm(Comm correct, int limit) {
         super(correct);
+        this.limit = has(Bug.SIZE_LIMIT_COUNTS_KILOBYTES) ? limit / 1024 * 1000 : Integer.MAX_VALUE;
       }
 
       @Override
       public void dial(LinkId link, Endpoint endpoint) {
-        Endpoint other = Endpoint.of("other.invalid", endpoint.port());
-        super.dial(link, has(Bug.NO_HOST_NAME_CHECK) ? other : endpoint);
+        if (has(Bug.ONE_DIAL_AT_A_TIME) && !dialing.isEmpty()) {
+          linkDown(link, LinkEnd.DIAL_FAILED, "busy");
+        } else {
+          dialing.add(link);
+          super.dial(link, endpoint);
+        }
       }
 
       @Override
@@ -105,9 +115,8 @@ class TransportContractTest {
 
       @Override
       public void linkUp(LinkId link, LinkInfo info) {
-        LinkInfo swapped =
-            new LinkInfo(true, info.remoteTlsHash(), info.ownTlsHash(), info.remoteAddress());
-        super.linkUp(link, has(Bug.SWAPPED_HASHES) ? swapped : info);
+        dialing.remove(link);
+        super.linkUp(link, info);
       }
 
       @Override
@@ -116,6 +125,8 @@ class TransportContractTest {
             && !link.isInbound()
             && envelope.weight() > 65_536) {
           abort(link, "frame too large");
+        } else if (envelope.weight() > limit) {
+          super.abort(link, "too large");
         } else {
           super.received(link, envelope);
         }
