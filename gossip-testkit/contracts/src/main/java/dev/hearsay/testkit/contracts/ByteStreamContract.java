@@ -34,6 +34,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -80,6 +81,19 @@ abstract class ByteStreamContract extends CommContract {
     Server server = listen();
 
     call("listen on an address in use", () -> streams().listen(server.address())).assertThrows();
+  }
+
+  @Test
+  @DisplayName("a failed listen does not affect the server that has the address")
+  void failedListenLeavesTheOtherServerReachable() {
+    Server server = listen();
+    connect(server);
+
+    call("listen on an address in use", () -> streams().listen(server.address())).assertEnds();
+
+    // The failed call may have connected to the server, to find out whether the address is in use.
+    repeatUntilBlocked("accept", Thread.ofPlatform().daemon(), 8, () -> streams().accept(server));
+    dial(server).result();
   }
 
   @Test
@@ -248,6 +262,21 @@ abstract class ByteStreamContract extends CommContract {
       Call<Integer> end = call("read at the end", () -> local.read(ByteBuffer.allocate(1)));
       assertThat(end.result()).as("the result of read at the end of the stream").isEqualTo(-1);
     });
+  }
+
+  @Test
+  @DisplayName("closing a connection does not affect other connections to the same server")
+  void closingAConnectionLeavesOthersOpen() {
+    Server server = listen();
+    Ends closed = connect(server);
+    Ends open = connect(server);
+    assertCarries(open.dialed(), open.accepted());
+
+    close(closed.dialed());
+    close(closed.accepted());
+
+    assertCarries(open.dialed(), open.accepted());
+    assertCarries(open.accepted(), open.dialed());
   }
 
   @Test

@@ -2,6 +2,7 @@
 package dev.hearsay.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.id.Endpoint;
@@ -10,6 +11,8 @@ import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.CommException;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.LinkInfo;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -152,6 +155,77 @@ public abstract class CommContract extends CommFlowContract {
     CommReport.Pinged result = awaitPinged(alice(), 8);
     assertThat(result.answered()).as("whether the ping was answered").isFalse();
     assertThat(result.detail()).isNotEmpty().doesNotContain("\n");
+  }
+
+  @Test
+  @DisplayName("a ping to a malformed endpoint reports a failure instead of throwing")
+  void pingToAMalformedEndpointFails() {
+    assertThatCode(() -> alice().comm().ping(8, new Endpoint("no endpoint")))
+        .doesNotThrowAnyException();
+
+    assertThat(awaitPinged(alice(), 8).answered()).as("whether the ping was answered").isFalse();
+  }
+
+  @Test
+  @DisplayName("each ping has its own result, even if another ping goes to the same endpoint")
+  void eachPingIsReportedWithItsToken() {
+    alice().comm().ping(1, bob().endpoint());
+    alice().comm().ping(2, nobody());
+    alice().comm().ping(3, bob().endpoint());
+
+    assertThat(LongStream.of(1, 2, 3).mapToObj(token -> awaitPinged(alice(), token).answered()))
+        .as("whether the pings were answered")
+        .containsExactly(true, false, true);
+  }
+
+  /** A node that has two links to a peer closes one of them. */
+  @Test
+  @DisplayName("closing a link does not affect other links to the same node")
+  void linksToOneNodeCloseSeparately() {
+    LinkId out = alice().connect(1, bob());
+    LinkId in = bob().recorder().awaitInbound().link();
+    LinkId aborted = alice().connect(2, bob());
+    bob().recorder().await(CommReport.Up.class, up -> !up.link().equals(in));
+
+    alice().comm().abort(aborted, "duplicate");
+    alice().recorder().awaitDown(aborted);
+    awaitRoundTripOnAnotherLink();
+
+    assertThat(alice().recorder().reports(CommReport.Down.class))
+        .noneMatch(down -> down.link().equals(out));
+    bob().comm().request(in, 1);
+    alice().writeAll(out, envelopes("still open", 1));
+    assertThat(bob().recorder().awaitEnvelopes(in, 1)).isEqualTo(envelopes("still open", 1));
+  }
+
+  @Test
+  @DisplayName("closing a transport makes its inbound links fail at the dialing side")
+  void closeEndsInboundLinksToo() {
+    LinkId out = alice().connect(1, bob());
+    bob().recorder().awaitInbound();
+
+    bob().comm().close();
+
+    assertThat(alice().recorder().awaitDown(out).cause()).isEqualTo(LinkEnd.FAILED);
+  }
+
+  @Test
+  @DisplayName("calls for an unknown link are ignored")
+  void callsForAnUnknownLinkAreIgnored() {
+    LinkId unknown = LinkId.inbound(99);
+
+    assertThatCode(
+            () -> {
+              assertThat(alice().comm().write(unknown, envelopes("lost", 1).getFirst()))
+                  .as("the result of write")
+                  .isFalse();
+              alice().comm().request(unknown, 1);
+              alice().comm().finish(unknown);
+            })
+        .doesNotThrowAnyException();
+
+    awaitRoundTripOnAnotherLink();
+    assertThat(alice().recorder().reports(CommReport.Down.class)).isEmpty();
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.hearsay.domain.message.SecretEnvelope;
 import dev.hearsay.domain.port.LinkEnd;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -142,14 +143,46 @@ public abstract class CommFlowContract extends CommTestBed {
   }
 
   @Test
+  @DisplayName("the dialing side, too, receives only the messages that it has requested")
+  void onlyRequestedMessagesReachTheDialer() {
+    LinkId out = alice().connect(1, bob());
+    LinkId in = bob().recorder().awaitInbound().link();
+
+    alice().comm().request(out, 2);
+    bob().writeAll(in, envelopes("message", 5));
+    alice().recorder().awaitEnvelopes(out, 2);
+    awaitRoundTripOnAnotherLink();
+
+    assertThat(alice().recorder().envelopes(out)).isEqualTo(envelopes("message", 2));
+    alice().comm().request(out, 3);
+    assertThat(alice().recorder().awaitEnvelopes(out, 5)).isEqualTo(envelopes("message", 5));
+  }
+
+  @Test
   void fullLinkReportsWhenItIsWritableAgain() {
     LinkId out = alice().connect(1, bob());
     LinkId in = bob().recorder().awaitInbound().link();
-    FullLink full = writeUntilFull(out);
 
-    bob().comm().request(in, full.written());
-    bob().recorder().awaitEnvelopes(in, full.written());
-    alice().recorder().awaitThat("a writable link", () -> writableReports(out) == full.pauses());
+    assertBackpressure(alice(), out, bob(), in);
+  }
+
+  @Test
+  @DisplayName("an inbound link, too, becomes full and then writable again")
+  void fullInboundLinkReportsWhenItIsWritableAgain() {
+    LinkId out = alice().connect(1, bob());
+    LinkId in = bob().recorder().awaitInbound().link();
+
+    assertBackpressure(bob(), in, alice(), out);
+  }
+
+  private void assertBackpressure(CommStation writer, LinkId out, CommStation reader, LinkId in) {
+    FullLink full = writeUntilFull(writer, out);
+
+    reader.comm().request(in, full.written());
+    reader.recorder().awaitEnvelopes(in, full.written());
+    writer
+        .recorder()
+        .awaitThat("a writable link", () -> writableReports(writer, out) == full.pauses());
   }
 
   @Test
@@ -163,7 +196,9 @@ public abstract class CommFlowContract extends CommTestBed {
       if (!alice().comm().write(out, ENVELOPE_OF_32_KIB)) {
         pauses++;
         int expected = pauses;
-        alice().recorder().awaitThat("a writable link", () -> writableReports(out) == expected);
+        alice()
+            .recorder()
+            .awaitThat("a writable link", () -> writableReports(alice(), out) == expected);
       }
     }
 
@@ -174,7 +209,7 @@ public abstract class CommFlowContract extends CommTestBed {
   void stalledLinkDoesNotBlockOtherLinks() {
     LinkId unread = alice().connect(1, bob());
     bob().recorder().awaitInbound();
-    writeUntilFull(unread);
+    writeUntilFull(alice(), unread);
 
     awaitRoundTripOnAnotherLink();
   }
@@ -191,13 +226,13 @@ public abstract class CommFlowContract extends CommTestBed {
    * Writes until the link stays full. The transport may report {@code writable} a few times first,
    * because its buffers fill up one after another.
    */
-  private FullLink writeUntilFull(LinkId link) {
+  private FullLink writeUntilFull(CommStation writer, LinkId link) {
     int pauses = 0;
     for (int written = 1; written <= 10_000; written++) {
-      if (!alice().comm().write(link, ENVELOPE_OF_32_KIB)) {
+      if (!writer.comm().write(link, ENVELOPE_OF_32_KIB)) {
         pauses++;
         awaitRoundTripOnAnotherLink();
-        if (writableReports(link) < pauses) {
+        if (writableReports(writer, link) < pauses) {
           return new FullLink(written, pauses);
         }
       }
@@ -206,8 +241,8 @@ public abstract class CommFlowContract extends CommTestBed {
         "the link accepted 10000 envelopes of 32 KiB although none of them was read");
   }
 
-  private long writableReports(LinkId link) {
-    return alice().recorder().reports(CommReport.Writable.class).stream()
+  private static long writableReports(CommStation writer, LinkId link) {
+    return writer.recorder().reports(CommReport.Writable.class).stream()
         .filter(report -> report.link().equals(link))
         .count();
   }

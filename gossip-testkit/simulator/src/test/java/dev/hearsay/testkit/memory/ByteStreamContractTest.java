@@ -15,7 +15,9 @@ import java.nio.channels.ByteChannel;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -33,6 +35,7 @@ class ByteStreamContractTest {
   /** A bug and the contract test that finds it. */
   enum Bug {
     LISTEN_IGNORES_AN_ADDRESS_IN_USE("listenThrowsIfTheAddressIsInUse"),
+    FAILED_LISTEN_CLOSES_THE_OTHER_SERVER("failedListenLeavesTheOtherServerReachable"),
     DIAL_HIDES_ITS_FAILURE("dialThrowsIfNothingIsListening"),
     DIAL_IGNORES_INTERRUPTS("blockedDialEndsWhenItsThreadIsInterrupted"),
     ACCEPT_WAITS_FOR_THE_FIRST_BYTE("acceptDoesNotWaitForTheFirstByte"),
@@ -47,6 +50,7 @@ class ByteStreamContractTest {
     READ_DOES_NOT_BLOCK("readWaitsForBytesWithoutBlockingWrites"),
     READ_AND_WRITE_SHARE_A_LOCK("readWaitsForBytesWithoutBlockingWrites"),
     READ_RETURNS_ZERO_AT_THE_END("readReturnsTheLastBytesAndThenMinusOneAfterTheOtherSideCloses"),
+    CLOSE_ENDS_ALL_CONNECTIONS("closingAConnectionLeavesOthersOpen"),
     CLOSE_DOES_NOTHING("closeReleasesABlockedRead"),
     CLOSE_WAITS_FOR_THE_WRITER("closeReleasesABlockedWrite");
 
@@ -83,6 +87,7 @@ class ByteStreamContractTest {
   static final class Planted extends TransportContract implements StreamTransport {
     private final TcpTransport tcp = new TcpTransport();
     private final List<Server> servers = new CopyOnWriteArrayList<>();
+    private final Set<Endpoint> addresses = ConcurrentHashMap.newKeySet();
     private final List<SocketChannel> sockets = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> testEnded = new CompletableFuture<>();
     @RegisterExtension final PlantedBug planted = new PlantedBug();
@@ -121,6 +126,10 @@ class ByteStreamContractTest {
 
     @Override
     public Server listen(Endpoint address) throws IOException {
+      if (!addresses.add(address) && has(Bug.FAILED_LISTEN_CLOSES_THE_OTHER_SERVER)) {
+        closeAll(servers);
+        throw new IOException("address in use");
+      }
       if (servers.isEmpty() || !has(Bug.LISTEN_IGNORES_AN_ADDRESS_IN_USE)) {
         servers.add(tcp.listen(address));
       }
@@ -217,6 +226,8 @@ class ByteStreamContractTest {
           synchronized (writeLock) {
             socket.close();
           }
+        } else if (has(Bug.CLOSE_ENDS_ALL_CONNECTIONS)) {
+          closeAll(sockets);
         } else if (!has(Bug.CLOSE_DOES_NOTHING)) {
           socket.close();
         }

@@ -17,6 +17,7 @@ import dev.hearsay.testkit.contracts.CommRecorder;
 import dev.hearsay.testkit.contracts.CommStation;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -72,6 +73,18 @@ class CommContractTest {
     REPORTS_ENDS_OF_CLOSED_LINKS("callsForALinkThatIsDownAreIgnored"),
     ACCEPTS_WRITES_AFTER_THE_END("callsForALinkThatIsDownAreIgnored"),
     REPORTS_AFTER_CLOSE("nothingIsReportedAfterClose"),
+    HIDES_DIALS_TO_MALFORMED_ENDPOINTS("dialToAMalformedEndpointFailsOnce"),
+    IGNORES_ABORTS("linkAbortedDuringTheDialGoesDownOnce"),
+    REPORTS_PROGRESS_OF_SMALL_MESSAGES("progressIsReportedOnlyForLargeMessagesAndInBothDirections"),
+    LOSES_EVERY_HUNDREDTH("allMessagesArriveIfTheWriterRespectsBackpressure"),
+    DIALER_IGNORES_REQUESTS("onlyRequestedMessagesReachTheDialer"),
+    ACCEPTOR_IGNORES_THE_WINDOW("fullInboundLinkReportsWhenItIsWritableAgain"),
+    ACCEPTOR_IS_NEVER_WRITABLE_AGAIN("fullInboundLinkReportsWhenItIsWritableAgain"),
+    PING_THROWS_FOR_A_MALFORMED_ENDPOINT("pingToAMalformedEndpointFails"),
+    PINGS_AN_ENDPOINT_ONLY_ONCE("eachPingIsReportedWithItsToken"),
+    ABORT_CLOSES_A_SHARED_CONNECTION("linksToOneNodeCloseSeparately"),
+    CLOSE_FINISHES_INBOUND_LINKS("closeEndsInboundLinksToo"),
+    REQUEST_THROWS_FOR_AN_UNKNOWN_LINK("callsForAnUnknownLinkAreIgnored"),
     KEEPS_LINKS_AFTER_CLOSE("dialToAStoppedNodeFails");
 
     private final String test;
@@ -92,17 +105,9 @@ class CommContractTest {
     PlantedBug.assertPassesWithoutABug(Planted.class, TESTS.stream());
   }
 
-  /** A bug that fails all tests, such as one that reorders reports, does not count. */
   @Test
-  void eachTestFailsForSomeBug() {
-    Stream<String> everFailed =
-        Stream.of(Bug.values())
-            .map(bug -> PlantedBug.run(Planted.class, bug, TESTS.stream()).getFailures())
-            .filter(failures -> failures.size() < TESTS.size())
-            .flatMap(List::stream)
-            .map(failure -> failure.getTestIdentifier().getDisplayName().replace("()", ""));
-
-    assertThat(everFailed).containsAll(TESTS);
+  void eachTestFindsSomeBug() {
+    assertThat(Stream.of(Bug.values()).map(bug -> bug.test)).containsAll(TESTS);
   }
 
   /** The contract for the in-memory transport with one planted bug. */
@@ -133,6 +138,7 @@ class CommContractTest {
     private final Set<LinkId> up = new TreeSet<>();
     private final Set<LinkId> down = new TreeSet<>();
     private final Map<LinkId, Envelope> held = new TreeMap<>();
+    private final Set<Endpoint> pinged = new HashSet<>();
     private int written;
     private boolean dialed;
     private boolean full;
@@ -152,6 +158,9 @@ class CommContractTest {
     @Override
     public void dial(LinkId link, Endpoint endpoint) {
       dialed = true;
+      if (bug == Bug.HIDES_DIALS_TO_MALFORMED_ENDPOINTS && !endpoint.isDialable()) {
+        return;
+      }
       hideFailure(Bug.ACCEPTS_USED_LINK_IDS, () -> super.dial(link, endpoint));
     }
 
@@ -167,6 +176,9 @@ class CommContractTest {
 
     @Override
     public void request(LinkId link, int messages) {
+      if (bug == Bug.REQUEST_THROWS_FOR_AN_UNKNOWN_LINK && !up.contains(link)) {
+        throw new IllegalStateException("unknown link");
+      }
       super.request(link, bug == Bug.REQUESTS_ONE_TOO_MANY ? messages + 1 : messages);
     }
 
@@ -175,6 +187,8 @@ class CommContractTest {
       written++;
       return switch (bug) {
         case LOSES_ONE_IN_TEN -> written % 10 == 0 || super.write(link, envelope);
+        case LOSES_EVERY_HUNDREDTH -> written % 100 == 0 || super.write(link, envelope);
+        case ACCEPTOR_IGNORES_THE_WINDOW -> super.write(link, envelope) || link.isInbound();
         case REORDERS_ONE_IN_TEN -> writeOutOfOrder(link, envelope);
         case LOSES_SECRETS -> super.write(link, envelope.withoutSecret());
         case LOSES_LARGE_MESSAGES -> envelope.weight() > 4_000_000 || super.write(link, envelope);
@@ -208,6 +222,12 @@ class CommContractTest {
 
     @Override
     public void abort(LinkId link, String reason) {
+      if (bug == Bug.IGNORES_ABORTS) {
+        return;
+      }
+      if (bug == Bug.ABORT_CLOSES_A_SHARED_CONNECTION) {
+        List.copyOf(up).forEach(other -> super.abort(other, reason));
+      }
       super.abort(link, bug == Bug.DROPS_ABORT_REASONS ? "" : reason);
       if (bug == Bug.REPORTS_ENDS_OF_CLOSED_LINKS) {
         super.linkDown(link, LinkEnd.CLOSED_HERE, reason);
@@ -216,7 +236,12 @@ class CommContractTest {
 
     @Override
     public void ping(long token, Endpoint endpoint) {
-      super.ping(token, endpoint);
+      if (bug == Bug.PING_THROWS_FOR_A_MALFORMED_ENDPOINT && !endpoint.isDialable()) {
+        throw new IllegalArgumentException("malformed endpoint");
+      }
+      if (pinged.add(endpoint) || bug != Bug.PINGS_AN_ENDPOINT_ONLY_ONCE) {
+        super.ping(token, endpoint);
+      }
       if (bug == Bug.REPORTS_AFTER_CLOSE) {
         super.pinged(token, true, "");
       }
@@ -224,6 +249,9 @@ class CommContractTest {
 
     @Override
     public void close() {
+      if (bug == Bug.CLOSE_FINISHES_INBOUND_LINKS) {
+        List.copyOf(up).stream().filter(LinkId::isInbound).forEach(super::finish);
+      }
       if (bug != Bug.KEEPS_LINKS_AFTER_CLOSE) {
         super.close();
       }
@@ -242,13 +270,17 @@ class CommContractTest {
           bug == Bug.SAME_CERTIFICATE_FOR_ALL ? MemoryNetwork.tlsHash("all") : info.remoteTlsHash();
       super.linkUp(
           link, new LinkInfo(info.secured(), info.ownTlsHash(), remoteHash, info.remoteAddress()));
-      if (bug == Bug.DELIVERS_UNREQUESTED_MESSAGES) {
+      if (bug == Bug.DELIVERS_UNREQUESTED_MESSAGES
+          || (bug == Bug.DIALER_IGNORES_REQUESTS && !link.isInbound())) {
         super.request(link, 100);
       }
     }
 
     @Override
     public void received(LinkId link, Envelope envelope) {
+      if (bug == Bug.REPORTS_PROGRESS_OF_SMALL_MESSAGES) {
+        super.receiving(link, envelope.payload().length());
+      }
       super.received(link, envelope);
       if (bug == Bug.DELIVERS_TWICE) {
         super.received(link, envelope);
@@ -258,7 +290,8 @@ class CommContractTest {
     @Override
     public void writable(LinkId link) {
       full = false;
-      if (bug != Bug.NEVER_WRITABLE_AGAIN) {
+      if (bug != Bug.NEVER_WRITABLE_AGAIN
+          && !(bug == Bug.ACCEPTOR_IS_NEVER_WRITABLE_AGAIN && link.isInbound())) {
         super.writable(link);
       }
     }
