@@ -2,19 +2,26 @@
 package dev.hearsay.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -22,7 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Contract tests for {@link OrdererClient}: which blocks arrive, how many arrive, and how the end
  * of a delivery is reported.
  */
-@ExtendWith(FailFast.class)
+@ExtendWith({FailFast.class, DisplayNameInFailure.class})
 public abstract class OrdererClientContract {
 
   /** The channel that the orderers serve. */
@@ -115,6 +122,39 @@ public abstract class OrdererClientContract {
   }
 
   @Test
+  @DisplayName("deliverThrough delivers every block of its range, even if they are requested late")
+  void rangeIncludesItsLastBlock() {
+    order(2);
+    long first = station.height();
+    List<Bytes> blocks = order(3);
+
+    client.deliverThrough(
+        1, station.orderer(), new DeliverRequest(CHANNEL, first, Content.BLOCKS), first + 2);
+    awaitAnotherDelivery();
+
+    for (Bytes block : blocks) {
+      client.request(1, 1);
+      assertThat(recorder.awaitBlocks(1, 1)).containsExactly(block);
+    }
+  }
+
+  /** An orderer may send full blocks instead, so the content is not checked. */
+  @Test
+  @DisplayName("a delivery of headers reports each block, and does not affect a delivery of blocks")
+  void headersAreDeliveredAlongsideBlocks() {
+    long first = station.height();
+    List<Bytes> blocks = order(3);
+
+    client.deliver(1, station.orderer(), new DeliverRequest(CHANNEL, first, Content.HEADERS));
+    client.request(1, 3);
+    assertThat(recorder.awaitBlocks(1, 3)).doesNotHaveDuplicates();
+
+    deliver(2, first);
+    client.request(2, 3);
+    assertThat(recorder.awaitBlocks(2, 3)).isEqualTo(blocks);
+  }
+
+  @Test
   void largeBlockArrives() {
     long first = station.height();
     Bytes block = station.order(LARGE);
@@ -181,6 +221,66 @@ public abstract class OrdererClientContract {
     assertEnded(1, DeliveryEnd.UNREACHABLE);
   }
 
+  /** An endpoint comes from the channel configuration, which nobody has validated. */
+  @Test
+  @DisplayName("a malformed endpoint is reported as unreachable instead of throwing")
+  void malformedEndpointIsReportedAsUnreachable() {
+    deliverOneOfMany(1);
+    Orderer malformed = new Orderer(new Endpoint("no endpoint"), station.orderer().tlsRoots());
+
+    assertThatCode(
+            () -> client.deliver(2, malformed, new DeliverRequest(CHANNEL, 0, Content.BLOCKS)))
+        .doesNotThrowAnyException();
+
+    assertEnded(2, DeliveryEnd.UNREACHABLE);
+  }
+
+  @Test
+  @DisplayName("an orderer's certificate must chain to the TLS roots that each request specifies")
+  void ordererWithAnUntrustedCertificateIsUnreachable() throws IOException {
+    assumeFalse(station.orderer().tlsRoots().isEmpty(), "the orderer has no TLS roots");
+    deliverOneOfMany(1);
+    Orderer untrusted = new Orderer(station.orderer().endpoint(), List.of(unrelatedRoot()));
+
+    client.deliver(2, untrusted, new DeliverRequest(CHANNEL, station.height() - 1, Content.BLOCKS));
+    client.request(2, 1);
+
+    assertEnded(2, DeliveryEnd.UNREACHABLE);
+  }
+
+  @Test
+  @DisplayName("a delivery ends once, and later calls for it are ignored")
+  void callsForAnEndedDeliveryAreIgnored() {
+    deliver(1, station.height() + 1);
+    assertEnded(1, DeliveryEnd.NOT_FOUND);
+
+    assertThatCode(
+            () -> {
+              client.request(1, 1);
+              client.cancel(1);
+            })
+        .doesNotThrowAnyException();
+
+    awaitAnotherDelivery();
+    assertNoMoreReports(1);
+  }
+
+  /** A node's channels often share an orderer. */
+  @Test
+  @DisplayName("a delivery continues when another one from the same orderer fails or is canceled")
+  void deliveriesFromOneOrdererEndSeparately() {
+    deliverOneOfMany(1);
+    deliverOneOfMany(2);
+    recorder.awaitBlocks(1, 1);
+
+    client.cancel(2);
+    deliver(3, station.height() + 1);
+    assertEnded(3, DeliveryEnd.NOT_FOUND);
+
+    Bytes block = station.order(SMALL);
+    assertThat(recorder.awaitBlocks(1, 1)).containsExactly(block);
+  }
+
   @Test
   void canceledDeliveryReportsNothingMore() {
     deliverOneOfMany(1);
@@ -226,15 +326,27 @@ public abstract class OrdererClientContract {
   }
 
   @Test
+  @DisplayName("nothing is reported after close has returned")
   void nothingIsReportedAfterTheClientWasClosed() {
     deliverOneOfMany(1);
 
     client.close();
     client.close();
-    station.order(SMALL);
+    client = newClient();
+    client.start(recorder);
+    awaitAnotherDelivery();
     station.stop();
+    assertEnded(ANOTHER, DeliveryEnd.CONNECTION_LOST);
 
     assertNoMoreReports(1);
+  }
+
+  private static Bytes unrelatedRoot() throws IOException {
+    Path directory = Files.createTempDirectory("orderer-contract");
+    TlsAuthority authority = new TlsAuthority(directory, "unrelated");
+    Files.delete(authority.root());
+    Files.delete(directory);
+    return authority.pem();
   }
 
   private List<Bytes> order(int blocks) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** A listener that records an orderer client's callbacks and lets a test wait for them. */
 @InternalApi
@@ -55,7 +56,8 @@ public final class OrdererRecorder implements OrdererListener {
 
   /** Waits for the next {@code count} blocks of a delivery. Fails if the delivery ends first. */
   public List<Bytes> awaitBlocks(long delivery, int count) {
-    return reports(delivery).next(count).stream()
+    return Stream.generate(reports(delivery)::next)
+        .limit(count)
         .map(report ->
             switch (report) {
               case Received(Bytes block) -> block;

@@ -44,7 +44,7 @@ class MemoryOrdererClientContractTest extends OrdererClientContract {
     return new OrdererStation() {
       @Override
       public Orderer orderer() {
-        return orderer.address();
+        return new Orderer(orderer.endpoint(), tlsRoots());
       }
 
       @Override
@@ -67,6 +67,11 @@ class MemoryOrdererClientContractTest extends OrdererClientContract {
         orderer.stop();
       }
     };
+  }
+
+  /** Simulated orderers do not use TLS. */
+  List<Bytes> tlsRoots() {
+    return List.of();
   }
 
   @Override
