@@ -6,19 +6,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -26,10 +33,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Contract tests for {@link GossipMetrics}: a listener accepts every event from any thread, never
  * throws an exception, and never blocks its caller.
  */
-@ExtendWith(FailFast.class)
+@ExtendWith({FailFast.class, DisplayNameInFailure.class})
 public abstract class GossipMetricsContract {
   private static final int THREADS = 4;
   private static final int EVENTS_EACH = 2_000;
+  private static final List<String> TEXTS =
+      List.of("", "\n\r\u0000\u001b[31m", "x".repeat(1 << 20), "\ud800", "%s{}$1");
 
   /** Creates the listener under test. */
   protected abstract GossipMetrics listener();
@@ -61,8 +70,7 @@ public abstract class GossipMetricsContract {
   void arbitraryTextIsAccepted() {
     GossipMetrics listener = listener();
 
-    for (String text :
-        List.of("", "\n\r\u0000\u001b[31m", "x".repeat(1 << 20), "\ud800", "%s{}$1")) {
+    for (String text : TEXTS) {
       assertThatCode(() -> eventsWith(text).forEach(listener::on)).doesNotThrowAnyException();
     }
   }
@@ -74,6 +82,49 @@ public abstract class GossipMetricsContract {
 
     assertThatCode(() -> reversed.forEach(listener::on)).doesNotThrowAnyException();
     assertThatCode(() -> reversed.forEach(listener::on)).doesNotThrowAnyException();
+  }
+
+  @Test
+  @DisplayName("the methods other than on accept every documented argument, in any order")
+  void everyOtherReportIsAccepted() {
+    GossipMetrics listener = listener();
+    List<Consumer<GossipMetrics>> reports = otherReports(Endpoint.parse("peer0.org1:7051"));
+
+    assertThatCode(
+            () -> {
+              reports.forEach(report -> report.accept(listener));
+              reports.reversed().forEach(report -> report.accept(listener));
+            })
+        .doesNotThrowAnyException();
+  }
+
+  @Test
+  @DisplayName("an endpoint can be any text, because it comes from a peer or a configuration")
+  void otherReportsAcceptMalformedEndpoints() {
+    GossipMetrics listener = listener();
+    otherReports(Endpoint.parse("peer0.org1:7051")).forEach(report -> report.accept(listener));
+
+    for (String text : TEXTS) {
+      assertThatCode(
+              () -> otherReports(new Endpoint(text)).forEach(report -> report.accept(listener)))
+          .doesNotThrowAnyException();
+    }
+  }
+
+  @Test
+  @DisplayName("every method accepts concurrent calls without blocking")
+  void everyKindOfReportIsAcceptedConcurrently() {
+    GossipMetrics listener = listener();
+    List<Consumer<GossipMetrics>> reports = otherReports(Endpoint.parse("peer0.org1:7051"));
+    GossipEvents.everyKind().forEach(event -> reports.add(to -> to.on(event)));
+    Runnable reportAll =
+        () -> {
+          for (int round = 0; round < 25; round++) {
+            reports.forEach(report -> report.accept(listener));
+          }
+        };
+
+    Stream.generate(() -> onNewThread(reportAll)).limit(THREADS).toList().forEach(this::await);
   }
 
   @Test
@@ -117,6 +168,28 @@ public abstract class GossipMetricsContract {
         new GossipEvent.SeedUnavailable(new Endpoint(text), GossipEvent.SeedKind.BOOTSTRAP, text),
         new GossipEvent.MemberAlive(PkiId.NONE, new Endpoint(text), GossipEvent.AliveCause.LEARNED),
         new GossipEvent.SigningFailed(text));
+  }
+
+  /** Returns calls of the methods other than {@link GossipMetrics#on}. */
+  private static List<Consumer<GossipMetrics>> otherReports(Endpoint endpoint) {
+    ChannelId channel = ChannelId.of("mychannel");
+    PkiId peer = GossipEvents.peer(1);
+    List<Consumer<GossipMetrics>> reports = new ArrayList<>();
+    reports.add(to -> to.memberUpdated(peer, endpoint, endpoint, Bytes.hex("ff00")));
+    reports.add(to -> to.memberUpdated(peer, endpoint, Endpoint.NONE, Bytes.EMPTY));
+    for (GossipEvent.SeedKind kind : GossipEvent.SeedKind.values()) {
+      reports.add(to -> to.seedReached(endpoint, kind, peer));
+      reports.add(to -> to.seedRemoved(endpoint, kind));
+    }
+    reports.add(to -> to.fetching(channel, endpoint, Instant.EPOCH));
+    reports.add(to -> to.fetching(channel, Endpoint.NONE, Instant.EPOCH));
+    for (DeliveryEnd cause : DeliveryEnd.values()) {
+      reports.add(to -> to.ordererFailed(channel, endpoint, cause));
+    }
+    for (long remaining : List.of(Long.MIN_VALUE, 1L, 0L)) { // The number is unsigned.
+      reports.add(to -> to.backfilling(channel, remaining));
+    }
+    return reports;
   }
 
   private static CompletableFuture<Void> onNewThread(Runnable action) {

@@ -7,11 +7,14 @@ import dev.hearsay.domain.port.Offload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -23,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>Behavior that the port does not promise, such as timing or ordering across lanes, is not
  * tested.
  */
-@ExtendWith(FailFast.class)
+@ExtendWith({FailFast.class, DisplayNameInFailure.class})
 public abstract class OffloadContract {
 
   private static final int JOBS = 300;
@@ -100,6 +103,57 @@ public abstract class OffloadContract {
     }
   }
 
+  /** The jobs that update a node's trusted CAs depend on the effects of earlier jobs. */
+  @Test
+  @DisplayName("the jobs of a lane run once each, one after another, in submission order")
+  void jobsInALaneRunInSubmissionOrder() {
+    List<Integer> steps = new CopyOnWriteArrayList<>();
+    for (int i = 0; i < JOBS; i++) {
+      int start = 2 * i;
+      submit(
+          "lane",
+          () -> {
+            steps.add(start);
+            steps.add(start + 1);
+            return "done";
+          });
+    }
+
+    answers.next(JOBS);
+
+    assertThat(steps).isEqualTo(IntStream.range(0, 2 * JOBS).boxed().toList());
+  }
+
+  @Test
+  @DisplayName("a short job produces one result, which does not overtake earlier ones in its lane")
+  void shortJobsKeepTheirPlaceInALane() {
+    List<String> jobs = IntStream.range(0, JOBS).mapToObj(i -> "job " + i).toList();
+
+    for (int i = 0; i < JOBS; i += 2) {
+      submit("lane", jobs.get(i));
+      String next = jobs.get(i + 1);
+      offload.submitShort("lane", () -> next);
+    }
+
+    assertThat(answers.next(JOBS)).isEqualTo(jobs);
+  }
+
+  @Test
+  @DisplayName("a short job's exception is reported")
+  void failedShortJobReportsItsException() {
+    offload.submitShort("lane", () -> "result");
+    assertThat(answers.next()).isEqualTo("result");
+
+    try {
+      offload.submitShort("lane", OffloadContract::fail);
+    } catch (IllegalStateException thrown) {
+      failures.accept(thrown);
+    }
+
+    assertThat(failures.next()).hasMessageContaining("thrown by the job");
+    assertThat(answers.remaining()).isEmpty();
+  }
+
   @Test
   void thousandsOfLanesAreSupported() {
     int lanes = 5_000;
@@ -136,14 +190,14 @@ public abstract class OffloadContract {
 
   @Test
   void failedJobReportsItsExceptionAndNoResult() {
-    submit(
-        "lane",
-        () -> {
-          throw new IllegalStateException("thrown by the job");
-        });
+    submit("lane", OffloadContract::fail);
 
     assertThat(failures.next()).hasMessageContaining("thrown by the job");
     assertThat(answers.remaining()).isEmpty();
+  }
+
+  private static String fail() {
+    throw new IllegalStateException("thrown by the job");
   }
 
   private void submit(Object lane, String answer) {

@@ -3,15 +3,19 @@ package dev.hearsay.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.hearsay.domain.port.Scheduler;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -21,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>The port does not promise that timers fire on time, so that is not tested.
  */
-@ExtendWith(FailFast.class)
+@ExtendWith({FailFast.class, DisplayNameInFailure.class})
 public abstract class SchedulerContract {
 
   private static final Duration SHORT = Duration.ofMillis(3);
@@ -100,6 +104,56 @@ public abstract class SchedulerContract {
   }
 
   @Test
+  @DisplayName("a timer does not fire early together with a timer that is due")
+  void pendingTimersKeepTheirOwnDelays() {
+    Map<String, Duration> dueAt = new HashMap<>();
+    for (int millis : List.of(9, 1, 10, 3, 2)) {
+      dueAt.put("after " + millis, elapsed().plusMillis(millis));
+      schedule(Duration.ofMillis(millis), "after " + millis);
+    }
+
+    assertThat(fired.next(dueAt.size()))
+        .allSatisfy(
+            timer -> assertThat(timer.at()).isGreaterThanOrEqualTo(dueAt.get(timer.timer())));
+  }
+
+  @Test
+  @DisplayName("a delay is not rounded down to whole milliseconds")
+  void fractionOfAMillisecondCounts() {
+    Duration delay = Duration.ofMillis(2).minusNanos(1_000);
+    Duration setAt = elapsed();
+
+    schedule(delay, "timer");
+
+    Duration at = fired.next().at();
+    assumeFalse(
+        at.toNanosPart() % 1_000_000 == 0 && at.minus(setAt).compareTo(delay) < 0,
+        "elapsed() counts only whole milliseconds");
+    assertThat(at.minus(setAt)).isGreaterThanOrEqualTo(delay);
+  }
+
+  /** Each delay exceeds the range of a type that a scheduler might use for deadlines. */
+  @Test
+  @DisplayName("a long delay does not overflow into a short one")
+  void longDelayDoesNotFireSoon() {
+    schedule(Duration.ofMillis(1L << 31), "25 days");
+    schedule(Duration.ofMillis(1L << 32), "50 days");
+    schedule(Duration.ofNanos(Long.MAX_VALUE), "292 years");
+
+    awaitLaterTimer();
+  }
+
+  @Test
+  @DisplayName("the number of pending timers is not limited")
+  void thousandsOfTimersCanBePending() {
+    for (int i = 0; i < 5_000; i++) {
+      schedule(NEVER, "never " + i);
+    }
+
+    awaitLaterTimer();
+  }
+
+  @Test
   void nonPositiveDelayFiresDespitePendingTimers() {
     schedule(NEVER, "never");
     assertThatCode(() -> schedule(Duration.ofSeconds(Long.MAX_VALUE), "never either"))
@@ -139,6 +193,7 @@ public abstract class SchedulerContract {
   void mappedSchedulerWrapsItsTimers() {
     Scheduler<Integer> mapped = scheduler.mapping(number -> "timer " + number);
 
+    mapped.schedule(NEVER, 6);
     mapped.schedule(SHORT, 7);
 
     assertThat(next(1)).containsExactly("timer 7");
@@ -160,7 +215,7 @@ public abstract class SchedulerContract {
     return fired.next(count).stream().map(FiredTimer::timer).toList();
   }
 
-  /** Sets a timer that fires after all earlier ones, and waits for it. */
+  /** Sets a timer that fires after all short ones, and checks that it is the next to fire. */
   private void awaitLaterTimer() {
     schedule(SHORT.multipliedBy(2), "last");
     assertThat(next(1)).containsExactly("last");

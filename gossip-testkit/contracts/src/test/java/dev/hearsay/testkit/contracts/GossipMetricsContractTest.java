@@ -6,15 +6,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@link GossipMetricsContract} accepts a correct listener and detects faulty ones. */
 class GossipMetricsContractTest {
@@ -99,6 +111,32 @@ class GossipMetricsContractTest {
     blocked.countDown();
   }
 
+  /** A bug in a method other than {@code on}, and the contract test that finds it. */
+  enum Bug {
+    REQUIRES_AN_EXTERNAL_ENDPOINT(GossipMetricsContract::everyOtherReportIsAccepted),
+    REQUIRES_AN_ORDERER(GossipMetricsContract::everyOtherReportIsAccepted),
+    REMOVES_ONLY_REACHED_SEEDS(GossipMetricsContract::everyOtherReportIsAccepted),
+    MISSES_A_DELIVERY_END(GossipMetricsContract::everyOtherReportIsAccepted),
+    READS_THE_BACKLOG_AS_SIGNED(GossipMetricsContract::everyOtherReportIsAccepted),
+    PARSES_SEED_ENDPOINTS(GossipMetricsContract::otherReportsAcceptMalformedEndpoints),
+    IS_CONFINED_TO_ONE_THREAD(GossipMetricsContract::everyKindOfReportIsAcceptedConcurrently);
+
+    @SuppressWarnings("ImmutableEnumChecker") // The method references have no state.
+    private final Consumer<GossipMetricsContract> test;
+
+    Bug(Consumer<GossipMetricsContract> test) {
+      this.test = test;
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void contractFindsTheBug(Bug bug) {
+    GossipMetricsContract contract = new Contract(bug);
+
+    assertThatThrownBy(() -> bug.test.accept(contract)).isInstanceOf(AssertionError.class);
+  }
+
   private static void require(boolean condition) {
     if (!condition) {
       throw new IllegalStateException("fault of the listener");
@@ -109,14 +147,21 @@ class GossipMetricsContractTest {
   static class Contract extends GossipMetricsContract {
 
     private final Consumer<GossipEvent> behavior;
+    private final @Nullable Bug bug;
 
     Contract(Consumer<GossipEvent> behavior) {
       this.behavior = behavior;
+      this.bug = null;
+    }
+
+    Contract(Bug bug) {
+      this.behavior = event -> {};
+      this.bug = bug;
     }
 
     @Override
     protected GossipMetrics listener() {
-      return new CountingListener(behavior);
+      return new CountingListener(behavior, bug);
     }
 
     @Override
@@ -133,10 +178,47 @@ class GossipMetricsContractTest {
   static final class CountingListener implements GossipMetrics {
 
     private final Consumer<GossipEvent> behavior;
+    private final @Nullable Bug bug;
+    private final Set<Endpoint> seeds = ConcurrentHashMap.newKeySet();
+    private final AtomicReference<@Nullable Thread> owner = new AtomicReference<>();
     private final AtomicLong messagesSent = new AtomicLong();
 
-    CountingListener(Consumer<GossipEvent> behavior) {
+    CountingListener(Consumer<GossipEvent> behavior, @Nullable Bug bug) {
       this.behavior = behavior;
+      this.bug = bug;
+    }
+
+    @Override
+    public void memberUpdated(PkiId peer, Endpoint endpoint, Endpoint external, Bytes metadata) {
+      require(bug != Bug.REQUIRES_AN_EXTERNAL_ENDPOINT || external.isDialable());
+      owner.compareAndSet(null, Thread.currentThread());
+      require(bug != Bug.IS_CONFINED_TO_ONE_THREAD || Thread.currentThread().equals(owner.get()));
+    }
+
+    @Override
+    public void seedReached(Endpoint seed, GossipEvent.SeedKind kind, PkiId peer) {
+      require(bug != Bug.PARSES_SEED_ENDPOINTS || seed.isDialable());
+      seeds.add(seed);
+    }
+
+    @Override
+    public void seedRemoved(Endpoint seed, GossipEvent.SeedKind kind) {
+      require(seeds.remove(seed) || bug != Bug.REMOVES_ONLY_REACHED_SEEDS);
+    }
+
+    @Override
+    public void fetching(ChannelId channel, Endpoint orderer, Instant lastBlock) {
+      require(bug != Bug.REQUIRES_AN_ORDERER || orderer.isDialable());
+    }
+
+    @Override
+    public void ordererFailed(ChannelId channel, Endpoint orderer, DeliveryEnd cause) {
+      require(bug != Bug.MISSES_A_DELIVERY_END || cause != DeliveryEnd.LAGGING);
+    }
+
+    @Override
+    public void backfilling(ChannelId channel, long remaining) {
+      require(bug != Bug.READS_THE_BACKLOG_AS_SIGNED || remaining >= 0);
     }
 
     @Override

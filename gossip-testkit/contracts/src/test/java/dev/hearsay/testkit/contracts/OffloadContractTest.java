@@ -9,7 +9,10 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +32,11 @@ class OffloadContractTest {
     RUNS_THE_LAST_JOB_FIRST(OffloadContract::resultsInALaneArriveInSubmissionOrder),
     COMPARES_LANES_BY_IDENTITY(OffloadContract::resultsInALaneArriveInSubmissionOrder),
     SERVES_ONLY_1000_LANES(OffloadContract::thousandsOfLanesAreSupported),
+    RUNS_EACH_JOB_TWICE(OffloadContract::jobsInALaneRunInSubmissionOrder),
+    ORDERS_ONLY_THE_RESULTS(OffloadContract::jobsInALaneRunInSubmissionOrder),
+    LOSES_SHORT_JOBS(OffloadContract::shortJobsKeepTheirPlaceInALane),
+    SHORT_JOBS_OVERTAKE_THEIR_LANE(OffloadContract::shortJobsKeepTheirPlaceInALane),
+    HIDES_EXCEPTIONS_OF_SHORT_JOBS(OffloadContract::failedShortJobReportsItsException),
     HIDES_EXCEPTIONS(OffloadContract::failedJobReportsItsExceptionAndNoResult),
     ANSWERS_AFTER_AN_EXCEPTION(OffloadContract::failedJobReportsItsExceptionAndNoResult);
 
@@ -61,6 +69,7 @@ class OffloadContractTest {
     private final @Nullable Bug bug;
     private final Deque<Runnable> jobs = new ArrayDeque<>();
     private final Set<Object> lanes = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Deque<Runnable> newestFirst = new ArrayDeque<>();
     private int submitted;
     private boolean answering;
 
@@ -71,7 +80,40 @@ class OffloadContractTest {
     @Override
     protected Offload<String> offload(
         Consumer<? super String> answers, Consumer<? super Throwable> failures) {
-      return (lane, job) -> enqueue(lane, () -> run(job, answers, failures));
+      return new Offload<>() {
+        @Override
+        public void submit(Object lane, Supplier<? extends String> job) {
+          Supplier<? extends String> scheduled = schedule(job);
+          enqueue(lane, () -> run(scheduled, answers, failures));
+        }
+
+        @Override
+        public void submitShort(Object lane, Supplier<? extends String> job) {
+          switch (bug) {
+            case LOSES_SHORT_JOBS -> {}
+            case SHORT_JOBS_OVERTAKE_THEIR_LANE -> run(job, answers, failures);
+            case HIDES_EXCEPTIONS_OF_SHORT_JOBS -> enqueue(lane, () -> run(job, answers, e -> {}));
+            case null, default -> submit(lane, job);
+          }
+        }
+      };
+    }
+
+    /** Returns what computes the job's result when the result is due. */
+    private Supplier<? extends String> schedule(Supplier<? extends String> job) {
+      if (bug == Bug.RUNS_EACH_JOB_TWICE) {
+        return () -> List.of(job.get(), job.get()).getLast();
+      }
+      if (bug != Bug.ORDERS_ONLY_THE_RESULTS) {
+        return job;
+      }
+      FutureTask<String> task = new FutureTask<>(job::get);
+      newestFirst.push(task);
+      return () -> {
+        newestFirst.forEach(Runnable::run);
+        newestFirst.clear();
+        return task.state() == Future.State.SUCCESS ? task.resultNow() : job.get();
+      };
     }
 
     private void enqueue(Object lane, Runnable job) {

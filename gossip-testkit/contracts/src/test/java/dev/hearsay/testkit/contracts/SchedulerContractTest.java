@@ -28,6 +28,11 @@ class SchedulerContractTest {
     IGNORES_TIMERS_WHILE_FIRING(SchedulerContract::timerHandlerCanScheduleAnotherTimer),
     IGNORES_MAPPED_TIMERS(SchedulerContract::mappedSchedulerWrapsItsTimers),
     FIRES_EARLY(SchedulerContract::noTimerFiresEarly),
+    MAPS_WITHOUT_THE_DELAY(SchedulerContract::mappedSchedulerWrapsItsTimers),
+    JOINS_A_TIMER_THAT_IS_DUE_SLIGHTLY_EARLIER(SchedulerContract::pendingTimersKeepTheirOwnDelays),
+    ROUNDS_DOWN_TO_MILLISECONDS(SchedulerContract::fractionOfAMillisecondCounts),
+    CASTS_MILLISECONDS_TO_INT(SchedulerContract::longDelayDoesNotFireSoon),
+    HOLDS_ONLY_1024_TIMERS(SchedulerContract::thousandsOfTimersCanBePending),
     IGNORES_ELAPSED_DELAYS(SchedulerContract::nonPositiveDelayFiresDespitePendingTimers),
     OVERFLOWS_ON_LONG_DELAYS(SchedulerContract::nonPositiveDelayFiresDespitePendingTimers),
     WAITS_FOR_EARLIER_TIMERS(SchedulerContract::nonPositiveDelayFiresDespitePendingTimers);
@@ -66,7 +71,7 @@ class SchedulerContractTest {
     private final PriorityQueue<Timer> timers =
         new PriorityQueue<>(Comparator.comparing(Timer::at).thenComparingLong(Timer::number));
     private Consumer<? super String> sink = timer -> {};
-    private Duration now = Duration.ZERO;
+    private Duration now = Duration.ofNanos(1);
     private long scheduled;
     private boolean firing;
 
@@ -94,6 +99,7 @@ class SchedulerContractTest {
       return switch (bug) {
         case LOSES_EVERY_TENTH_TIMER -> scheduled % 10 == 0;
         case MERGES_EQUAL_TIMERS -> timers.stream().map(Timer::value).anyMatch(timer::equals);
+        case HOLDS_ONLY_1024_TIMERS -> timers.size() >= 1_024;
         case IGNORES_TIMERS_WHILE_FIRING -> firing;
         case IGNORES_ELAPSED_DELAYS -> !delay.isPositive();
         case null, default -> false;
@@ -105,6 +111,14 @@ class SchedulerContractTest {
           delay.isNegative() ? now : now.plus(Collections.min(List.of(delay, LONGEST)));
       return switch (bug) {
         case FIRES_EARLY -> correct.minusNanos(1);
+        case ROUNDS_DOWN_TO_MILLISECONDS -> now.plusMillis(correct.minus(now).toMillis());
+        case CASTS_MILLISECONDS_TO_INT -> now.plus(asInt(correct.minus(now)));
+        case JOINS_A_TIMER_THAT_IS_DUE_SLIGHTLY_EARLIER ->
+            timers.stream()
+                .map(Timer::at)
+                .filter(correct.minusMillis(1)::equals)
+                .findAny()
+                .orElse(correct);
         case OVERFLOWS_ON_LONG_DELAYS -> now.plusNanos(delay.toNanos());
         case WAITS_FOR_EARLIER_TIMERS ->
             timers.stream().map(Timer::at).max(Duration::compareTo).orElse(correct);
@@ -112,11 +126,18 @@ class SchedulerContractTest {
       };
     }
 
+    private static Duration asInt(Duration delay) {
+      int millis = (int) delay.toMillis();
+      return Duration.ofMillis(millis);
+    }
+
     @Override
     public <R> Scheduler<R> mapping(Function<? super R, ? extends String> wrap) {
-      return bug == Bug.IGNORES_MAPPED_TIMERS
-          ? (delay, timer) -> {}
-          : Scheduler.super.mapping(wrap);
+      return switch (bug) {
+        case IGNORES_MAPPED_TIMERS -> (delay, timer) -> {};
+        case MAPS_WITHOUT_THE_DELAY -> (delay, timer) -> schedule(Duration.ZERO, wrap.apply(timer));
+        case null, default -> Scheduler.super.mapping(wrap);
+      };
     }
 
     @Override
