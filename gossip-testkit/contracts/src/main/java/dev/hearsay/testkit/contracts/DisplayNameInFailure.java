@@ -19,8 +19,11 @@ final class DisplayNameInFailure implements TestExecutionExceptionHandler {
     if (rule == null || !(thrown instanceof AssertionError)) {
       throw thrown;
     }
+    // After a timeout, the adapter may have a bug that has nothing to do with this rule.
+    String prefix =
+        thrown instanceof ContractTimeout.Expired ? "Timeout in the test for: " : "Contract: ";
     AssertionError failure =
-        new AssertionError("Contract: " + rule.value() + ". " + thrown.getMessage(), thrown);
+        new AssertionError(prefix + rule.value() + ". " + thrown.getMessage(), thrown);
     failure.setStackTrace(thrown.getStackTrace());
     throw failure;
   }

@@ -6,13 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
+import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.port.SecurityAdvisor;
+import dev.hearsay.testkit.contracts.SchedulerContract;
 import dev.hearsay.testkit.contracts.SecurityAdvisorContract;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** Maven's console omits display names, so a contract's failure message must state the rule. */
 class ContractMessagesTest {
@@ -52,5 +57,38 @@ class ContractMessagesTest {
         .hasMessageStartingWith("Contract: a revoked identity still has an organization.")
         .hasMessageContaining("Org1MSP");
     assertThat(failure.getStackTrace()).extracting(StackTraceElement::getMethodName).contains(test);
+  }
+
+  /** The contract for a scheduler that loses every timer. */
+  static class SilentScheduler extends SchedulerContract {
+    @Override
+    protected Scheduler<String> scheduler(Consumer<? super String> sink) {
+      return (delay, timer) -> {};
+    }
+
+    @Override
+    protected Duration elapsed() {
+      return Duration.ZERO;
+    }
+
+    @Override
+    protected Duration patience() {
+      return Duration.ZERO;
+    }
+  }
+
+  @Test
+  void timeoutNamesThePropertyAndSkipsTheRemainingTests() {
+    TestExecutionSummary summary =
+        PlantedBug.run(
+            SilentScheduler.class,
+            null,
+            Stream.of("longDelayDoesNotFireSoon", "thousandsOfTimersCanBePending"));
+
+    assertThat(summary.getTestsAbortedCount()).isOne();
+    assertThat(summary.getFailures()).hasSize(1);
+    assertThat(summary.getFailures().getFirst().getException())
+        .hasMessageStartingWith("Timeout in the test for: ")
+        .hasMessageContaining("-Dhearsay.contracts.timeoutSeconds=");
   }
 }
