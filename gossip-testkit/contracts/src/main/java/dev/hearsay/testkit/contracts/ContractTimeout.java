@@ -35,8 +35,8 @@ final class ContractTimeout {
     /** Creates a failure whose message begins with {@code problem}, such as "read is blocked". */
     Expired(String problem, Duration timeout) {
       super(
-          ("%s after %d ms. The contract skips its remaining tests. On a slow machine, raise the"
-                  + " timeout with -D%s=%d")
+          ("%s after %s ms. The contract skips its remaining tests. On a slow machine, raise the"
+                  + " timeout with -D%s=%s")
               .formatted(problem, timeout.toMillis(), PROPERTY, 6 * get().toSeconds()));
     }
   }

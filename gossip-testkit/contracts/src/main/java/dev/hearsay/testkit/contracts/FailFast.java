@@ -123,7 +123,7 @@ final class FailFast implements InvocationInterceptor {
         }
       }
     } catch (ExecutionException e) {
-      Throwable thrown = Objects.requireNonNull(e.getCause().getCause());
+      Throwable thrown = Objects.requireNonNull(Objects.requireNonNull(e.getCause()).getCause());
       if (thrown instanceof ContractTimeout.Expired) {
         timedOut = true;
       }
