@@ -191,17 +191,17 @@ class TransportTlsContractTest {
 
       @Override
       public void dial(LinkId link, Endpoint endpoint) {
-        nodes.stream()
-            .filter(node -> node.port == endpoint.port())
-            .forEach(server -> {
-              correct.replaceTrusted(encoded(casForServer(server.serverChain)));
-              server.correct.replaceTrusted(encoded(server.casForClients()));
-            });
-        Endpoint other = Endpoint.of("other.invalid", endpoint.port());
-        boolean isOther =
-            nodes.stream()
-                .anyMatch(node -> node.port == endpoint.port() && node.isFor(other.host()));
-        super.dial(link, has(Bug.NO_HOST_NAME_CHECK) && isOther ? other : endpoint);
+        Endpoint dialed = endpoint;
+        for (Node server : nodes) {
+          if (endpoint.isDialable() && endpoint.port() == server.port) {
+            correct.replaceTrusted(encoded(casForServer(server.serverChain)));
+            server.correct.replaceTrusted(encoded(server.casForClients()));
+            if (has(Bug.NO_HOST_NAME_CHECK) && server.isFor("other.invalid")) {
+              dialed = Endpoint.of("other.invalid", server.port);
+            }
+          }
+        }
+        super.dial(link, dialed);
       }
 
       private boolean isFor(String host) {
@@ -210,14 +210,15 @@ class TransportTlsContractTest {
 
       private List<X509Certificate> casForServer(List<X509Certificate> chain) {
         X509Certificate leaf = chain.getFirst();
+        List<X509Certificate> unchecked = Stream.concat(trusted.stream(), Stream.of(leaf)).toList();
         return switch (planted.get(Bug.class)) {
           case IGNORES_EXPIRATION ->
-              leaf.getNotAfter().toInstant().isBefore(VALID) ? chain : trusted;
+              leaf.getNotAfter().toInstant().isBefore(VALID) ? unchecked : trusted;
           case IGNORES_THE_START_OF_VALIDITY ->
-              leaf.getNotBefore().toInstant().isAfter(VALID) ? chain : trusted;
+              leaf.getNotBefore().toInstant().isAfter(VALID) ? unchecked : trusted;
           case COMPARES_ONLY_THE_ISSUER_NAME ->
-              trusted.stream().anyMatch(ca -> names(leaf, ca)) ? chain : trusted;
-          case IGNORES_BASIC_CONSTRAINTS -> chain.size() > 1 ? chain : trusted;
+              trusted.stream().anyMatch(ca -> names(leaf, ca)) ? unchecked : trusted;
+          case IGNORES_BASIC_CONSTRAINTS -> chain.size() > 1 ? unchecked : trusted;
           case NODES_SHARE_THEIR_CAS ->
               nodes.stream()
                   .filter(node -> node.everTrusted.size() > 1)
