@@ -118,8 +118,7 @@ final class ContainerEngine {
       }
       return Optional.ofNullable(result.failure).map(" (%s)"::formatted);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return Optional.of(" (interrupted)");
+      throw Waiting.interrupted("pulling " + image, e);
     }
   }
 

@@ -68,6 +68,9 @@ final class DockerBuild extends BuildImageResultCallback {
       command.withForcerm(true).exec(this).awaitImageId();
       return lines();
     } catch (DockerClientException | DockerException e) {
+      if (Waiting.isInterrupt(e)) {
+        throw Waiting.interrupted("building the image", e);
+      }
       List<String> lines = lines();
       List<String> last = lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size());
       throw new IllegalStateException(

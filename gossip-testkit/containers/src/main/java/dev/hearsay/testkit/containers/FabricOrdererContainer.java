@@ -11,10 +11,9 @@ import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
 import org.testcontainers.utility.DockerImageName;
 
 /**
@@ -116,21 +115,27 @@ public final class FabricOrdererContainer extends NodeContainer<FabricOrdererCon
     long before = height(channel);
     int port = currentPort(NodeAddresses.ORDERER.ownPort());
     try (OrdererConnection connection = new OrdererConnection(getHost(), port, authority)) {
-      BroadcastResponse response =
-          Awaitility.await("the orderer becomes the leader")
-              .atMost(NodeWait.TIMEOUT)
-              .pollDelay(Duration.ZERO)
-              .until(() -> connection.send(transaction), each -> each.getStatus() != UNAVAILABLE);
-      if (response.getStatus() != SUCCESS) {
-        throw new IOException(
-            "%s rejected a transaction: %s %s"
-                .formatted(getNodeName(), response.getStatus(), response.getInfo()));
-      }
+      await("to become the leader", () -> isAccepted(connection.send(transaction)));
     }
-    return Awaitility.await("the orderer creates a block")
-        .atMost(NodeWait.TIMEOUT)
-        .pollDelay(Duration.ZERO)
-        .until(() -> height(channel), height -> height > before);
+    await("to create a block", () -> height(channel) > before);
+    return height(channel);
+  }
+
+  private boolean isAccepted(BroadcastResponse response) throws IOException {
+    if (response.getStatus() != SUCCESS && response.getStatus() != UNAVAILABLE) {
+      throw new IOException(
+          "%s rejected a transaction: %s %s"
+              .formatted(getNodeName(), response.getStatus(), response.getInfo()));
+    }
+    return response.getStatus() == SUCCESS;
+  }
+
+  private void await(String goal, Waiting.Condition condition) {
+    String what = getNodeName() + " " + goal;
+    if (!Waiting.until(what, NodeWait.TIMEOUT, condition)) {
+      throw new ConditionTimeoutException(
+          "waited %s s for %s".formatted(NodeWait.TIMEOUT.toSeconds(), what));
+    }
   }
 
   @Override

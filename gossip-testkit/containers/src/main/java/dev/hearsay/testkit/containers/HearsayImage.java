@@ -193,15 +193,17 @@ public final class HearsayImage {
     // These variables may load an agent or a debugger that is meant for the test.
     List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
         .forEach(command.environment()::remove);
-    Process process = command.redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    Path log = source.resolveSibling("output.txt");
+    Process process = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {
       if (process.waitFor() != 0) {
+        String output = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
         throw new IllegalStateException("cannot lay out the image files: " + output.strip());
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while building the image", e);
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly();
+      throw Waiting.interrupted("building the image", e);
     }
   }
 

@@ -40,10 +40,13 @@ import org.testcontainers.utility.DockerImageName;
  *
  * <p>All connections between nodes go through a relay, which runs in its own container and can
  * block or delay them. The {@code with} methods throw an {@link IllegalStateException} if the
- * network is running, and most other methods throw one if it is not. This class is not thread-safe.
+ * network is running, and most other methods throw one if it is not. A method that waits also
+ * throws one if its thread is interrupted, and leaves the interrupt status set. This class is not
+ * thread-safe.
  */
 public final class HearsayNetwork implements Startable, AutoCloseable {
   private static final int PAYLOAD_BYTES = 1024;
+  private static final String STARTING = "starting the network";
 
   private final NetworkSettings settings = new NetworkSettings();
   private @Nullable RunningNetwork running;
@@ -193,7 +196,8 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
 
   /**
    * Starts the network and waits until all nodes are serving and have joined the channel. Does
-   * nothing if the network is already running.
+   * nothing if the network is already running. If the startup fails or is interrupted, the
+   * containers are removed.
    *
    * @throws IllegalArgumentException if {@link #withNode} was called for a node that is not part of
    *     the network
@@ -203,8 +207,14 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
    */
   @Override
   public void start() {
-    if (running == null) {
+    if (running != null) {
+      return;
+    }
+    Waiting.requireNotInterrupted(STARTING);
+    try {
       running = RunningNetwork.start(settings);
+    } catch (RuntimeException e) {
+      throw Waiting.isInterrupt(e) ? Waiting.interrupted(STARTING, e) : e;
     }
   }
 

@@ -2,9 +2,6 @@
 
 package dev.hearsay.testkit.containers;
 
-import java.time.Duration;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionTimeoutException;
 import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
 
@@ -13,8 +10,6 @@ import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
  * this one fails as soon as the container's process exits.
  */
 final class LogLineWaitStrategy extends AbstractWaitStrategy {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
-
   private final String text;
 
   LogLineWaitStrategy(String text) {
@@ -23,16 +18,10 @@ final class LogLineWaitStrategy extends AbstractWaitStrategy {
 
   @Override
   protected void waitUntilReady() {
-    try {
-      Awaitility.await()
-          .atMost(startupTimeout)
-          .pollDelay(Duration.ZERO)
-          .pollInterval(POLL_INTERVAL)
-          .until(() -> !waitStrategyTarget.isRunning() || isLogged());
-    } catch (ConditionTimeoutException late) {
+    if (!Waiting.until(
+        "a container", startupTimeout, () -> !waitStrategyTarget.isRunning() || isLogged())) {
       throw new ContainerLaunchException(
-          "not ready after %s ms: no '%s' in the log".formatted(startupTimeout.toMillis(), text),
-          late);
+          "not ready after %s ms: no '%s' in the log".formatted(startupTimeout.toMillis(), text));
     }
     if (!isLogged()) {
       throw new ContainerLaunchException("the process has exited");

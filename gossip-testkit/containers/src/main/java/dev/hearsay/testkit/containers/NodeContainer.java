@@ -107,21 +107,35 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   /**
    * Starts the node and waits until it is serving.
    *
-   * @throws IllegalStateException if no container runtime is available or the node image is missing
+   * @throws IllegalStateException if no container runtime is available, the node image is missing,
+   *     or this thread is interrupted
    * @throws ContainerLaunchException if the node fails to start; the message includes its last log
    *     lines
    */
   @Override
   public void start() {
-    ContainerEngine.requireImage(image);
+    Waiting.requireNotInterrupted("starting " + name);
     try {
+      ContainerEngine.requireImage(image);
       super.start();
-    } catch (ContainerLaunchException e) {
-      throw new ContainerLaunchException(
-          "%s failed to start (%s); its last log lines:%n%s"
-              .formatted(name, rootCause(e).getMessage(), startupFailureLog),
-          e);
+    } catch (RuntimeException e) {
+      throw startupFailure(e);
     }
+  }
+
+  private RuntimeException startupFailure(RuntimeException failure) {
+    if (Waiting.isInterrupt(failure)) {
+      // Testcontainers cannot remove the container while the interrupt status is set.
+      var ignored = Thread.interrupted();
+      stop();
+      return Waiting.interrupted("starting " + name, failure);
+    }
+    return failure instanceof ContainerLaunchException
+        ? new ContainerLaunchException(
+            "%s failed to start (%s); its last log lines:%n%s"
+                .formatted(name, rootCause(failure).getMessage(), startupFailureLog),
+            failure)
+        : failure;
   }
 
   /** Returns the innermost exception that explains why startup failed. */
@@ -361,8 +375,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while " + name + " ran " + command, e);
+      throw Waiting.interrupted(name + " ran " + command, e);
     }
   }
 

@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
@@ -19,7 +18,6 @@ import org.awaitility.core.ConditionTimeoutException;
  */
 final class NodeWait {
   static final Duration TIMEOUT = Duration.ofMinutes(2);
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   /**
    * A check on a node. It returns empty if the node passes. Otherwise, it returns a description of
@@ -31,8 +29,11 @@ final class NodeWait {
 
   private final Collection<? extends NodeContainer<?>> nodes;
   private final Check check;
-  private final Map<NodeContainer<?>, String> missing = new LinkedHashMap<>();
-  private boolean ended;
+
+  /** The result of the last complete round of checks. */
+  private volatile Map<NodeContainer<?>, String> missing = Map.of();
+
+  private volatile boolean ended;
 
   private NodeWait(Collection<? extends NodeContainer<?>> nodes, Check check) {
     this.nodes = nodes;
@@ -46,10 +47,8 @@ final class NodeWait {
    */
   static void until(Collection<? extends NodeContainer<?>> nodes, Check check) {
     NodeWait wait = new NodeWait(nodes, check);
-    try {
-      Awaitility.await().atMost(TIMEOUT).pollInterval(POLL_INTERVAL).until(wait::isOver);
-    } catch (ConditionTimeoutException late) {
-      throw new ConditionTimeoutException("after " + TIMEOUT.toSeconds() + " s " + wait, late);
+    if (!Waiting.until("the nodes", TIMEOUT, wait::isOver)) {
+      throw new ConditionTimeoutException("after " + TIMEOUT.toSeconds() + " s " + wait);
     }
     if (wait.ended) {
       throw new ConditionTimeoutException(wait.toString());
@@ -57,17 +56,20 @@ final class NodeWait {
   }
 
   private boolean isOver() {
-    missing.clear();
+    Map<NodeContainer<?>, String> round = new LinkedHashMap<>();
     for (NodeContainer<?> node : nodes) {
-      missing(node).ifPresent(reason -> missing.put(node, reason));
+      missing(node).ifPresent(reason -> round.put(node, reason));
     }
+    missing = round;
     return missing.isEmpty() || ended;
   }
 
   private Optional<String> missing(NodeContainer<?> node) {
     Optional<String> reason = check(node);
     Optional<String> end = reason.isPresent() ? node.end() : Optional.empty();
-    ended |= end.isPresent();
+    if (end.isPresent()) {
+      ended = true;
+    }
     return end.or(() -> reason);
   }
 

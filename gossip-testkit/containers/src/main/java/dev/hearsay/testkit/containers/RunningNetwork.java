@@ -17,15 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
-import org.testcontainers.lifecycle.Startables;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.TestcontainersConfiguration;
 
@@ -75,7 +72,7 @@ final class RunningNetwork implements AutoCloseable {
   private void startRelay() {
     resources.keep(relay);
     showLog("relay", relay);
-    relay.start();
+    ParallelStartup.run(List.of(relay));
     control = relay.control();
     control.heal();
   }
@@ -123,11 +120,9 @@ final class RunningNetwork implements AutoCloseable {
       network.startRelay();
       network.startContainers();
       return network;
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       closer.close();
-      throw e instanceof CompletionException && e.getCause() instanceof RuntimeException reason
-          ? reason
-          : e;
+      throw e;
     }
   }
 
@@ -140,11 +135,7 @@ final class RunningNetwork implements AutoCloseable {
       planned.add(given == null ? newNode(node) : add(node, given));
     }
     planned.stream().filter(NodeContainer.class::isInstance).forEach(resources::keep);
-    // Wait for all containers even if one fails, because a container cannot be removed while it is
-    // starting.
-    CompletableFuture.allOf(
-            planned.stream().map(Startables::deepStart).toArray(CompletableFuture<?>[]::new))
-        .join();
+    ParallelStartup.run(planned);
     NodeWait.until(
         Stream.concat(orderer().stream(), nodes().stream()).toList(),
         node ->

@@ -12,12 +12,17 @@ import dev.hearsay.testkit.containers.HearsayNetwork;
 import dev.hearsay.testkit.containers.HearsayNetworkPlan;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.ContainerLaunchException;
+import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
+import org.testcontainers.containers.wait.strategy.Wait;
+import org.testcontainers.containers.wait.strategy.WaitStrategy;
 
 /** What a test says, and leaves behind, if its network does not do what it should. */
 @WithEngine
@@ -60,6 +65,34 @@ final class FailureReportIT {
     assertThatThrownBy(network::start)
         .isInstanceOf(ContainerLaunchException.class)
         .hasMessageStartingWith("peer0.org1 failed to start (not ready after 1 ms");
+  }
+
+  @Test
+  @Timeout(120)
+  void interruptedStartupRemovesItsContainers() {
+    Thread test = Thread.currentThread();
+    AtomicReference<String> id = new AtomicReference<>("");
+    WaitStrategy neverReady =
+        new AbstractWaitStrategy() {
+          @Override
+          protected void waitUntilReady() {
+            id.set(waitStrategyTarget.getContainerId());
+            test.interrupt();
+            Wait.forLogMessage("never", 1)
+                .withStartupTimeout(Duration.ofMinutes(3))
+                .waitUntilReady(waitStrategyTarget);
+          }
+        };
+    HearsayNetwork network =
+        new HearsayNetwork()
+            .withOrganization("Org1MSP", 1)
+            .withEachNode(node -> node.waitingFor(neverReady));
+
+    assertThatThrownBy(network::start).hasMessage("interrupted while starting the network");
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(engine().listContainersCmd().withShowAll(true).withIdFilter(Set.of(id.get())).exec())
+        .isEmpty();
   }
 
   @Test

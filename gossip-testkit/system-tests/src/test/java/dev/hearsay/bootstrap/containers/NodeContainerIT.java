@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -109,6 +110,27 @@ final class NodeContainerIT {
     network.recover();
 
     assertThat(network.node("peer1.org1").height("mychannel")).isEqualTo(before + 1);
+  }
+
+  @Test
+  void interruptEndsTheStartupOfALateNodeAndAWait() {
+    Thread test = Thread.currentThread();
+    try (HearsayContainer late = network.newNode("Org1MSP")) {
+      AtomicBoolean logged = new AtomicBoolean();
+      late.withLogConsumer(line -> {
+        if (!logged.getAndSet(true)) {
+          test.interrupt();
+        }
+      });
+      // The JVM logs JAVA_TOOL_OPTIONS and then waits, so the node never becomes ready.
+      late.withEnv("JAVA_TOOL_OPTIONS", "-XX:+UnlockDiagnosticVMOptions -XX:+PauseAtStartup");
+
+      assertThatThrownBy(late::start).hasMessageStartingWith("interrupted while starting peer");
+      assertThatThrownBy(network::awaitMembership).hasMessageStartingWith("interrupted while");
+
+      assertThat(Thread.interrupted()).isTrue();
+      assertThat(late.getContainerId()).isNull();
+    }
   }
 
   @Test
