@@ -61,9 +61,9 @@ public final class FabricOrdererContainer extends NodeContainer<FabricOrdererCon
   }
 
   @Override
-  void join(Membership place) {
-    place.copyFiles(this);
-    withEnv("ORDERER_GENERAL_LOCALMSPID", place.node().mspId());
+  void join(Membership place, Enrollment enrollment) {
+    place.copyFiles(enrollment);
+    enrollment.set("ORDERER_GENERAL_LOCALMSPID", place.node().mspId());
     genesisBlock = place.channel().block(0);
     authority = place.channel().tlsAuthority();
   }

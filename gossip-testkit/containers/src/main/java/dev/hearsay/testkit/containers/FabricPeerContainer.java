@@ -53,8 +53,9 @@ public final class FabricPeerContainer extends NodeContainer<FabricPeerContainer
   }
 
   @Override
-  void join(Membership place) {
-    place.copyFiles(this);
+  void join(Membership place, Enrollment enrollment) {
+    place.setVariables(enrollment);
+    place.copyFiles(enrollment);
     genesisBlock = place.genesisBlockInContainer();
   }
 

@@ -21,8 +21,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
+import org.testcontainers.utility.MountableFile;
 
 /**
  * A Hearsay node in a container. Configure it with Fabric's environment variables, for example
@@ -33,6 +36,8 @@ import org.testcontainers.utility.DockerImageName;
  */
 public final class HearsayContainer extends NodeContainer<HearsayContainer> {
   static final int PEER_PORT = 7051;
+  private static final Logger LOG = LoggerFactory.getLogger(HearsayContainer.class);
+  private static final String MSP_ID = "CORE_PEER_LOCALMSPID";
   private static final int ADMIN_PORT = 9444;
   private static final String CONFIGURATION = "/etc/hearsay/";
   private static final String BLOCK_LOG = "/var/hearsay/blocks.log";
@@ -46,6 +51,15 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
   private final Set<String> channels = new LinkedHashSet<>();
   private final List<String> options = new ArrayList<>();
 
+  /** The keys that were passed to the public constructor. */
+  private final List<MountableFile> standaloneKeys = new ArrayList<>();
+
+  /** The command that the test has set, or empty if the node runs the default command. */
+  private List<String> ownCommand = List.of();
+
+  /** The command with which the container was last started. */
+  private List<String> lastCommand = List.of();
+
   /** Creates a node that gets its keys from a {@link HearsayNetwork}. */
   HearsayContainer(DockerImageName image) {
     super(image, SERVING, ADMIN_PORT);
@@ -57,7 +71,8 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
   }
 
   /**
-   * Creates a node without starting it.
+   * Creates a node without starting it. If the node is added to a {@link HearsayNetwork}, the
+   * network replaces the organization and the keys.
    *
    * @param image the node image, built from this project's Dockerfile
    * @param mspId the MSP ID of the node's organization
@@ -67,19 +82,27 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
    */
   public HearsayContainer(DockerImageName image, String mspId, Path msp, Path tls) {
     this(image);
-    withEnv("CORE_PEER_LOCALMSPID", mspId);
-    copyKeys(msp, tls);
-  }
-
-  private void copyKeys(Path msp, Path tls) {
-    Membership.copy(this, msp, CONFIGURATION + "msp");
-    Membership.copy(this, tls, CONFIGURATION + "tls");
+    MountableFile mspFiles = MountableFile.forHostPath(msp, Enrollment.READABLE);
+    MountableFile tlsFiles = MountableFile.forHostPath(tls, Enrollment.READABLE);
+    withEnv(MSP_ID, mspId);
+    withCopyFileToContainer(mspFiles, CONFIGURATION + "msp");
+    withCopyFileToContainer(tlsFiles, CONFIGURATION + "tls");
+    standaloneKeys.addAll(List.of(mspFiles, tlsFiles));
   }
 
   @Override
-  void join(Membership place) {
-    copyKeys(place.keys().mspFolder(), place.keys().tlsFolder());
-    Membership.copy(this, place.channel().genesisBlock(), fileOf(place.channel().name()));
+  @SuppressWarnings("deprecation") // There is no other way to cancel a pending copy.
+  void join(Membership place, Enrollment enrollment) {
+    if (getCopyToFileContainerPathMap().keySet().removeAll(standaloneKeys)) {
+      getEnvMap().remove(MSP_ID);
+      LOG.warn(
+          "{} uses the network's keys instead of the keys that were passed to its constructor",
+          getNodeName());
+    }
+    place.setVariables(enrollment);
+    enrollment.copy(place.keys().mspFolder(), CONFIGURATION + "msp");
+    enrollment.copy(place.keys().tlsFolder(), CONFIGURATION + "tls");
+    enrollment.copy(place.channel().genesisBlock(), fileOf(place.channel().name()));
     channels.add(place.channel().name());
   }
 
@@ -91,7 +114,7 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
    * @return this container
    */
   public HearsayContainer withChannel(String name, Bytes genesisBlock) {
-    withCopyToContainer(Transferable.of(genesisBlock.toArray(), Membership.READABLE), fileOf(name));
+    withCopyToContainer(Transferable.of(genesisBlock.toArray(), Enrollment.READABLE), fileOf(name));
     channels.add(name);
     return this;
   }
@@ -101,7 +124,8 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
   }
 
   /**
-   * Adds command-line options for {@code hearsay node}.
+   * Adds command-line options for {@code hearsay node}. If you have replaced the whole command with
+   * {@code withCommand}, the options are appended to your command.
    *
    * @return this container
    */
@@ -112,12 +136,21 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
 
   @Override
   protected void configure() {
+    List<String> current = List.of(getCommandParts());
+    if (!current.equals(lastCommand)) {
+      ownCommand = current;
+    }
+    List<String> command = ownCommand.isEmpty() ? defaultCommand() : ownCommand;
+    lastCommand = Stream.concat(command.stream(), options.stream()).toList();
+    setCommand(lastCommand.toArray(String[]::new));
+  }
+
+  private List<String> defaultCommand() {
     List<String> arguments = withConfiguration("node");
     if (channels.size() == 1) {
       arguments.addAll(List.of("--block-log", BLOCK_LOG));
     }
-    arguments.addAll(options);
-    setCommand(arguments.toArray(String[]::new));
+    return arguments;
   }
 
   private List<String> withConfiguration(String command) {

@@ -119,6 +119,20 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
     return this;
   }
 
+  /**
+   * Runs the network's containers on your Docker network, which {@link #stop} does not close. The
+   * default is the Docker network of a container that you pass to {@link #withPeer} or {@link
+   * #withOrderer}, or a new one if those containers have none. Only one {@code HearsayNetwork} can
+   * run on a Docker network at a time.
+   *
+   * @throws IllegalStateException if {@link #getNetwork} has already returned another Docker
+   *     network
+   */
+  public HearsayNetwork withNetwork(Network network) {
+    planned().setNetwork(network);
+    return this;
+  }
+
   /** Customizes the container of a Hearsay node, such as {@code peer0.org1}, before it starts. */
   public HearsayNetwork withNode(String name, Consumer<HearsayContainer> change) {
     planned().changes.merge(name, change, Consumer::andThen);
@@ -126,8 +140,8 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   }
 
   /**
-   * Customizes the container of every Hearsay node, including nodes that join later. This
-   * customization is applied before any from {@link #withNode}.
+   * Customizes every Hearsay container that the network creates, including those from {@link
+   * #newNode}. This customization is applied before any from {@link #withNode}.
    */
   public HearsayNetwork withEachNode(Consumer<HearsayContainer> change) {
     planned().commonCustomizer = settings.commonCustomizer.andThen(change);
@@ -176,7 +190,10 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
     return this;
   }
 
-  /** Sets how long each container may take to start; the default for nodes is two minutes. */
+  /**
+   * Sets how long a container may take to start, unless the container has its own timeout. The
+   * default for nodes is two minutes.
+   */
   public HearsayNetwork withStartupTimeout(Duration timeout) {
     planned().startupTimeout = timeout;
     return this;
@@ -200,7 +217,8 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
    * containers are removed.
    *
    * @throws IllegalArgumentException if {@link #withNode} was called for a node that is not part of
-   *     the network
+   *     the network, or if one of your containers is running or is set up for another Docker
+   *     network
    * @throws IllegalStateException if no container runtime is available or a node's image is missing
    * @throws ContainerLaunchException if a node fails to start; the message includes its last log
    *     lines
@@ -311,9 +329,12 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   /**
    * Prepares your own container so that it joins the network when it is started. The container gets
    * the environment variables of a Fabric peer. Its keys and the genesis block are copied to {@code
-   * /etc/hyperledger/fabric}. Other members connect to the container on port 7051.
+   * /etc/hyperledger/fabric}. Other members connect to the container on port 7051. Environment
+   * variables and files that you have set on the container take precedence.
    *
    * @return the container, with its node name in the environment variable {@code CORE_PEER_ID}
+   * @throws IllegalArgumentException if the container is running, or is set up for a Docker network
+   *     other than {@link #getNetwork}
    */
   public <C extends GenericContainer<?>> C newMember(String mspId, C container) {
     return running().add(running().nextName(mspId), container);
@@ -334,10 +355,11 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
 
   /**
    * Returns the Docker network that all containers share. On that network, each node is reachable
-   * by its name, such as {@code peer0.org1}.
+   * by its name, such as {@code peer0.org1}. You can call this method, and start other containers
+   * on the Docker network, before this network starts.
    */
   public Network getNetwork() {
-    return running().network();
+    return settings.network();
   }
 
   /**

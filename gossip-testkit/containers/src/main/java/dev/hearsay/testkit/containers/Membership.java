@@ -4,14 +4,11 @@ package dev.hearsay.testkit.containers;
 
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.domain.id.Endpoint;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.testcontainers.containers.GenericContainer;
-import org.testcontainers.utility.MountableFile;
 
 /**
  * Everything a node needs to join a network.
@@ -43,12 +40,6 @@ record Membership(
    */
   static final String MSP = FOLDER + "member/msp";
 
-  /**
-   * The permissions of the files that are copied into a container. Not all programs run as root, so
-   * the files must be readable by other users.
-   */
-  static final int READABLE = 0755;
-
   /** The ratio of Fabric's default expiration timeout to its default heartbeat interval. */
   private static final int INTERVALS_UNTIL_EXPIRATION = 5;
 
@@ -58,21 +49,16 @@ record Membership(
     return aliveInterval.multipliedBy(INTERVALS_UNTIL_EXPIRATION);
   }
 
-  /**
-   * Sets the environment variables of a Fabric peer. Timing and leadership settings that the
-   * container already has are kept.
-   */
-  void setVariables(GenericContainer<?> container) {
-    container.addEnv("CORE_PEER_ID", node.name());
-    container.addEnv("CORE_PEER_LOCALMSPID", node.mspId());
-    container.addEnv(GOSSIP + "ENDPOINT", node.internalEndpoint().text());
-    container.addEnv(GOSSIP + "EXTERNALENDPOINT", node.externalEndpoint().text());
-    container.addEnv(
+  /** Sets the environment variables of a Fabric peer. */
+  void setVariables(Enrollment container) {
+    container.set("CORE_PEER_ID", node.name());
+    container.set("CORE_PEER_LOCALMSPID", node.mspId());
+    container.set(GOSSIP + "ENDPOINT", node.internalEndpoint().text());
+    container.set(GOSSIP + "EXTERNALENDPOINT", node.externalEndpoint().text());
+    container.set(
         GOSSIP + "BOOTSTRAP",
         bootstrap.stream().map(Endpoint::text).collect(Collectors.joining(" ")));
-    Map<String, String> defaults = timesAndRoles();
-    defaults.keySet().removeAll(container.getEnvMap().keySet());
-    defaults.forEach(container::addEnv);
+    timesAndRoles().forEach(container::suggest);
   }
 
   private Map<String, String> timesAndRoles() {
@@ -99,37 +85,27 @@ record Membership(
    * Copies the keys and the genesis block to where Fabric programs expect them, and sets the
    * environment variables that point to the keys.
    */
-  void copyFiles(GenericContainer<?> container) {
-    copy(container, keys.mspFolder(), MSP);
+  void copyFiles(Enrollment container) {
+    container.copy(keys.mspFolder(), MSP);
     // For programs that ignore CORE_PEER_MSPCONFIGPATH.
-    copy(container, keys.mspFolder(), FOLDER + "msp");
-    copy(container, keys.tlsFolder(), FOLDER + "tls");
-    copy(container, admin.mspFolder(), FOLDER + "admin/msp");
-    copy(container, channel.genesisBlock(), genesisBlockInContainer());
-    container.addEnv("CORE_PEER_MSPCONFIGPATH", MSP);
-    container.addEnv("CORE_PEER_TLS_ENABLED", "true");
-    container.addEnv("CORE_PEER_TLS_CERT_FILE", FOLDER + "tls/server.crt");
-    container.addEnv("CORE_PEER_TLS_KEY_FILE", FOLDER + "tls/server.key");
-    container.addEnv("CORE_PEER_TLS_ROOTCERT_FILE", FOLDER + "tls/ca.crt");
+    container.copy(keys.mspFolder(), FOLDER + "msp");
+    container.copy(keys.tlsFolder(), FOLDER + "tls");
+    container.copy(admin.mspFolder(), FOLDER + "admin/msp");
+    container.copy(channel.genesisBlock(), genesisBlockInContainer());
+    container.set("CORE_PEER_MSPCONFIGPATH", MSP);
+    container.set("CORE_PEER_TLS_ENABLED", "true");
+    container.set("CORE_PEER_TLS_CERT_FILE", FOLDER + "tls/server.crt");
+    container.set("CORE_PEER_TLS_KEY_FILE", FOLDER + "tls/server.key");
+    container.set("CORE_PEER_TLS_ROOTCERT_FILE", FOLDER + "tls/ca.crt");
     if (ordered) {
-      copy(container, channel.tlsAuthority(), FOLDER + "orderer-ca.crt");
-      container.addEnv("ORDERER_ADDRESS", NodeAddresses.ORDERER.externalEndpoint().text());
-      container.addEnv("ORDERER_TLS_ROOTCERT_FILE", FOLDER + "orderer-ca.crt");
+      container.copy(channel.tlsAuthority(), FOLDER + "orderer-ca.crt");
+      container.set("ORDERER_ADDRESS", NodeAddresses.ORDERER.externalEndpoint().text());
+      container.set("ORDERER_TLS_ROOTCERT_FILE", FOLDER + "orderer-ca.crt");
     }
   }
 
   /** Returns the path to which {@link #copyFiles} copies the genesis block. */
   String genesisBlockInContainer() {
     return FOLDER + channel.name() + ".block";
-  }
-
-  /**
-   * Arranges for a file or directory to be copied into the container when the container starts. If
-   * an earlier network scheduled a copy to the same target, this copy replaces it.
-   */
-  @SuppressWarnings("deprecation") // There is no other way to cancel a pending copy.
-  static void copy(GenericContainer<?> container, Path file, String target) {
-    container.getCopyToFileContainerPathMap().values().remove(target);
-    container.withCopyFileToContainer(MountableFile.forHostPath(file, READABLE), target);
   }
 }

@@ -7,7 +7,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.testcontainers.containers.GenericContainer;
-import org.testcontainers.containers.Network;
 import org.testcontainers.utility.PathUtils;
 
 /** The supporting resources that a network's containers need. */
@@ -16,16 +15,13 @@ interface NetworkResources extends AutoCloseable {
   /** Returns the directory for keys and blocks. */
   Path folder();
 
-  /** Returns the Docker network. */
-  Network network();
-
   /**
    * Ties the lifetime of a container to these resources. This method is for containers that start
    * together with the network.
    */
   void keep(GenericContainer<?> container);
 
-  /** Removes the directory and the Docker network. The containers are stopped first. */
+  /** Removes the directory. The containers are stopped first. */
   @Override
   void close();
 
@@ -33,9 +29,8 @@ interface NetworkResources extends AutoCloseable {
    * Resources that are removed no later than when the JVM exits.
    *
    * @param folder a temporary directory
-   * @param network a Docker network that Testcontainers removes
    */
-  record Temporary(Path folder, Network network) implements NetworkResources {
+  record Temporary(Path folder) implements NetworkResources {
 
     static Temporary create() {
       try {
@@ -43,7 +38,7 @@ interface NetworkResources extends AutoCloseable {
         // Clean up even if the network is never closed.
         Runtime.getRuntime()
             .addShutdownHook(new Thread(() -> PathUtils.recursiveDeleteDir(folder)));
-        return new Temporary(folder, Network.newNetwork());
+        return new Temporary(folder);
       } catch (IOException e) {
         throw new UncheckedIOException("cannot create a directory for keys and certificates", e);
       }
@@ -56,7 +51,6 @@ interface NetworkResources extends AutoCloseable {
     @Override
     public void close() {
       PathUtils.recursiveDeleteDir(folder);
-      network.close();
     }
   }
 }

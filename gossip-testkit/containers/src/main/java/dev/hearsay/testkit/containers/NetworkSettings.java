@@ -10,12 +10,16 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.containers.Network;
 import org.testcontainers.containers.output.OutputFrame;
 import org.testcontainers.utility.DockerImageName;
+import org.testcontainers.utility.TestcontainersConfiguration;
 
 /**
  * A network's startup configuration. The fields are documented on the corresponding {@link
@@ -35,6 +39,12 @@ final class NetworkSettings {
   Duration aliveInterval = Duration.ofSeconds(1);
   boolean reuse;
 
+  /** The Docker network to use if the test has none. */
+  final Network ownNetwork =
+      new OwnNetwork(() -> isReused() ? new ReusedResources(this).network() : Network.newNetwork());
+
+  private @Nullable Network network;
+
   /**
    * A planned node, meaning one that starts with the network.
    *
@@ -43,6 +53,43 @@ final class NetworkSettings {
    *     HearsayContainer}
    */
   record Peer(String mspId, @Nullable GenericContainer<?> container) {}
+
+  /**
+   * Returns the Docker network, which cannot change afterward. Unless the test has set one, it is
+   * the Docker network of the test's own peers or orderer, if they have one.
+   */
+  Network network() {
+    if (network == null) {
+      network =
+          Stream.concat(Stream.ofNullable(orderer), peers.stream().map(Peer::container))
+              .filter(Objects::nonNull)
+              .flatMap(container -> Enrollment.networkChosenFor(container).stream())
+              .findFirst()
+              .orElse(ownNetwork);
+    }
+    return network;
+  }
+
+  /**
+   * Sets the Docker network.
+   *
+   * @throws IllegalStateException if another one has already been set or returned
+   */
+  void setNetwork(Network chosen) {
+    if (network != null && !network.equals(chosen)) {
+      throw new IllegalStateException(
+          "other containers may already use the previous Docker network: call withNetwork only"
+              + " once, before getNetwork() and start()");
+    }
+    network = chosen;
+  }
+
+  /** Returns whether the containers outlive the JVM. */
+  boolean isReused() {
+    return reuse
+        && TestcontainersConfiguration.getInstance().environmentSupportsReuse()
+        && !(network() instanceof Network.NetworkImpl);
+  }
 
   /**
    * Assigns names to the nodes.

@@ -2,6 +2,7 @@
 
 package dev.hearsay.testkit.containers;
 
+import com.github.dockerjava.api.command.ListContainersCmd;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.testkit.containers.relay.Relay;
 import dev.hearsay.testkit.containers.relay.RelayControl;
@@ -11,7 +12,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.containers.Network;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.MountableFile;
 
@@ -20,6 +23,7 @@ import org.testcontainers.utility.MountableFile;
  */
 final class RelayContainer extends GenericContainer<RelayContainer> {
   private static final String CLASSES = "/relay";
+  private static final Map<String, String> LABEL = Map.of("dev.hearsay", "relay");
 
   /**
    * Creates a relay without starting it.
@@ -37,8 +41,23 @@ final class RelayContainer extends GenericContainer<RelayContainer> {
     });
     withCreateContainerCmdModifier(create -> create.withEntrypoint(command));
     withCopyFileToContainer(MountableFile.forHostPath(classesOfThisModule()), CLASSES);
+    withLabels(LABEL);
     withExposedPorts(Relay.OUTER_PORT, NodeAddresses.ORDERER.port());
     waitingFor(new LogLineWaitStrategy(Relay.READY).withStartupTimeout(NodeWait.TIMEOUT));
+  }
+
+  /**
+   * Checks that no relay runs on a Docker network. Two relays would answer to the same node names.
+   *
+   * @throws IllegalStateException if one does
+   */
+  static void requireNoneOn(Network network) {
+    ListContainersCmd relays = ContainerEngine.client().listContainersCmd().withLabelFilter(LABEL);
+    if (!relays.withNetworkFilter(List.of(network.getId())).exec().isEmpty()) {
+      throw new IllegalStateException(
+          "another HearsayNetwork is running on the same Docker network, and their node names would"
+              + " clash: stop it, or give each one its own Docker network");
+    }
   }
 
   /** Returns the directory or JAR that contains this module's classes. */

@@ -26,7 +26,7 @@ import org.testcontainers.utility.PathUtils;
  * has the same organizations, nodes, channel and algorithm. Testcontainers decides whether the
  * containers themselves can be reused.
  */
-final class ReusedResources implements NetworkResources, Network {
+final class ReusedResources implements NetworkResources {
   /** The label on the containers and the Docker network. */
   private static final String LABEL = "dev.hearsay.network";
 
@@ -36,12 +36,12 @@ final class ReusedResources implements NetworkResources, Network {
   private final String name;
   private final Map<String, String> label;
 
-  ReusedResources(NetworkSettings settings, NodeNames names) {
+  ReusedResources(NetworkSettings settings) {
     List<Object> description =
         List.of(
             System.getProperty("user.dir"),
             DockerClientFactory.instance().dockerHostIpAddress(),
-            names.all(),
+            settings.names().all(),
             settings.channel,
             settings.algorithm.name(),
             settings.orderer != null);
@@ -88,15 +88,21 @@ final class ReusedResources implements NetworkResources, Network {
     }
   }
 
-  @Override
-  public Network network() {
-    return this;
-  }
+  /** Returns a Docker network that Testcontainers does not remove when the JVM exits. */
+  Network network() {
+    return new Network() {
+      @Override
+      public String getId() {
+        return existingId()
+            .orElseGet(
+                () -> engine.createNetworkCmd().withName(name).withLabels(label).exec().getId());
+      }
 
-  @Override
-  public synchronized String getId() {
-    return existingId()
-        .orElseGet(() -> engine.createNetworkCmd().withName(name).withLabels(label).exec().getId());
+      @Override
+      public void close() {
+        existingId().ifPresent(id -> engine.removeNetworkCmd(id).exec());
+      }
+    };
   }
 
   private Optional<String> existingId() {
@@ -120,6 +126,5 @@ final class ReusedResources implements NetworkResources, Network {
         .forEach(
             id -> engine.removeContainerCmd(id).withForce(true).withRemoveVolumes(true).exec());
     PathUtils.recursiveDeleteDir(folder());
-    existingId().ifPresent(id -> engine.removeNetworkCmd(id).exec());
   }
 }

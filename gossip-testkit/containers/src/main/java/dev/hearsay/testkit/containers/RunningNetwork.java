@@ -22,9 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
-import org.testcontainers.containers.Network;
 import org.testcontainers.utility.DockerImageName;
-import org.testcontainers.utility.TestcontainersConfiguration;
 
 /** The keys, containers and members of a {@link HearsayNetwork} while it is running. */
 final class RunningNetwork implements AutoCloseable {
@@ -43,7 +41,7 @@ final class RunningNetwork implements AutoCloseable {
   @SuppressWarnings("NullAway.Init") // Set by startRelay().
   private RelayControl control;
 
-  /** The containers of peers and applications, including stopped ones. */
+  /** The containers of the orderer, the peers and the applications, including stopped ones. */
   private final Map<NodeAddresses, GenericContainer<?>> containers = new LinkedHashMap<>();
 
   /** The members that run on the test host. */
@@ -57,6 +55,7 @@ final class RunningNetwork implements AutoCloseable {
     this.settings = settings;
     this.names = settings.names();
     this.image = image;
+    closer.register(settings.ownNetwork);
     this.resources = closer.register(resources);
     this.closer = closer;
     String host = DockerClientFactory.instance().dockerHostIpAddress();
@@ -65,13 +64,14 @@ final class RunningNetwork implements AutoCloseable {
         new ChannelOrderer(
             settings.channel, resources.folder(), keys.all(), names.planned(), settings.algorithm);
     publisher = new Publisher(channel, settings.orderer, this::nodes);
-    relay = closer.register(new RelayContainer(image, names.all()).withNetwork(network()));
+    relay = closer.register(new RelayContainer(image, names.all()).withNetwork(settings.network()));
   }
 
   /** Starts the relay. It must start first, because nodes connect as soon as they start. */
   private void startRelay() {
     resources.keep(relay);
-    showLog("relay", relay);
+    settings.logConsumers.forEach(
+        each -> relay.withLogConsumer(new PrefixedLogConsumer("relay", each)));
     ParallelStartup.run(List.of(relay));
     control = relay.control();
     control.heal();
@@ -81,15 +81,22 @@ final class RunningNetwork implements AutoCloseable {
 
   /** Starts all containers. If any of them fails to start, all are removed. */
   static RunningNetwork start(NetworkSettings settings) {
-    NodeNames names = settings.names();
+    var ignored = settings.names(); // Reports configuration errors before Docker is needed.
     ProtobufRuntime.requireSupported();
     DockerImageName image =
         settings.image == null ? DockerImageName.parse(HearsayImage.local()) : settings.image;
     ContainerEngine.requireImage(image);
-    if (!isReused(settings)) {
+    if (!settings.isReused()) {
+      if (settings.reuse) {
+        LOG.warn(
+            "the network is not reused: set testcontainers.reuse.enable=true in"
+                + " ~/.testcontainers.properties, and do not give it a Docker network that"
+                + " Testcontainers removes");
+      }
+      RelayContainer.requireNoneOn(settings.network());
       return start(settings, image, NetworkResources.Temporary.create());
     }
-    ReusedResources resources = new ReusedResources(settings, names);
+    ReusedResources resources = new ReusedResources(settings);
     resources.resume();
     Set<String> earlier = resources.containerIds();
     RunningNetwork network = start(settings, image, resources);
@@ -100,16 +107,6 @@ final class RunningNetwork implements AutoCloseable {
     // container, so start over.
     network.close();
     return start(settings, image, resources);
-  }
-
-  private static boolean isReused(NetworkSettings settings) {
-    boolean enabled = TestcontainersConfiguration.getInstance().environmentSupportsReuse();
-    if (settings.reuse && !enabled) {
-      LOG.warn(
-          "the network is not reused: set testcontainers.reuse.enable=true in"
-              + " ~/.testcontainers.properties");
-    }
-    return settings.reuse && enabled;
   }
 
   private static RunningNetwork start(
@@ -128,7 +125,7 @@ final class RunningNetwork implements AutoCloseable {
 
   private void startContainers() {
     List<GenericContainer<?>> planned = new ArrayList<>();
-    orderer().ifPresent(orderer -> planned.add(prepare(NodeAddresses.ORDERER, orderer)));
+    orderer().ifPresent(orderer -> planned.add(add(NodeAddresses.ORDERER, orderer)));
     for (int i = 0; i < settings.peers.size(); i++) {
       NodeAddresses node = names.planned().get(i);
       GenericContainer<?> given = settings.peers.get(i).container();
@@ -164,10 +161,6 @@ final class RunningNetwork implements AutoCloseable {
     return keys;
   }
 
-  Network network() {
-    return resources.network();
-  }
-
   ChannelOrderer channel() {
     return channel;
   }
@@ -196,6 +189,7 @@ final class RunningNetwork implements AutoCloseable {
     List<NodeContainer<?>> nodes = new ArrayList<>();
     containers.forEach((name, container) -> {
       if (container instanceof NodeContainer<?> node
+          && !name.equals(NodeAddresses.ORDERER)
           && (names.planned().contains(name) || node.getContainerId() != null)) {
         nodes.add(node);
       }
@@ -238,12 +232,27 @@ final class RunningNetwork implements AutoCloseable {
 
   /** Adds a container of any kind without starting it. */
   <C extends GenericContainer<?>> C add(NodeAddresses node, C container) {
-    containers.put(node, container);
-    membershipOf(node).setVariables(container);
+    Membership place = membershipOf(node);
+    Enrollment enrollment = enroll(node, container);
+    if (container instanceof NodeContainer<?> known) {
+      known.named(node).join(place, enrollment);
+    } else {
+      place.setVariables(enrollment);
+      place.copyFiles(enrollment);
+    }
     if (container instanceof FabricPeerContainer peer) {
       peer.setClientAccess(openToClients(node));
     }
-    return prepare(node, container);
+    containers.put(node, container);
+    return closer.register(container);
+  }
+
+  private Enrollment enroll(NodeAddresses node, GenericContainer<?> container) {
+    Enrollment enrollment = Enrollment.of(container, node, settings.network());
+    Optional.ofNullable(settings.startupTimeout).ifPresent(enrollment::suggestStartupTimeout);
+    settings.logConsumers.forEach(enrollment::forwardLog);
+    control.place(node.name(), node.containerName(), node.ownPort());
+    return enrollment;
   }
 
   private ClientAccess openToClients(NodeAddresses node) {
@@ -257,26 +266,6 @@ final class RunningNetwork implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot prepare " + node.name() + " for clients", e);
     }
-  }
-
-  private <C extends GenericContainer<?>> C prepare(NodeAddresses node, C container) {
-    control.place(node.name(), node.containerName(), node.ownPort());
-    container.setNetwork(network());
-    container.withNetworkAliases(node.containerName());
-    if (container instanceof NodeContainer<?> known) {
-      known.named(node).join(membershipOf(node));
-    } else {
-      membershipOf(node).copyFiles(container);
-    }
-    Optional.ofNullable(settings.startupTimeout).ifPresent(container::withStartupTimeout);
-    showLog(node.name(), container);
-    return closer.register(container);
-  }
-
-  private void showLog(String name, GenericContainer<?> container) {
-    container.getLogConsumers().removeIf(PrefixedLogConsumer.class::isInstance);
-    settings.logConsumers.forEach(
-        each -> container.withLogConsumer(new PrefixedLogConsumer(name, each)));
   }
 
   /** Adds a member that runs on the test host. */

@@ -37,6 +37,18 @@ final class HearsayContainerTest {
     }
   }
 
+  @Test
+  void commandOfTheUserIsKeptAndGetsTheOptionsOnce() {
+    try (HearsayContainer node = new HearsayContainer(DockerImageName.parse("hearsay:any"))) {
+      node.withCommand("node", "--config=/own.yaml").withOptions("--tail");
+
+      node.configure();
+      node.configure();
+
+      assertThat(node.getCommandParts()).containsExactly("node", "--config=/own.yaml", "--tail");
+    }
+  }
+
   private static void append(ByteBuffer log, long number, int length, int mark) {
     log.putLong(number).putInt(length | mark).put(new byte[length]).putInt(0);
   }

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.containers.Network;
 
 /** Mistakes that are found without a container engine. */
 final class HearsayNetworkTest {
@@ -19,6 +21,24 @@ final class HearsayNetworkTest {
     assertThatThrownBy(network::awaitMembership)
         .isInstanceOf(IllegalStateException.class)
         .hasMessageStartingWith("the network is not running: call start()");
+  }
+
+  @Test
+  void dockerNetworkCannotChangeOnceItHasBeenReturned() {
+    Network own = network.getNetwork();
+
+    assertThatThrownBy(() -> network.withNetwork(Network.newNetwork()))
+        .hasMessageContaining("before getNetwork()");
+    assertThat(network.getNetwork()).isSameAs(own);
+  }
+
+  @Test
+  void dockerNetworkOfAPeerIsTheDefault() {
+    Network backend = Network.newNetwork();
+
+    network.withPeer("Org1MSP", new GenericContainer<>("application:any").withNetwork(backend));
+
+    assertThat(network.getNetwork()).isSameAs(backend);
   }
 
   @Test
