@@ -2,6 +2,7 @@
 
 package dev.hearsay.testkit.containers;
 
+import dev.hearsay.domain.id.PkiId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +28,7 @@ public final class FabricPeerContainer extends NodeContainer<FabricPeerContainer
   private static final String SERVING = "Started peer with ID";
 
   private String genesisBlock = "";
+  private @Nullable PkiId pkiId;
   private @Nullable ClientAccess access;
 
   /**
@@ -57,6 +59,7 @@ public final class FabricPeerContainer extends NodeContainer<FabricPeerContainer
     place.setVariables(enrollment);
     place.copyFiles(enrollment);
     genesisBlock = place.genesisBlockInContainer();
+    pkiId = place.fabricPkiId();
   }
 
   @Override
@@ -129,12 +132,18 @@ public final class FabricPeerContainer extends NodeContainer<FabricPeerContainer
     return (long) metric("ledger_blockchain_height{channel=\"" + channel + "\"}");
   }
 
+  @Override
+  Optional<PkiId> pkiId() {
+    return Optional.ofNullable(pkiId);
+  }
+
   /**
-   * Compares only the number of members, because a Fabric peer does not report their names. Members
-   * outside the test network should be ignored, but the peer's count includes them.
+   * Compares only the number of members, because a Fabric peer does not list them. Members outside
+   * the test network should be ignored, but the peer's count includes them.
    */
   @Override
-  Optional<String> compareMembers(Set<String> reachable, Set<String> network) throws IOException {
+  Optional<String> compareMembers(Set<String> reachable, Map<PkiId, String> network)
+      throws IOException {
     int members = (int) metrics("gossip_membership_total_peers_known").max().orElse(0);
     return members >= reachable.size()
         ? Optional.empty()

@@ -5,6 +5,7 @@ package dev.hearsay.testkit.containers;
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hearsay.application.ledger.FileNames;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.PkiId;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -20,7 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.testcontainers.images.builder.Transferable;
@@ -59,6 +62,8 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
 
   /** The command with which the container was last started. */
   private List<String> lastCommand = List.of();
+
+  private volatile @Nullable PkiId lastPkiId;
 
   /** Creates a node that gets its keys from a {@link HearsayNetwork}. */
   HearsayContainer(DockerImageName image) {
@@ -199,22 +204,45 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
     return (int) metric("gossip_membership_members{state=\"alive\"}");
   }
 
+  /** Asks the node, because its crypto adapter defines how the PKI-ID is computed. */
   @Override
-  Optional<String> compareMembers(Set<String> reachable, Set<String> network) throws IOException {
-    Set<String> alive = new TreeSet<>();
-    for (Object each : list(JSON.std.mapFrom(response(connect(ADMIN_PORT, "/members"))))) {
-      if (each instanceof Map<?, ?> member && "alive".equals(member.get("state"))) {
-        alive.add(String.valueOf(member.get("name")));
+  Optional<PkiId> pkiId() {
+    try {
+      if (takesPart()) {
+        lastPkiId = idOf(admin("/node"));
       }
+    } catch (IOException unresponsive) {
+      // The other nodes still know the node by its last PKI-ID.
     }
-    alive.retainAll(network);
+    return Optional.ofNullable(lastPkiId);
+  }
+
+  @Override
+  Optional<String> compareMembers(Set<String> reachable, Map<PkiId, String> network)
+      throws IOException {
+    Set<String> alive =
+        list("members")
+            .filter(member -> "alive".equals(member.get("state")))
+            .flatMap(member -> Stream.ofNullable(network.get(idOf(member))))
+            .collect(Collectors.toCollection(TreeSet::new));
     return alive.equals(reachable)
         ? Optional.empty()
         : Optional.of("has the live members %s instead of %s".formatted(alive, reachable));
   }
 
-  private static Collection<?> list(Map<String, Object> response) {
-    return response.get("members") instanceof Collection<?> members ? members : List.of();
+  private Map<String, Object> admin(String path) throws IOException {
+    return JSON.std.mapFrom(response(connect(ADMIN_PORT, path)));
+  }
+
+  /** Returns the objects in one of the admin API's lists, such as {@code members}. */
+  private Stream<Map<?, ?>> list(String name) throws IOException {
+    return admin("/" + name).get(name) instanceof Collection<?> objects
+        ? objects.stream().map(each -> (Map<?, ?>) each)
+        : Stream.empty();
+  }
+
+  private static PkiId idOf(Map<?, ?> peer) {
+    return new PkiId(Bytes.hex(String.valueOf(peer.get("id"))));
   }
 
   @Override

@@ -9,12 +9,15 @@ import dev.hearsay.crypto.generate.OrganizationPlan;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.testkit.containers.relay.ClientTunnel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -389,8 +392,21 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
    * last log lines of the affected nodes.
    */
   public void awaitMembership() {
-    Set<String> all = Set.copyOf(names(running().nodes()));
-    NodeWait.until(runningNodes(), node -> node.compareMembers(reachableFrom(node), all));
+    NodeWait.untilEachRound(
+        runningNodes(),
+        () -> {
+          // A node's PKI-ID changes when its certificate is renewed.
+          Map<PkiId, String> names = namesByPkiId();
+          return node -> node.compareMembers(reachableFrom(node), names);
+        });
+  }
+
+  private Map<PkiId, String> namesByPkiId() {
+    Map<PkiId, String> names = new HashMap<>();
+    running()
+        .nodes()
+        .forEach(node -> node.pkiId().ifPresent(id -> names.put(id, node.getNodeName())));
+    return names;
   }
 
   private List<NodeContainer<?>> runningNodes() {

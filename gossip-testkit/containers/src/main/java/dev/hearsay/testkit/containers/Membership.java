@@ -2,9 +2,15 @@
 
 package dev.hearsay.testkit.containers;
 
+import dev.hearsay.crypto.BcCrypto;
+import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
+import dev.hearsay.crypto.signature.ProviderPreference;
+import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.PkiId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +53,15 @@ record Membership(
 
   Duration expiration() {
     return aliveInterval.multipliedBy(INTERVALS_UNTIL_EXPIRATION);
+  }
+
+  /** Returns the PKI-ID that a Fabric peer with these keys has. */
+  PkiId fabricPkiId() {
+    CryptoSettings msp = CryptoSettings.of(keys.mspFolder(), node.mspId());
+    return BcCrypto.open(msp, SignatureProvider.select(ProviderPreference.AUTO), Instant.now())
+        .service()
+        .self()
+        .pkiId();
   }
 
   /** Sets the environment variables of a Fabric peer. */

@@ -6,6 +6,7 @@ import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.Ports;
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.id.PkiId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -47,7 +48,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   private String mspId = "";
   private @Nullable InspectContainerResponse afterRestart;
   private String startupFailureLog = "";
-  private boolean running;
+  private volatile boolean running;
   private boolean wasStarted;
 
   /**
@@ -168,11 +169,11 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     if (!wasStarted) {
       startupFailureLog = lastLines();
     }
+    leave();
   }
 
   @Override
   protected void containerIsStopped(InspectContainerResponse containerInfo) {
-    running = false;
     wasStarted = false;
     afterRestart = null;
   }
@@ -209,17 +210,23 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     return running;
   }
 
+  private void leave() {
+    // The other nodes know this node by its PKI-ID, which it cannot report once it has stopped.
+    var ignored = pkiId();
+    running = false;
+  }
+
   /** Kills the process without giving the node a chance to close its connections. */
   public void kill() {
     String id = requireState(State.RUNNING, State.PAUSED);
-    running = false;
+    leave();
     getDockerClient().killContainerCmd(id).exec();
   }
 
   /** Shuts the process down gracefully and waits for it to exit. */
   public void shutDown() {
     String id = requireState(State.RUNNING, State.PAUSED);
-    running = false;
+    leave();
     getDockerClient().stopContainerCmd(id).exec();
   }
 
@@ -297,7 +304,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   /** Suspends the process. Its connections stay open. */
   public void pause() {
     String id = requireState(State.RUNNING);
-    running = false;
+    leave();
     getDockerClient().pauseContainerCmd(id).exec();
   }
 
@@ -333,15 +340,21 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   public abstract long height(String channel) throws IOException;
 
   /**
+   * Returns the PKI-ID that the node has or last had, or empty if the node has none or has never
+   * reported one. A name would not do, because a crypto adapter does not have to provide names.
+   */
+  abstract Optional<PkiId> pkiId();
+
+  /**
    * Compares the members that this node considers alive with the members it can reach, ignoring
    * members outside the network. Returns empty if they match. Otherwise, returns a description of
    * the difference, worded so that it can be appended to the node's name.
    *
    * @param reachable the names of the nodes that this node can reach
-   * @param network the names of all nodes in the network
+   * @param network the names of all nodes in the network, by PKI-ID
    * @throws IOException if the node does not respond
    */
-  abstract Optional<String> compareMembers(Set<String> reachable, Set<String> network)
+  abstract Optional<String> compareMembers(Set<String> reachable, Map<PkiId, String> network)
       throws IOException;
 
   /**

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -28,16 +29,16 @@ final class NodeWait {
   }
 
   private final Collection<? extends NodeContainer<?>> nodes;
-  private final Check check;
+  private final Supplier<Check> checks;
 
   /** The result of the last complete round of checks. */
   private volatile Map<NodeContainer<?>, String> missing = Map.of();
 
   private volatile boolean ended;
 
-  private NodeWait(Collection<? extends NodeContainer<?>> nodes, Check check) {
+  private NodeWait(Collection<? extends NodeContainer<?>> nodes, Supplier<Check> checks) {
     this.nodes = nodes;
-    this.check = check;
+    this.checks = checks;
   }
 
   /**
@@ -46,7 +47,12 @@ final class NodeWait {
    * @throws ConditionTimeoutException if the wait times out or a process exits
    */
   static void until(Collection<? extends NodeContainer<?>> nodes, Check check) {
-    NodeWait wait = new NodeWait(nodes, check);
+    untilEachRound(nodes, () -> check);
+  }
+
+  /** Waits like {@link #until}, but gets a new check for each round of queries. */
+  static void untilEachRound(Collection<? extends NodeContainer<?>> nodes, Supplier<Check> checks) {
+    NodeWait wait = new NodeWait(nodes, checks);
     if (!Waiting.until("the nodes", TIMEOUT, wait::isOver)) {
       throw new ConditionTimeoutException("after " + TIMEOUT.toSeconds() + " s " + wait);
     }
@@ -56,16 +62,17 @@ final class NodeWait {
   }
 
   private boolean isOver() {
+    Check check = checks.get();
     Map<NodeContainer<?>, String> round = new LinkedHashMap<>();
     for (NodeContainer<?> node : nodes) {
-      missing(node).ifPresent(reason -> round.put(node, reason));
+      missing(node, check).ifPresent(reason -> round.put(node, reason));
     }
     missing = round;
     return missing.isEmpty() || ended;
   }
 
-  private Optional<String> missing(NodeContainer<?> node) {
-    Optional<String> reason = check(node);
+  private Optional<String> missing(NodeContainer<?> node, Check check) {
+    Optional<String> reason = run(check, node);
     Optional<String> end = reason.isPresent() ? node.end() : Optional.empty();
     if (end.isPresent()) {
       ended = true;
@@ -73,7 +80,7 @@ final class NodeWait {
     return end.or(() -> reason);
   }
 
-  private Optional<String> check(NodeContainer<?> node) {
+  private static Optional<String> run(Check check, NodeContainer<?> node) {
     try {
       return check.missing(node);
     } catch (IOException | RuntimeException failure) {
