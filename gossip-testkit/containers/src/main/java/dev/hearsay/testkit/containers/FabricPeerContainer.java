@@ -27,6 +27,7 @@ import org.testcontainers.utility.DockerImageName;
 public final class FabricPeerContainer extends NodeContainer<FabricPeerContainer> {
   private static final String SERVING = "Started peer with ID";
 
+  private String networkChannel = "";
   private String genesisBlock = "";
   private @Nullable PkiId pkiId;
   private @Nullable ClientAccess access;
@@ -58,6 +59,7 @@ public final class FabricPeerContainer extends NodeContainer<FabricPeerContainer
   void join(Membership place, Enrollment enrollment) {
     place.setVariables(enrollment);
     place.copyFiles(enrollment);
+    networkChannel = place.channel().name();
     genesisBlock = place.genesisBlockInContainer();
     pkiId = place.fabricPkiId();
   }
@@ -129,7 +131,7 @@ public final class FabricPeerContainer extends NodeContainer<FabricPeerContainer
 
   @Override
   public long height(String channel) throws IOException {
-    return (long) metric("ledger_blockchain_height{channel=\"" + channel + "\"}");
+    return height("ledger_blockchain_height", channel, Set.of(networkChannel));
   }
 
   @Override
@@ -144,7 +146,8 @@ public final class FabricPeerContainer extends NodeContainer<FabricPeerContainer
   @Override
   Optional<String> compareMembers(Set<String> reachable, Map<PkiId, String> network)
       throws IOException {
-    int members = (int) metrics("gossip_membership_total_peers_known").max().orElse(0);
+    String series = Scrape.series("gossip_membership_total_peers_known", networkChannel);
+    int members = (int) findMetric(series).orElse(0);
     return members >= reachable.size()
         ? Optional.empty()
         : Optional.of("has %s live members instead of %s".formatted(members, reachable));

@@ -4,6 +4,7 @@ package dev.hearsay.testkit.containers;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hearsay.application.ledger.FileNames;
+import dev.hearsay.domain.delivery.Stall;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import java.io.DataInputStream;
@@ -41,6 +42,7 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
   static final int PEER_PORT = 7051;
   private static final Logger LOG = LoggerFactory.getLogger(HearsayContainer.class);
   private static final String MSP_ID = "CORE_PEER_LOCALMSPID";
+  private static final String HEIGHT = "gossip_state_height";
   private static final int ADMIN_PORT = 9444;
   private static final String CONFIGURATION = "/etc/hearsay/";
   private static final String BLOCK_LOG = "/var/hearsay/blocks.log";
@@ -247,7 +249,29 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
 
   @Override
   public long height(String channel) throws IOException {
-    return (long) metric("gossip_state_height{channel=\"" + channel + "\"}");
+    return height(HEIGHT, channel, channels);
+  }
+
+  /**
+   * A node creates a channel's series when it joins the channel, except for the series that exist
+   * only while the channel is stalled, or after the node has become a leader.
+   */
+  @Override
+  boolean isExpected(String series, Scrape scrape) {
+    return channels.stream()
+        .anyMatch(channel ->
+            scrape.find(Scrape.series(HEIGHT, channel)).isPresent()
+                ? transientSeries(channel).anyMatch(series::equals)
+                : series.contains("channel=\"" + channel + "\""));
+  }
+
+  private static Stream<String> transientSeries(String channel) {
+    return Stream.concat(
+        Stream.of("gossip_orderer_connected", "gossip_orderer_last_block_seconds")
+            .map(metric -> Scrape.series(metric, channel)),
+        Stream.of(Stall.Cause.values())
+            .map(cause ->
+                "gossip_channel_stalled{cause=\"%s\",channel=\"%s\"}".formatted(cause, channel)));
   }
 
   /** Returns the numbers of the blocks received on the node's first channel, in delivery order. */
@@ -262,9 +286,7 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
    */
   public List<Long> blocks(String channel) {
     if (!channels.contains(channel)) {
-      throw new IllegalArgumentException(
-          "%s has no channel '%s'; its channels are %s"
-              .formatted(getNodeName(), channel, channels));
+      throw noChannel(channel, channels);
     }
     String file =
         channels.size() == 1 ? BLOCK_LOG : LEDGERS + FileNames.withSuffix(channel, ".blocks");

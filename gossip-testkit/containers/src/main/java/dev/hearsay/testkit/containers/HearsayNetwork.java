@@ -500,7 +500,7 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
    * completely.
    */
   public void partition(Collection<HearsayContainer> one, Collection<HearsayContainer> other) {
-    running().connections().interrupt(names(one), names(other));
+    running().connections().interrupt(find(one), find(other));
   }
 
   /**
@@ -510,7 +510,7 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
    */
   public void partition(Collection<HearsayContainer> nodes, String member, String... others) {
     List<String> members = find(Stream.concat(Stream.of(member), Stream.of(others)));
-    running().connections().interrupt(names(nodes), members);
+    running().connections().interrupt(find(nodes), members);
   }
 
   /**
@@ -539,7 +539,7 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
    * @param loss the fraction of packets that are lost and retransmitted by TCP, from 0 to 1
    */
   public void slow(Duration latency, double loss, HearsayContainer... slowed) {
-    List<String> some = slowed.length == 0 ? allNames() : names(List.of(slowed));
+    List<String> some = slowed.length == 0 ? allNames() : find(List.of(slowed));
     running().connections().delay(some, allNames(), latency, loss);
   }
 
@@ -559,6 +559,10 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
             running().names().all().stream().map(NodeAddresses::name),
             Stream.of(ClientTunnel.CLIENTS))
         .toList();
+  }
+
+  private List<String> find(Collection<HearsayContainer> nodes) {
+    return nodes.stream().map(running()::find).toList();
   }
 
   private List<String> find(Stream<String> namesOrEndpoints) {

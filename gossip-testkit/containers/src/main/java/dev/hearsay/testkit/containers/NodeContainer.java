@@ -16,10 +16,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -335,6 +335,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
    * Returns the number of blocks that the node has in the given channel, including the genesis
    * block.
    *
+   * @throws IllegalArgumentException if the node is a peer that does not have that channel
    * @throws IOException if the node does not respond
    */
   public abstract long height(String channel) throws IOException;
@@ -358,21 +359,60 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
       throws IOException;
 
   /**
-   * Returns the value of a metric, or 0 if the node has no such series.
+   * Returns the value of a metric.
    *
-   * @param series the metric name and labels, in Prometheus text format
+   * @param series the metric name and labels, exactly as in the Prometheus text format, such as
+   *     {@code gossip_state_height{channel="mychannel"}}
+   * @throws IllegalArgumentException if the node has no such series; the message lists similar ones
    * @throws IOException if the node does not respond
    */
   public double metric(String series) throws IOException {
-    return metrics(series + " ").findFirst().orElse(0);
+    Scrape scrape = scrape();
+    OptionalDouble value = scrape.find(series);
+    if (value.isEmpty() && !isExpected(series, scrape)) {
+      throw new IllegalArgumentException(
+          "%s has no series %s; the closest are %s. For a series that appears later, use findMetric"
+              .formatted(name, series, scrape.closestTo(series)));
+    }
+    return value.orElse(0);
   }
 
-  /** Returns the values of all series that start with the given prefix. */
-  final DoubleStream metrics(String beginning) throws IOException {
-    return response(connect(METRICS_PORT, "/metrics"))
-        .lines()
-        .filter(line -> line.startsWith(beginning))
-        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)));
+  /**
+   * Returns the value of a metric, or empty if the node has no such series. Fabric creates many
+   * series only when their first event occurs.
+   *
+   * @param series the metric name and labels, as in {@link #metric}
+   * @throws IOException if the node does not respond
+   */
+  public OptionalDouble findMetric(String series) throws IOException {
+    return scrape().find(series);
+  }
+
+  /** Returns whether a missing series is known to be valid, so that its value is 0 for now. */
+  boolean isExpected(String series, Scrape scrape) {
+    return false;
+  }
+
+  final Scrape scrape() throws IOException {
+    return Scrape.parse(response(connect(METRICS_PORT, "/metrics")));
+  }
+
+  /**
+   * Reads a channel's height from a metric.
+   *
+   * @param configured the channels that the node joins at startup, whose height is 0 until then
+   */
+  final long height(String metric, String channel, Set<String> configured) throws IOException {
+    OptionalDouble height = findMetric(Scrape.series(metric, channel));
+    if (height.isEmpty() && !configured.contains(channel)) {
+      throw noChannel(channel, configured);
+    }
+    return (long) height.orElse(0);
+  }
+
+  final IllegalArgumentException noChannel(String channel, Set<String> configured) {
+    return new IllegalArgumentException(
+        "%s has no channel '%s'; its channels are %s".formatted(name, channel, configured));
   }
 
   /**

@@ -157,6 +157,21 @@ final class RunningNetwork implements AutoCloseable {
     return names.find(clientAddresses.getOrDefault(text, text));
   }
 
+  /**
+   * Returns the name of a node. Another network has nodes with the same names, so the container
+   * itself is looked up.
+   *
+   * @throws IllegalArgumentException if the container was not added to this network
+   */
+  String find(HearsayContainer node) {
+    if (!containers.containsValue(node)) {
+      throw new IllegalArgumentException(
+          node.getNodeName()
+              + " is not part of this network: use a container from node or newNode");
+    }
+    return node.getNodeName();
+  }
+
   NetworkKeys keys() {
     return keys;
   }

@@ -75,6 +75,13 @@ final class FabricContainersIT {
   }
 
   @Test
+  void mistypedMetricOrChannelFails() {
+    assertThatThrownBy(() -> peer.height("mychanel")).hasMessageContaining("has no channel");
+    assertThatThrownBy(() -> peer.metric("ledger_blockchain_height"))
+        .hasMessageContaining("[ledger_blockchain_height{channel=\"mychannel\"}]");
+  }
+
+  @Test
   void killedPeerCatchesUpAndItsClientReconnects() throws Exception {
     try (Client client = Client.of(peer)) {
       client.readGenesisBlock(AMPLE);

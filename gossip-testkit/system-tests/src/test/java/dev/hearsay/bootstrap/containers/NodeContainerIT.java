@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.testkit.containers.HearsayContainer;
+import dev.hearsay.testkit.containers.HearsayImage;
 import dev.hearsay.testkit.containers.HearsayNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.junit.jupiter.Container;
 import org.testcontainers.junit.jupiter.Testcontainers;
+import org.testcontainers.utility.DockerImageName;
 
 /** What a test can see of a single node, and do to it. */
 @WithEngine
@@ -131,6 +133,40 @@ final class NodeContainerIT {
       assertThat(Thread.interrupted()).isTrue();
       assertThat(late.getContainerId()).isNull();
     }
+  }
+
+  @Test
+  void mistypedMetricOrChannelFails() throws IOException {
+    HearsayContainer node = network.node("peer0.org1");
+
+    assertThatThrownBy(() -> node.height("mychanel"))
+        .hasMessage("peer0.org1 has no channel 'mychanel'; its channels are [mychannel]");
+    assertThatThrownBy(() -> node.metric("gossip_state_heigth{channel=\"mychannel\"}"))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("the closest are [gossip_state_height{channel=\"mychannel\"}]");
+    assertThatThrownBy(() -> node.metric("gossip_orderer_connected{channel=\"mychanel\"}"))
+        .isInstanceOf(IllegalArgumentException.class);
+    assertThat(node.findMetric("gossip_state_heigth")).isEmpty();
+  }
+
+  @Test
+  void validSeriesIsZeroBeforeItsFirstEvent() throws IOException {
+    HearsayContainer node = network.node("peer0.org1");
+
+    assertThat(node.metric("gossip_orderer_connected{channel=\"mychannel\"}")).isZero();
+    assertThat(node.metric("gossip_channel_stalled{cause=\"CANNOT_STORE\",channel=\"mychannel\"}"))
+        .isZero();
+  }
+
+  @Test
+  void faultForAContainerOutsideTheNetworkIsRefused(@TempDir Path keys) {
+    DockerImageName image = DockerImageName.parse(HearsayImage.local());
+    HearsayContainer stranger = new HearsayContainer(image, "Org1MSP", keys, keys);
+
+    assertThatThrownBy(() -> network.partition(List.of(stranger), network.nodes()))
+        .hasMessageContaining("is not part of this network");
+    assertThatThrownBy(() -> network.slow(Duration.ofSeconds(1), 0, stranger))
+        .hasMessageContaining("is not part of this network");
   }
 
   @Test
