@@ -417,14 +417,17 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
     String name = node.getNodeName();
     return names(runningNodes()).stream()
         .filter(other -> !other.equals(name))
-        .filter(other -> !running().connections().isInterrupted(name, other))
+        .filter(other -> !running().isBlocked(name, other))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /**
-   * Publishes new blocks. Without an orderer, the blocks are given to the first running Hearsay
-   * node of each organization, because nodes push blocks only within their own organization. Each
-   * of those nodes also receives any earlier blocks that it is missing.
+   * Publishes new blocks. Without an orderer, the blocks are given to one Hearsay node in each
+   * organization, because nodes push blocks only within their own organization. That node also
+   * receives any earlier blocks that it is missing. It is the first running node that is not
+   * {@linkplain #isolate isolated}, on the largest side of any partition. If all of an
+   * organization's running nodes are isolated, a warning is logged, and {@link #heal} delivers the
+   * blocks.
    */
   public void publish(int blocks) {
     running().publisher().publish(randomPayloads(blocks));
@@ -527,9 +530,13 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
     running().connections().interrupt(inside, rest);
   }
 
-  /** Removes all partitions and delays. */
+  /**
+   * Removes all partitions and delays, and delivers the blocks that {@link #publish(int)} held
+   * back.
+   */
   public void heal() {
     running().connections().heal();
+    running().publisher().deliverAfterHealing();
   }
 
   /**

@@ -5,28 +5,49 @@ package dev.hearsay.testkit.containers;
 import dev.hearsay.domain.id.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Publishes new blocks to a running network, either through the network's orderer or by acting as
  * the orderer.
  */
 final class Publisher {
+  private static final Logger LOG = LoggerFactory.getLogger(Publisher.class);
+
   private final ChannelOrderer channel;
   private final @Nullable FabricOrdererContainer orderer;
   private final Supplier<List<NodeContainer<?>>> nodes;
+  private final BiPredicate<String, String> isBlocked;
+
+  /** The organizations that did not get the last block because their nodes were isolated. */
+  private final Set<String> cutOff = new HashSet<>();
 
   /** The orderer's height when it was last queried. */
   private long ordererHeight = 1;
 
+  /**
+   * Creates a publisher.
+   *
+   * @param isBlocked tests whether the connections between two names are blocked
+   */
   Publisher(
       ChannelOrderer channel,
       @Nullable FabricOrdererContainer orderer,
-      Supplier<List<NodeContainer<?>>> nodes) {
+      Supplier<List<NodeContainer<?>>> nodes,
+      BiPredicate<String, String> isBlocked) {
+    this.isBlocked = isBlocked;
     this.channel = channel;
     this.orderer = orderer;
     this.nodes = nodes;
@@ -40,10 +61,10 @@ final class Publisher {
           ordererHeight = orderer.order(channel.name(), channel.transaction(payload));
         }
       } else {
-        List<HearsayContainer> leaders = leaders();
+        Set<String> organizations = organizations();
         payloads.forEach(channel::nextBlock);
-        for (HearsayContainer leader : leaders) {
-          deliver(leader);
+        for (String mspId : organizations) {
+          deliver(mspId);
         }
       }
     } catch (IOException e) {
@@ -51,19 +72,67 @@ final class Publisher {
     }
   }
 
-  /** Returns the first running Hearsay node of each organization. */
-  private List<HearsayContainer> leaders() {
-    if (nodes.get().stream().noneMatch(HearsayContainer.class::isInstance)) {
+  /** Returns the organizations that have Hearsay nodes. */
+  private Set<String> organizations() {
+    Set<String> organizations =
+        hearsayNodes().map(NodeContainer::mspId).collect(Collectors.toCollection(TreeSet::new));
+    if (organizations.isEmpty()) {
       throw new IllegalStateException(
           "no node accepts blocks from the test: add an orderer with withOrderer, or a Hearsay"
               + " node");
     }
-    Set<String> organizations = new HashSet<>();
+    return organizations;
+  }
+
+  private Stream<HearsayContainer> hearsayNodes() {
     return nodes.get().stream()
-        .filter(node -> node instanceof HearsayContainer && node.takesPart())
-        .filter(node -> organizations.add(node.mspId()))
-        .map(HearsayContainer.class::cast)
-        .toList();
+        .filter(HearsayContainer.class::isInstance)
+        .map(HearsayContainer.class::cast);
+  }
+
+  private Stream<HearsayContainer> runningNodes(String mspId) {
+    return hearsayNodes().filter(node -> node.takesPart() && node.mspId().equals(mspId));
+  }
+
+  /**
+   * Returns the node that gets an organization's blocks when the test acts as the orderer. Of the
+   * running Hearsay nodes that are not cut off from the orderer, it is the first one on the largest
+   * side of any partition.
+   */
+  Optional<HearsayContainer> leader(String mspId) {
+    return runningNodes(mspId)
+        .filter(node -> !isBlocked.test(node.getNodeName(), NodeAddresses.ORDERER.name()))
+        .min(
+            Comparator.<HearsayContainer>comparingLong(node ->
+                    unreachableFrom(node).filter(other -> other.mspId().equals(mspId)).count())
+                .thenComparingLong(node -> unreachableFrom(node).count()));
+  }
+
+  private Stream<NodeContainer<?>> unreachableFrom(HearsayContainer node) {
+    return nodes.get().stream()
+        .filter(NodeContainer::takesPart)
+        .filter(other -> isBlocked.test(node.getNodeName(), other.getNodeName()));
+  }
+
+  private void deliver(String mspId) throws IOException {
+    Optional<HearsayContainer> leader = leader(mspId);
+    if (leader.isPresent()) {
+      deliver(leader.get());
+      cutOff.remove(mspId);
+    } else if (runningNodes(mspId).findAny().isPresent() && cutOff.add(mspId)) {
+      LOG.warn("all running nodes of {} are isolated, so they get new blocks after heal()", mspId);
+    }
+  }
+
+  /** Delivers the blocks that were held back from isolated organizations. */
+  void deliverAfterHealing() {
+    try {
+      for (String mspId : List.copyOf(cutOff)) {
+        deliver(mspId);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /**

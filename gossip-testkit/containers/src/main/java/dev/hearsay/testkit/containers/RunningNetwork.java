@@ -63,7 +63,7 @@ final class RunningNetwork implements AutoCloseable {
     channel =
         new ChannelOrderer(
             settings.channel, resources.folder(), keys.all(), names.planned(), settings.algorithm);
-    publisher = new Publisher(channel, settings.orderer, this::nodes);
+    publisher = new Publisher(channel, settings.orderer, this::nodes, this::isBlocked);
     relay = closer.register(new RelayContainer(image, names.all()).withNetwork(settings.network()));
   }
 
@@ -186,6 +186,11 @@ final class RunningNetwork implements AutoCloseable {
 
   RelayControl connections() {
     return control;
+  }
+
+  /** Returns whether the connections between two names are blocked. */
+  boolean isBlocked(String one, String other) {
+    return control.isInterrupted(one, other);
   }
 
   String ordererAddress() {

@@ -94,13 +94,39 @@ final class NodeContainerIT {
   @Test
   void nextLeaderGetsTheBlocksThatADeadOneHasKeptToItself() {
     network.isolate("peer0.org1");
-    network.publish(1);
+    network.publish(1, List.of(network.node("peer0.org1")));
     network.node("peer0.org1").pause();
 
     network.publish(1);
 
     network.awaitBlocks();
     assertThat(network.node("peer1.org1").blocks()).startsWith(1L, 2L);
+  }
+
+  @Test
+  void blockDoesNotGoToAnIsolatedNode() throws IOException {
+    long before = network.node("peer0.org1").height("mychannel");
+    network.isolate("peer0.org1");
+
+    network.publish("for the rest");
+
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .until(() -> network.node("peer1.org1").height("mychannel") == before + 1);
+    assertThat(network.node("peer0.org1").height("mychannel")).isEqualTo(before);
+  }
+
+  @Test
+  void isolatedOrganizationGetsItsBlocksWhenTheNetworkHeals() throws IOException {
+    long before = network.node("peer0.org1").height("mychannel");
+    network.isolate("peer0.org1", "peer1.org1");
+
+    network.publish("held back");
+    network.awaitMembership();
+    assertThat(network.node("peer0.org1").height("mychannel")).isEqualTo(before);
+    network.heal();
+
+    network.awaitBlocks();
   }
 
   @Test
