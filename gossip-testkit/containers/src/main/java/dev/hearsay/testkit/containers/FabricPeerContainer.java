@@ -139,6 +139,15 @@ public final class FabricPeerContainer extends NodeContainer<FabricPeerContainer
     return Optional.ofNullable(pkiId);
   }
 
+  /** A Fabric peer reports only whether it is the leader itself, and only if it was elected. */
+  @Override
+  Optional<String> leader(String channel) throws IOException {
+    boolean leads =
+        Boolean.parseBoolean(getEnvMap().get("CORE_PEER_GOSSIP_ORGLEADER"))
+            || findMetric(Scrape.series("gossip_leader_election_leader", channel)).orElse(0) > 0;
+    return leads ? Optional.of(getNodeName()) : Optional.empty();
+  }
+
   /**
    * Compares only the number of members, because a Fabric peer does not list them. Members outside
    * the test network should be ignored, but the peer's count includes them.

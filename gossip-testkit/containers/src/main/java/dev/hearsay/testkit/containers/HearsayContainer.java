@@ -232,6 +232,24 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
         : Optional.of("has the live members %s instead of %s".formatted(alive, reachable));
   }
 
+  @Override
+  Optional<String> leader(String channel) throws IOException {
+    Map<?, ?> status =
+        list("channels")
+            .filter(each -> channel.equals(each.get("name")))
+            .findAny()
+            .orElse(Map.of());
+    if (Boolean.TRUE.equals(status.get("leads"))) {
+      return Optional.of(getNodeName());
+    }
+    return status.get("leader") instanceof Map<?, ?> leader
+        ? list("members")
+            .filter(member -> idOf(member).equals(idOf(leader)))
+            .map(member -> String.valueOf(member.get("endpoint")))
+            .findAny()
+        : Optional.empty();
+  }
+
   private Map<String, Object> admin(String path) throws IOException {
     return JSON.std.mapFrom(response(connect(ADMIN_PORT, path)));
   }

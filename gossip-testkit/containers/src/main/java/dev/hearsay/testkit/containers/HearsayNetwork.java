@@ -422,6 +422,32 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   }
 
   /**
+   * Returns the name of the member that leads an organization in the channel, to pass to {@link
+   * #node} or {@link #isolate}. With an orderer, this method waits up to two minutes until the
+   * organization's nodes know exactly one leader that is running and can reach the orderer. That
+   * leader can also be a Fabric peer or your application. Without an orderer, the leader is the
+   * node to which {@link #publish(int)} gives the organization's blocks.
+   *
+   * @throws IllegalArgumentException if there is no such organization
+   * @throws IllegalStateException if there is no orderer, and all of the organization's Hearsay
+   *     nodes are stopped or isolated
+   */
+  public String leader(String mspId) {
+    running().names().requireOrganization(mspId);
+    if (running().orderer().isPresent()) {
+      return ElectedLeader.await(running(), mspId);
+    }
+    return running()
+        .publisher()
+        .leader(mspId)
+        .map(NodeContainer::getNodeName)
+        .orElseThrow(() ->
+            new IllegalStateException(
+                mspId
+                    + " has no leader, because all of its Hearsay nodes are stopped or isolated"));
+  }
+
+  /**
    * Publishes new blocks. Without an orderer, the blocks are given to one Hearsay node in each
    * organization, because nodes push blocks only within their own organization. That node also
    * receives any earlier blocks that it is missing. It is the first running node that is not

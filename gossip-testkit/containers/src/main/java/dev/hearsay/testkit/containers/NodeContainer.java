@@ -359,6 +359,16 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
       throws IOException;
 
   /**
+   * Returns the name or endpoint of the member that this node considers its organization's leader
+   * in a channel, or empty if this node knows of no leader.
+   *
+   * @throws IOException if the node does not respond
+   */
+  Optional<String> leader(String channel) throws IOException {
+    return Optional.empty();
+  }
+
+  /**
    * Returns the value of a metric.
    *
    * @param series the metric name and labels, exactly as in the Prometheus text format, such as

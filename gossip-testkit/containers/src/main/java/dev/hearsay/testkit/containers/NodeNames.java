@@ -81,11 +81,15 @@ final class NodeNames {
    * @throws IllegalArgumentException if no node matches
    */
   String find(String text) {
+    return addressesOf(text).name();
+  }
+
+  /** Looks up a node like {@link #find}, and returns all of its addresses. */
+  NodeAddresses addressesOf(String text) {
     return all.stream()
         .filter(node ->
             List.of(node.name(), node.internalEndpoint().text(), node.externalEndpoint().text())
                 .contains(text))
-        .map(NodeAddresses::name)
         .findFirst()
         .orElseThrow(() -> unknown(text, planned.stream().map(NodeAddresses::name).toList()));
   }

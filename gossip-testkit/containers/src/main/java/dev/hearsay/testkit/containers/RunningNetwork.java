@@ -217,6 +217,12 @@ final class RunningNetwork implements AutoCloseable {
     return nodes;
   }
 
+  /** Returns whether a member of any kind is running and is not paused. */
+  boolean isRunning(String member) {
+    NodeAddresses name = names.addressesOf(member);
+    return containers.get(name) instanceof NodeContainer<?> node ? node.takesPart() : isInUse(name);
+  }
+
   // ---- joining
 
   /** Assigns a name to a node that is about to join. */

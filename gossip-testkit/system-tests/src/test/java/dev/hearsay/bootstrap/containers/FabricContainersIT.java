@@ -2,6 +2,7 @@
 
 package dev.hearsay.bootstrap.containers;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -12,6 +13,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.testkit.containers.FabricOrdererContainer;
 import dev.hearsay.testkit.containers.FabricPeerContainer;
 import dev.hearsay.testkit.containers.HearsayNetwork;
+import dev.hearsay.testkit.containers.NodeContainer;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.TlsChannelCredentials;
@@ -23,6 +25,7 @@ import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -79,6 +82,25 @@ final class FabricContainersIT {
     assertThatThrownBy(() -> peer.height("mychanel")).hasMessageContaining("has no channel");
     assertThatThrownBy(() -> peer.metric("ledger_blockchain_height"))
         .hasMessageContaining("[ledger_blockchain_height{channel=\"mychannel\"}]");
+  }
+
+  @Test
+  void otherMemberLeadsAfterTheLeaderIsKilled() {
+    Map<String, NodeContainer<?>> members =
+        Map.of("peer0.org1", peer, "peer1.org1", network.node("peer1.org1"));
+    String elected = "gossip_leader_election_leader{channel=\"mychannel\"}";
+    String first = network.leader("Org1MSP");
+    try {
+      requireNonNull(members.get(first)).kill();
+
+      String next = network.leader("Org1MSP");
+
+      assertThat(next).isNotEqualTo(first);
+      NodeContainer<?> successor = requireNonNull(members.get(next));
+      await().atMost(AMPLE).until(() -> successor.metric(elected) == 1);
+    } finally {
+      network.recover();
+    }
   }
 
   @Test

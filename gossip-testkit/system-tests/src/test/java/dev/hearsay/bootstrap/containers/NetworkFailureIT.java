@@ -3,6 +3,7 @@
 package dev.hearsay.bootstrap.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.testkit.containers.HearsayContainer;
 import dev.hearsay.testkit.containers.HearsayNetwork;
@@ -101,6 +102,20 @@ final class NetworkFailureIT {
 
     network.awaitMembership();
     network.awaitBlocks();
+  }
+
+  @Test
+  void leaderIsOnTheLargerSideOfAPartition() {
+    assertThat(network.leader("Org1MSP")).isEqualTo("peer0.org1");
+    try {
+      network.partition(List.of(network.node("peer0.org1")), "peer1.org1", "peer2.org1");
+      assertThat(network.leader("Org1MSP")).isEqualTo("peer1.org1");
+
+      network.isolate("peer0.org2", "peer1.org2", "peer2.org2");
+      assertThatThrownBy(() -> network.leader("Org2MSP")).hasMessageContaining("has no leader");
+    } finally {
+      network.heal();
+    }
   }
 
   @Test

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.containers;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.awaitility.core.ConditionTimeoutException;
+
+/** Finds out which member an organization has elected to fetch blocks from the orderer. */
+final class ElectedLeader {
+  private final RunningNetwork network;
+  private final String mspId;
+
+  /** The leaders that the organization's nodes named in the last complete round of queries. */
+  private volatile Set<String> named = Set.of();
+
+  private ElectedLeader(RunningNetwork network, String mspId) {
+    this.network = network;
+    this.mspId = mspId;
+  }
+
+  /**
+   * Waits until the organization's nodes name exactly one leader that can fetch blocks, and returns
+   * that member's name.
+   *
+   * @throws ConditionTimeoutException if the wait times out
+   */
+  static String await(RunningNetwork network, String mspId) {
+    ElectedLeader election = new ElectedLeader(network, mspId);
+    if (!Waiting.until("a leader of " + mspId, NodeWait.TIMEOUT, election::isDecided)) {
+      throw new ConditionTimeoutException(
+          "after %s s %s has the leaders %s instead of exactly one that can reach the orderer"
+              .formatted(NodeWait.TIMEOUT.toSeconds(), mspId, election.named));
+    }
+    return election.named.iterator().next();
+  }
+
+  private boolean isDecided() {
+    named =
+        network.nodes().stream()
+            .filter(node -> node.takesPart() && node.mspId().equals(mspId))
+            .flatMap(node -> leaderKnownTo(node).stream())
+            .map(network::find)
+            .filter(this::canFetch)
+            .collect(Collectors.toCollection(TreeSet::new));
+    return named.size() == 1;
+  }
+
+  private Optional<String> leaderKnownTo(NodeContainer<?> node) {
+    try {
+      return node.leader(network.channel().name());
+    } catch (IOException unresponsive) {
+      return Optional.empty();
+    }
+  }
+
+  /** Nodes keep naming a leader for a few seconds after it has stopped or has been isolated. */
+  private boolean canFetch(String member) {
+    return network.isRunning(member) && !network.isBlocked(member, NodeAddresses.ORDERER.name());
+  }
+}
