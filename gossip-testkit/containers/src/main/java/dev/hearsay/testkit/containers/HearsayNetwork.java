@@ -10,6 +10,7 @@ import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.provider.NamedProvider;
 import dev.hearsay.testkit.containers.relay.ClientTunnel;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -172,11 +173,44 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   }
 
   /**
-   * Sets the algorithm for identity keys. The default is ECDSA on P-256. Either the image must
-   * support the algorithm, or a plugin that provides it must be {@linkplain #withEachNode mounted}.
+   * Sets the algorithm for identity keys. The default is the algorithm that the crypto plugins
+   * expect, or else ECDSA on P-256. Either the image must support the algorithm, or a {@linkplain
+   * #withPlugin plugin} must provide it.
    */
   public HearsayNetwork withAlgorithm(SignatureAlgorithm identities) {
-    planned().algorithm = identities;
+    planned().chosenAlgorithm = identities;
+    return this;
+  }
+
+  /**
+   * Installs a plugin from the test's class path, and selects it for Hearsay nodes and for members
+   * from {@link #newMember(String)}. The plugin can provide a crypto adapter, a signature
+   * algorithm, a transport, a dissemination strategy, a metrics listener or, for containers only, a
+   * private data store. Built-in providers, such as {@code TcpTransport}, work too.
+   *
+   * <p>The JAR or class directory that contains the provider is copied into the containers. A
+   * transport must connect over TCP to the address that it is given, and all members must use the
+   * same protocol. A later plugin replaces an earlier one of the same kind, except for metrics
+   * listeners, and a plugin for specific members takes precedence over one for all members.
+   *
+   * @param provider a public class with a public no-argument constructor; it does not have to be
+   *     listed in {@code META-INF/services}
+   * @param members the names of the members that use the plugin, such as {@code peer1.org1}, which
+   *     may include members that join later; if there are none, all members use it
+   * @throws IllegalArgumentException if a node could not load the class as a plugin
+   */
+  public HearsayNetwork withPlugin(Class<? extends NamedProvider> provider, String... members) {
+    planned().plugins.add(new NetworkSettings.Selection(Plugin.of(provider), List.of(members)));
+    return this;
+  }
+
+  /**
+   * Installs the libraries that the {@linkplain #withPlugin plugins} need in addition to Hearsay's.
+   *
+   * @param classes one class from each JAR or class directory to copy into the containers
+   */
+  public HearsayNetwork withPluginLibraries(Class<?>... classes) {
+    planned().pluginLibraries.addAll(List.of(classes));
     return this;
   }
 
@@ -219,9 +253,9 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
    * nothing if the network is already running. If the startup fails or is interrupted, the
    * containers are removed.
    *
-   * @throws IllegalArgumentException if {@link #withNode} was called for a node that is not part of
-   *     the network, or if one of your containers is running or is set up for another Docker
-   *     network
+   * @throws IllegalArgumentException if {@link #withNode} or {@link #withPlugin} names a node that
+   *     is not part of the network, or if one of your containers is running or is set up for
+   *     another Docker network
    * @throws IllegalStateException if no container runtime is available or a node's image is missing
    * @throws ContainerLaunchException if a node fails to start; the message includes its last log
    *     lines
@@ -315,10 +349,12 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
    * nodes. Its connections go through the relay, so {@link #isolate} and {@link #slow} affect it
    * too. In each organization, at most eight nodes that joined after startup can run at the same
    * time, regardless of which method added them.
+   *
+   * <p>The node uses the network's {@linkplain #withPlugin plugins}. They are created by this
+   * method, so the builder's TLS files and listen address do not affect a transport plugin.
    */
   public NodeBuilder newMember(String mspId) {
-    NodeBuilder builder = newMemberSettings(mspId).builder();
-    return running().hasCustomAlgorithm() ? builder.algorithm(settings.algorithm) : builder;
+    return running().newBuilder(running().nextName(mspId));
   }
 
   /**
@@ -326,7 +362,7 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
    * configures its own node.
    */
   public MemberSettings newMemberSettings(String mspId) {
-    return running().newMember(running().nextName(mspId));
+    return running().newMember(running().nextName(mspId)).settings();
   }
 
   /**

@@ -6,6 +6,9 @@ import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
 import dev.hearsay.bootstrap.embed.NodeBuilder;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.provider.ConfiguredNode;
+import dev.hearsay.testkit.containers.relay.ClientTunnel;
 import dev.hearsay.testkit.containers.relay.ReverseTunnel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -106,14 +109,16 @@ public final class MemberSettings {
             }));
   }
 
-  /** Returns a node builder with all of these settings applied. */
-  NodeBuilder builder() {
-    return EmbeddedNode.member(getMspId(), getFolder())
-        .endpoint(getEndpoint())
-        .listen(getListen())
-        .proxy(getProxy())
-        .bootstrap(getBootstrap().toArray(String[]::new))
-        .settings(getSettings());
+  /** Returns the description of the node for its plugins. */
+  ConfiguredNode context() {
+    Path data = getFolder().resolve("data-" + port);
+    return new MemberContext(
+        new OrgId(getMspId()), place.keys(), LOOPBACK.getHostAddress(), port, data);
+  }
+
+  /** Opens a loopback port that leads to another node, subject to this node's faults. */
+  ClientTunnel openTunnelTo(NodeAddresses other) throws IOException {
+    return ClientTunnel.open(relay, place.node().name(), other.name());
   }
 
   /** Returns whether a node with these settings is running. */

@@ -30,12 +30,14 @@ final class NetworkSettings {
   final List<Peer> peers = new ArrayList<>();
   final Map<String, Consumer<HearsayContainer>> changes = new LinkedHashMap<>();
   final List<Consumer<OutputFrame>> logConsumers = new ArrayList<>();
+  final List<Selection> plugins = new ArrayList<>();
+  final List<Class<?>> pluginLibraries = new ArrayList<>();
   Consumer<HearsayContainer> commonCustomizer = unchanged -> {};
   @Nullable DockerImageName image;
   @Nullable FabricOrdererContainer orderer;
   @Nullable Duration startupTimeout;
   String channel = "mychannel";
-  SignatureAlgorithm algorithm = KeyAlgorithm.P256.algorithm();
+  @Nullable SignatureAlgorithm chosenAlgorithm;
   Duration aliveInterval = Duration.ofSeconds(1);
   boolean reuse;
 
@@ -53,6 +55,42 @@ final class NetworkSettings {
    *     HearsayContainer}
    */
   record Peer(String mspId, @Nullable GenericContainer<?> container) {}
+
+  /**
+   * A plugin and the members that use it.
+   *
+   * @param members the members' names, or an empty list for all members
+   */
+  record Selection(Plugin plugin, List<String> members) {}
+
+  /** Returns the plugins that a member uses. Those selected by name come last, so that they win. */
+  List<Plugin> pluginsOf(String member) {
+    return Stream.concat(
+            plugins.stream().filter(each -> each.members().isEmpty()),
+            plugins.stream().filter(each -> each.members().contains(member)))
+        .map(Selection::plugin)
+        .toList();
+  }
+
+  /**
+   * Returns the algorithm for identity keys.
+   *
+   * @throws IllegalStateException if the test has chosen none and the crypto plugins disagree
+   */
+  SignatureAlgorithm algorithm() {
+    if (chosenAlgorithm != null) {
+      return chosenAlgorithm;
+    }
+    List<SignatureAlgorithm> wanted =
+        plugins.stream().flatMap(each -> each.plugin().algorithm().stream()).toList();
+    List<String> names = wanted.stream().map(SignatureAlgorithm::name).distinct().toList();
+    if (names.size() > 1) {
+      throw new IllegalStateException(
+          "the crypto plugins expect the key algorithms %s, but a network has only one: choose it with withAlgorithm"
+              .formatted(names));
+    }
+    return wanted.isEmpty() ? KeyAlgorithm.P256.algorithm() : wanted.getFirst();
+  }
 
   /**
    * Returns the Docker network, which cannot change afterward. Unless the test has set one, it is
@@ -94,7 +132,7 @@ final class NetworkSettings {
   /**
    * Assigns names to the nodes.
    *
-   * @throws IllegalArgumentException if a customization refers to an unknown node
+   * @throws IllegalArgumentException if a customization or a plugin refers to an unknown node
    * @throws IllegalStateException if there is no organization
    */
   NodeNames names() {
@@ -114,6 +152,22 @@ final class NetworkSettings {
         throw new IllegalArgumentException("change: " + NodeNames.unknown(name, ours).getMessage());
       }
     }
+    for (Selection selection : plugins) {
+      selection.members().forEach(member -> requirePluginHost(member, names));
+    }
     return names;
+  }
+
+  /** Checks that a name belongs to a planned Hearsay node, or to a member that can join later. */
+  private void requirePluginHost(String member, NodeNames names) {
+    NodeAddresses node = names.addressesOf(member);
+    int index = names.planned().indexOf(node);
+    GenericContainer<?> given = index < 0 ? null : peers.get(index).container();
+    if (!node.name().equals(member)
+        || node.equals(NodeAddresses.ORDERER)
+        || (given != null && !(given instanceof HearsayContainer))) {
+      throw new IllegalArgumentException(
+          "withPlugin: " + member + " is not the name of a Hearsay node");
+    }
   }
 }

@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -86,12 +87,17 @@ final class NodeNames {
 
   /** Looks up a node like {@link #find}, and returns all of its addresses. */
   NodeAddresses addressesOf(String text) {
+    return lookUp(text)
+        .orElseThrow(() -> unknown(text, planned.stream().map(NodeAddresses::name).toList()));
+  }
+
+  /** Looks up a node like {@link #addressesOf}, but returns empty if no node matches. */
+  Optional<NodeAddresses> lookUp(String text) {
     return all.stream()
         .filter(node ->
             List.of(node.name(), node.internalEndpoint().text(), node.externalEndpoint().text())
                 .contains(text))
-        .findFirst()
-        .orElseThrow(() -> unknown(text, planned.stream().map(NodeAddresses::name).toList()));
+        .findFirst();
   }
 
   /** Creates the exception for an unknown node name. */

@@ -7,7 +7,6 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.testkit.containers.relay.Relay;
 import dev.hearsay.testkit.containers.relay.RelayControl;
 import java.net.InetSocketAddress;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -62,11 +61,7 @@ final class RelayContainer extends GenericContainer<RelayContainer> {
 
   /** Returns the directory or JAR that contains this module's classes. */
   static Path classesOfThisModule() {
-    try {
-      return Path.of(Relay.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException("the relay's classes are not in a file or directory", e);
-    }
+    return PluginJars.locationOf(Relay.class);
   }
 
   /** Returns a client that controls the running relay. */

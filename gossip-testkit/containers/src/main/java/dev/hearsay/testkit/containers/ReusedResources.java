@@ -43,7 +43,7 @@ final class ReusedResources implements NetworkResources {
             DockerClientFactory.instance().dockerHostIpAddress(),
             settings.names().all(),
             settings.channel,
-            settings.algorithm.name(),
+            settings.algorithm().name(),
             settings.orderer != null);
     byte[] hash = HashFunction.SHA256.hash(Bytes.utf8(description.toString())).toArray();
     name = "hearsay-" + HexFormat.of().formatHex(hash, 0, NAME_BYTES);

@@ -3,7 +3,9 @@
 package dev.hearsay.testkit.containers;
 
 import dev.hearsay.application.base.Closer;
+import dev.hearsay.bootstrap.embed.NodeBuilder;
 import dev.hearsay.crypto.signature.Scheme;
+import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.testkit.containers.relay.ClientTunnel;
 import dev.hearsay.testkit.containers.relay.RelayControl;
@@ -22,6 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
 
 /** The keys, containers and members of a {@link HearsayNetwork} while it is running. */
@@ -31,6 +34,8 @@ final class RunningNetwork implements AutoCloseable {
   private final NetworkSettings settings;
   private final NodeNames names;
   private final DockerImageName image;
+  private final SignatureAlgorithm algorithm;
+  private final Map<String, Transferable> pluginJars;
   private final NetworkResources resources;
   private final Closer closer;
   private final NetworkKeys keys;
@@ -45,7 +50,7 @@ final class RunningNetwork implements AutoCloseable {
   private final Map<NodeAddresses, GenericContainer<?>> containers = new LinkedHashMap<>();
 
   /** The members that run on the test host. */
-  private final Map<NodeAddresses, MemberSettings> outside = new HashMap<>();
+  private final Map<NodeAddresses, EmbeddedMember> outside = new HashMap<>();
 
   /** The names of the Fabric peers, keyed by the address at which clients reach each peer. */
   private final Map<String, String> clientAddresses = new HashMap<>();
@@ -55,14 +60,19 @@ final class RunningNetwork implements AutoCloseable {
     this.settings = settings;
     this.names = settings.names();
     this.image = image;
+    this.algorithm = settings.algorithm();
+    this.pluginJars =
+        PluginJars.of(
+            settings.plugins.stream().map(NetworkSettings.Selection::plugin).toList(),
+            settings.pluginLibraries);
     closer.register(settings.ownNetwork);
     this.resources = closer.register(resources);
     this.closer = closer;
     String host = DockerClientFactory.instance().dockerHostIpAddress();
-    keys = NetworkKeys.in(resources.folder().resolve("keys"), names, settings.algorithm, host);
+    keys = NetworkKeys.in(resources.folder().resolve("keys"), names, algorithm, host);
     channel =
         new ChannelOrderer(
-            settings.channel, resources.folder(), keys.all(), names.planned(), settings.algorithm);
+            settings.channel, resources.folder(), keys.all(), names.planned(), algorithm);
     publisher = new Publisher(channel, settings.orderer, this::nodes, this::isBlocked);
     relay = closer.register(new RelayContainer(image, names.all()).withNetwork(settings.network()));
   }
@@ -229,31 +239,41 @@ final class RunningNetwork implements AutoCloseable {
   NodeAddresses nextName(String mspId) {
     NodeAddresses name = names.next(mspId, this::isInUse);
     containers.remove(name);
-    Optional.ofNullable(outside.remove(name)).ifPresent(MemberSettings::close);
+    Optional.ofNullable(outside.remove(name)).ifPresent(EmbeddedMember::close);
     return name;
   }
 
   private boolean isInUse(NodeAddresses name) {
     GenericContainer<?> container = containers.get(name);
-    MemberSettings member = outside.get(name);
+    EmbeddedMember member = outside.get(name);
     return (container != null && container.getContainerId() != null)
-        || (member != null && member.isInUse());
+        || (member != null && member.settings().isInUse());
   }
 
   /** Adds a Hearsay node without starting it. */
   HearsayContainer newNode(NodeAddresses node) {
     HearsayContainer container = add(node, new HearsayContainer(image));
-    if (hasCustomAlgorithm()) {
-      container.withEnv("CORE_HEARSAY_CRYPTO", settings.algorithm.name());
-    }
     settings.commonCustomizer.accept(container);
     settings.changes.getOrDefault(node.name(), unchanged -> {}).accept(container);
     return container;
   }
 
   /** Returns whether the identity keys use an algorithm that Fabric does not support. */
-  boolean hasCustomAlgorithm() {
-    return Scheme.of(settings.algorithm).isEmpty();
+  private boolean hasCustomAlgorithm() {
+    return Scheme.of(algorithm).isEmpty();
+  }
+
+  /**
+   * Installs all plugins, because a node must know a custom algorithm even if it was selected for
+   * another node, and selects those that the node uses.
+   */
+  private void installPlugins(NodeAddresses node, HearsayContainer container, Enrollment changes) {
+    pluginJars.forEach((path, jar) -> container.withCopyToContainer(jar, path));
+    Map<String, String> selection = Plugin.selection(settings.pluginsOf(node.name()));
+    if (hasCustomAlgorithm()) {
+      selection.putIfAbsent(Plugin.Kind.CRYPTO.variable, algorithm.name());
+    }
+    selection.forEach(changes::set);
   }
 
   /** Adds a container of any kind without starting it. */
@@ -265,6 +285,9 @@ final class RunningNetwork implements AutoCloseable {
     } else {
       place.setVariables(enrollment);
       place.copyFiles(enrollment);
+    }
+    if (container instanceof HearsayContainer hearsay) {
+      installPlugins(node, hearsay, enrollment);
     }
     if (container instanceof FabricPeerContainer peer) {
       peer.setClientAccess(openToClients(node));
@@ -284,7 +307,9 @@ final class RunningNetwork implements AutoCloseable {
   private ClientAccess openToClients(NodeAddresses node) {
     try {
       InetSocketAddress local =
-          closer.register(ClientTunnel.open(control.address(), node.name())).address();
+          closer
+              .register(ClientTunnel.open(control.address(), ClientTunnel.CLIENTS, node.name()))
+              .address();
       String address = Endpoint.of(local.getAddress().getHostAddress(), local.getPort()).text();
       clientAddresses.put(address, node.name());
       return new ClientAccess(
@@ -295,10 +320,17 @@ final class RunningNetwork implements AutoCloseable {
   }
 
   /** Adds a member that runs on the test host. */
-  MemberSettings newMember(NodeAddresses node) {
-    MemberSettings member = new MemberSettings(membershipOf(node), control.address());
+  EmbeddedMember newMember(NodeAddresses node) {
+    EmbeddedMember member =
+        new EmbeddedMember(new MemberSettings(membershipOf(node), control.address()), names);
     outside.put(node, member);
     return member;
+  }
+
+  /** Adds a member that runs on the test host, and returns a builder for its node. */
+  NodeBuilder newBuilder(NodeAddresses node) {
+    return newMember(node)
+        .builder(settings.pluginsOf(node.name()), hasCustomAlgorithm() ? algorithm : null);
   }
 
   private Membership membershipOf(NodeAddresses node) {
@@ -317,7 +349,7 @@ final class RunningNetwork implements AutoCloseable {
 
   @Override
   public void close() {
-    outside.values().forEach(MemberSettings::close);
+    outside.values().forEach(closer::register);
     closer.close();
   }
 }

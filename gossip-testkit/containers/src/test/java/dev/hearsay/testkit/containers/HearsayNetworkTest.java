@@ -5,6 +5,7 @@ package dev.hearsay.testkit.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.crypto.algorithm.Sm2;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.testcontainers.containers.GenericContainer;
@@ -39,6 +40,17 @@ final class HearsayNetworkTest {
     network.withPeer("Org1MSP", new GenericContainer<>("application:any").withNetwork(backend));
 
     assertThat(network.getNetwork()).isSameAs(backend);
+  }
+
+  @Test
+  void pluginForAnUnknownNodeOrAFabricPeerIsRefused() {
+    network.withPeer("Org1MSP", new FabricPeerContainer("fabric-peer:any"));
+    HearsayNetwork other = new HearsayNetwork("hearsay:any").withOrganization("Org1MSP", 1);
+
+    assertThatThrownBy(network.withPlugin(Sm2.class, "peer0.org1")::start)
+        .hasMessageContaining("peer0.org1 is not the name of a Hearsay node");
+    assertThatThrownBy(other.withPlugin(Sm2.class, "peer0.org2")::start)
+        .hasMessageContaining("there is no node peer0.org2");
   }
 
   @Test

@@ -17,12 +17,12 @@ public final class ClientTunnel implements AutoCloseable {
   public static final String CLIENTS = "clients";
 
   private final InetSocketAddress relay;
-  private final String node;
+  private final RelayRoute route;
   private final ServerSocket server;
 
-  private ClientTunnel(InetSocketAddress relay, String node, ServerSocket server) {
+  private ClientTunnel(InetSocketAddress relay, RelayRoute route, ServerSocket server) {
     this.relay = relay;
-    this.node = node;
+    this.route = route;
     this.server = server;
   }
 
@@ -30,11 +30,16 @@ public final class ClientTunnel implements AutoCloseable {
    * Opens a tunnel on a free port.
    *
    * @param relay the address on which the relay accepts requests
+   * @param from the name whose faults apply to the connections: {@link #CLIENTS} or a node
    * @param node the name of the node to connect to
    */
-  public static ClientTunnel open(InetSocketAddress relay, String node) throws IOException {
+  public static ClientTunnel open(InetSocketAddress relay, String from, String node)
+      throws IOException {
     ClientTunnel tunnel =
-        new ClientTunnel(relay, node, new ServerSocket(0, 0, InetAddress.getLoopbackAddress()));
+        new ClientTunnel(
+            relay,
+            new RelayRoute(from, node),
+            new ServerSocket(0, 0, InetAddress.getLoopbackAddress()));
     Thread.startVirtualThread(tunnel::serve);
     return tunnel;
   }
@@ -59,8 +64,9 @@ public final class ClientTunnel implements AutoCloseable {
     Socket connection = new Socket();
     try {
       connection.connect(relay);
-      Lines.write(connection.getOutputStream(), Relay.CLIENT + " " + node);
-      Pipe.between(new Impairments(), new RelayRoute(CLIENTS, node), client, connection);
+      Lines.write(
+          connection.getOutputStream(), String.join(" ", Relay.CLIENT, route.from(), route.to()));
+      Pipe.between(new Impairments(), route, client, connection);
     } catch (IOException relayHasStopped) {
       Relay.close(connection);
       Relay.close(client);

@@ -33,7 +33,8 @@ import java.util.concurrent.ConcurrentHashMap;
  *       on its traffic;
  *   <li>{@code CONNECT HOST:PORT}, as in an HTTP proxy, for connections from a node outside Docker
  *       to another node. The connecting node sends its name as the proxy user;
- *   <li>{@code CLIENT NAME} from a {@link ClientTunnel}, for a client's connection to a node;
+ *   <li>{@code CLIENT FROM TO} from a {@link ClientTunnel}, for connections that cannot use a
+ *       proxy;
  *   <li>{@code ACCEPT NAME} from a {@link ReverseTunnel}, for connections to a node outside Docker.
  * </ul>
  */
@@ -197,7 +198,7 @@ public final class Relay {
           return;
         }
         case CLIENT -> {
-          forward(ClientTunnel.CLIENTS, client, words[1]);
+          forward(words[1], client, words[2]);
           return;
         }
         case "CONNECT" -> {
