@@ -4,7 +4,7 @@ package dev.hearsay.testkit.containers;
 
 import dev.hearsay.application.base.Closer;
 import java.util.Collection;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -25,7 +25,7 @@ final class ParallelStartup {
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(
           Thread.ofPlatform().name("hearsay-startup-", 0).daemon().factory());
-  private final Map<Startable, CompletableFuture<Void>> startups = new IdentityHashMap<>();
+  private final Map<Startable, CompletableFuture<Void>> startups = new HashMap<>();
 
   private ParallelStartup() {}
 

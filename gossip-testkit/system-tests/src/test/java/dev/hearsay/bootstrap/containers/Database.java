@@ -4,6 +4,7 @@ package dev.hearsay.bootstrap.containers;
 
 import dev.hearsay.testkit.containers.HearsayImage;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import org.testcontainers.containers.GenericContainer;
@@ -43,7 +44,7 @@ final class Database {
 
     public static void main(String[] args) throws IOException {
       if (args[0].equals("client")) {
-        new Socket("db", PORT).close();
+        new Socket(InetAddress.getAllByName("db")[0], PORT).close();
       }
       try (ServerSocket server = new ServerSocket(PORT)) {
         System.out.println(READY);
