@@ -3,6 +3,7 @@
 package dev.hearsay.testkit.containers;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import com.github.dockerjava.api.exception.DockerException;
 import dev.hearsay.application.ledger.FileNames;
 import dev.hearsay.domain.delivery.Stall;
 import dev.hearsay.domain.id.Bytes;
@@ -213,7 +214,7 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
       if (takesPart()) {
         lastPkiId = idOf(admin("/node"));
       }
-    } catch (IOException unresponsive) {
+    } catch (IOException | DockerException unresponsiveOrRemoved) {
       // The other nodes still know the node by its last PKI-ID.
     }
     return Optional.ofNullable(lastPkiId);
