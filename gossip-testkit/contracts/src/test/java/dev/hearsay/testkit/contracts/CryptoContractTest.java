@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.testkit.contracts;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hearsay.domain.provider.ConfiguredNode;
+import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.domain.provider.CryptoProvider;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.Set;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The contract passes a correct adapter, and names each check that an adapter omits. */
+final class CryptoContractTest {
+
+  private record Provider(Omission omitted) implements CryptoProvider {
+    @Override
+    public String name() {
+      return "omitting";
+    }
+
+    @Override
+    public CryptoAdapter create(ConfiguredNode node) {
+      return CryptoAdapter.of(OmittingCrypto.orRefuse(() -> new OmittingCrypto(omitted, node)));
+    }
+  }
+
+  static CryptoContract contract(Omission omitted, Set<CryptoFeature> unsupported, Path directory) {
+    CryptoContract contract =
+        new CryptoContract() {
+          @Override
+          protected CryptoProvider provider() {
+            return new Provider(omitted);
+          }
+
+          @Override
+          protected Set<CryptoFeature> unsupportedFeatures() {
+            return unsupported;
+          }
+        };
+    contract.createNetwork(directory);
+    return contract;
+  }
+
+  @Nested
+  @Tag("slow")
+  final class WithoutAnOmission extends CryptoContract {
+    @Override
+    protected CryptoProvider provider() {
+      return new Provider(Omission.NONE);
+    }
+
+    @Override
+    protected Set<CryptoFeature> unsupportedFeatures() {
+      return Set.of(CryptoFeature.NAME_CONSTRAINTS);
+    }
+  }
+
+  /** Declaring every feature unsupported must not excuse any omission. */
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+  void failureNamesTheOmittedCheck(Omission omitted, @TempDir Path directory) {
+    CryptoContract contract = contract(omitted, EnumSet.allOf(CryptoFeature.class), directory);
+
+    assertThatThrownBy(() -> omitted.test.accept(contract))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining(omitted.words);
+  }
+
+  @Test
+  void rejectingValidInputFailsUnlessTheFeatureIsDeclaredUnsupported(@TempDir Path directory) {
+    CryptoContract contract = contract(Omission.NONE, Set.of(), directory);
+
+    assertThatThrownBy(contract::nameConstraintsApply)
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContainingAll("must accept", "unsupportedFeatures() returns [NAME_CONSTRAINTS]");
+  }
+
+  @Test
+  void unknownKeyAlgorithmNamesTheMethodToOverride() {
+    assertThatThrownBy(() -> TestAlgorithm.named("sm2"))
+        .hasMessageContaining("override algorithm()");
+  }
+}
