@@ -26,6 +26,11 @@ record Ed25519Block(
     long number, Bytes channel, BlockLink link, boolean hasValidData, List<SignedData> signatures) {
 
   private static final int HASH_BYTES = 32;
+  private static final int CONFIG = 1;
+  private static final int PAYLOAD_TAG = 0x0a;
+
+  /** Any peer can add bytes outside the transactions, and nodes would store them forever. */
+  private static final int MAX_OTHER_BYTES = 1 << 20;
 
   /** This limit is higher than Fabric's limit on the number of consenters. */
   private static final int MAX_SIGNATURES = 256;
@@ -40,13 +45,16 @@ record Ed25519Block(
   static Optional<Ed25519Block> parse(Bytes serialized) {
     try {
       Fields block = Fields.of(serialized);
-      Fields header = block.message(1);
-      Fields data = block.message(2);
+      Bytes transactions = block.single(2);
+      Fields header = Fields.of(block.single(1));
+      Fields data = Fields.of(transactions);
       Optional<Bytes> transaction = data.all(1).findFirst();
-      Optional<Bytes> metadata = block.message(3).all(1).findFirst();
+      Optional<Bytes> metadata = Fields.of(block.single(3)).all(1).findFirst();
       Bytes previousHash = header.bytes(2);
       Bytes dataHash = header.bytes(3);
       if (metadata.isEmpty()
+          || serialized.length() - transactions.length() > MAX_OTHER_BYTES
+          || !(isConfiguration(data) || data.all(1).allMatch(Ed25519Block::isEnvelope))
           || previousHash.length() > HASH_BYTES
           || dataHash.length() > HASH_BYTES) {
         return Optional.empty();
@@ -55,7 +63,7 @@ record Ed25519Block(
       return Optional.of(
           new Ed25519Block(
               header.number(1),
-              transaction.isPresent() ? channelOf(transaction.get()) : Bytes.EMPTY,
+              transaction.isPresent() ? channelHeaderOf(transaction.get()).bytes(4) : Bytes.EMPTY,
               new BlockLink(Ed25519Signatures.sha256(signedHeader), previousHash),
               Ed25519Signatures.sha256(data.all(1)).equals(dataHash),
               signatures(Fields.of(metadata.get()), signedHeader)));
@@ -64,9 +72,29 @@ record Ed25519Block(
     }
   }
 
-  private static Bytes channelOf(Bytes transaction) throws MalformedMessageException {
-    Fields payload = Fields.of(transaction).message(1);
-    return payload.message(1).message(1).bytes(4);
+  private static Fields channelHeaderOf(Bytes transaction) throws MalformedMessageException {
+    return Fields.of(transaction).message(1).message(1).message(1);
+  }
+
+  /** Returns whether the only transaction is a configuration, whose envelope may be unsigned. */
+  private static boolean isConfiguration(Fields data) throws MalformedMessageException {
+    return data.all(1).limit(2).count() == 1 && channelHeaderOf(data.bytes(1)).number(1) == CONFIG;
+  }
+
+  /**
+   * Returns whether a transaction begins with its only payload and has one signature. The data hash
+   * does not cover where a transaction ends, so only this rule keeps a peer from splitting or
+   * merging transactions.
+   */
+  private static boolean isEnvelope(Bytes transaction) {
+    try {
+      Fields envelope = Fields.of(transaction);
+      return !envelope.single(1).isEmpty()
+          && !envelope.single(2).isEmpty()
+          && transaction.at(0) == PAYLOAD_TAG;
+    } catch (MalformedMessageException malformed) {
+      return false;
+    }
   }
 
   private static List<SignedData> signatures(Fields metadata, Bytes header)

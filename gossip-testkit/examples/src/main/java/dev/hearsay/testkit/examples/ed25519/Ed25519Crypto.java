@@ -3,6 +3,7 @@ package dev.hearsay.testkit.examples.ed25519;
 
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
+import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.config.ChannelRules;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -15,6 +16,10 @@ import dev.hearsay.domain.policy.Principal;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.BlockVerifier;
 import dev.hearsay.domain.port.ChannelConfigurations;
+import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
+import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
+import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
+import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.port.StrictCryptoService;
 import dev.hearsay.testkit.examples.ed25519.Ed25519Settings.TrustedFolder;
@@ -29,6 +34,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The cryptography of one node. It validates identities, signatures and blocks, and signs with the
@@ -156,13 +162,18 @@ public final class Ed25519Crypto
 
   /**
    * {@inheritDoc} The author is validated again, because its certificate may have been revoked
-   * since it was last validated.
+   * since it was last validated. An author whom only channels trust must be a reader of one of
+   * them.
    */
   @Override
   public boolean verify(ValidatedIdentity author, Bytes signature, Bytes message) {
+    SignedData signed = new SignedData(author.identity(), message, signature);
     return Ed25519Identity.parse(author.identity())
         .filter(identity -> validate(identity) instanceof IdentityVerdict.Valid)
-        .filter(identity -> identity.hasSigned(message, signature))
+        .filter(identity ->
+            localMsps.containsKey(identity.org())
+                ? identity.hasSigned(message, signature)
+                : channels.values().stream().anyMatch(channel -> channel.isSignedByReader(signed)))
         .isPresent();
   }
 
@@ -290,12 +301,19 @@ public final class Ed25519Crypto
   private record Channel(Map<OrgId, Ed25519Msp> msps, ChannelRules rules) {
 
     static Channel of(ChannelConfig config) {
-      Map<OrgId, Ed25519Msp> msps = new TreeMap<>();
-      for (Organization organization : config.ordererOrgs()) {
-        msps.put(organization.org(), Ed25519Msp.of(organization));
+      if (config.rules().level() == ChannelLevel.V1_4_3) {
+        throw new UnusableMaterialException(
+            "Ed25519 keys need the capability V3_0: enable it in channel " + config.channel());
       }
-      for (Organization organization : config.applicationOrgs()) {
-        msps.put(organization.org(), Ed25519Msp.of(organization));
+      Map<OrgId, Bytes> definitions = new TreeMap<>();
+      Map<OrgId, Ed25519Msp> msps = new TreeMap<>();
+      for (Organization each :
+          Stream.concat(config.ordererOrgs().stream(), config.applicationOrgs().stream())
+              .toList()) {
+        if (!definitions.computeIfAbsent(each.org(), first -> each.msp()).equals(each.msp())) {
+          throw new UnusableMaterialException(each.org() + " has two different MSPs");
+        }
+        msps.put(each.org(), Ed25519Msp.of(each));
       }
       return new Channel(msps, config.rules());
     }
@@ -305,8 +323,10 @@ public final class Ed25519Crypto
     }
 
     boolean isSignedByReader(SignedData signed) {
-      Members author = signers(List.of(signed));
-      return author.count() == 1 && rules.mayRead(author);
+      return member(signed.signer())
+          .filter(author -> rules.mayRead(new Members(List.of(author))))
+          .filter(author -> author.identity().hasSigned(signed.data(), signed.signature()))
+          .isPresent();
     }
 
     /**

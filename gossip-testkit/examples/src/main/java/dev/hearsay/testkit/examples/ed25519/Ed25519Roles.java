@@ -9,9 +9,14 @@ import java.security.GeneralSecurityException;
 import java.security.Principal;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The rules that assign roles to an organization's members. An MSP lists administrators, maps
@@ -19,48 +24,64 @@ import java.util.Set;
  */
 final class Ed25519Roles {
 
-  /** The rules for an MSP that is never used to evaluate a policy. */
-  static final Ed25519Roles NONE = new Ed25519Roles(List.of(), List.of());
-
   /** The roles in the order of fields 2 to 5 of {@code FabricNodeOUs}. */
   private static final List<Role> NODE_OU_FIELDS =
       List.of(Role.CLIENT, Role.PEER, Role.ADMIN, Role.ORDERER);
 
   private final List<X509Certificate> admins;
-  private final List<NodeOu> nodeOus;
+  private final Map<Role, Unit> nodeOus;
+  private final List<Unit> requiredUnits;
 
   /**
-   * An organizational unit that grants a role.
+   * An organizational unit.
    *
-   * @param issuers the CAs that may grant the role, or an empty list if any CA may
+   * @param issuers the CAs that may assign the unit, or an empty list if any CA may
    */
-  private record NodeOu(Role role, String unit, List<X509Certificate> issuers) {
+  record Unit(String name, List<X509Certificate> issuers) {
 
     boolean matches(X509Certificate member) {
-      return unitsOf(member).contains(unit)
+      return isNamedIn(member)
           && (issuers.isEmpty() || issuers.stream().anyMatch(ca -> hasIssued(ca, member)));
+    }
+
+    boolean isNamedIn(X509Certificate member) {
+      return unitsOf(member).contains(name);
     }
   }
 
-  private Ed25519Roles(List<X509Certificate> admins, List<NodeOu> nodeOus) {
+  /**
+   * Creates the rules of an MSP.
+   *
+   * @param nodeOus the unit of each role, or an empty map if NodeOUs are disabled
+   * @param requiredUnits if there are any, each member must belong to one of them
+   */
+  Ed25519Roles(List<X509Certificate> admins, Map<Role, Unit> nodeOus, List<Unit> requiredUnits) {
     this.admins = admins;
     this.nodeOus = nodeOus;
+    this.requiredUnits = requiredUnits;
   }
 
   /** Reads the roles in a {@code FabricMSPConfig}. */
   static Ed25519Roles of(Fields msp) throws MalformedMessageException {
-    List<NodeOu> nodeOus = new ArrayList<>();
+    Map<Role, Unit> nodeOus = new EnumMap<>(Role.class);
     Fields settings = msp.message(11);
     boolean enabled = settings.number(1) != 0;
     for (int i = 0; enabled && i < NODE_OU_FIELDS.size(); i++) {
-      Fields identifier = settings.message(i + 2);
-      String unit = identifier.bytes(2).toUtf8();
-      if (!unit.isEmpty()) {
-        nodeOus.add(new NodeOu(NODE_OU_FIELDS.get(i), unit, certificates(identifier.bytes(1))));
+      Unit unit = unit(settings.message(i + 2));
+      if (!unit.name().isEmpty()) {
+        nodeOus.put(NODE_OU_FIELDS.get(i), unit);
       }
     }
+    List<Unit> required = new ArrayList<>();
+    for (Iterator<Bytes> units = msp.all(7).iterator(); units.hasNext(); ) {
+      required.add(unit(Fields.of(units.next())));
+    }
     return new Ed25519Roles(
-        msp.all(4).flatMap(pem -> certificates(pem).stream()).toList(), nodeOus);
+        msp.all(4).flatMap(pem -> certificates(pem).stream()).toList(), nodeOus, required);
+  }
+
+  private static Unit unit(Fields identifier) {
+    return new Unit(identifier.bytes(2).toUtf8(), certificates(identifier.bytes(1)));
   }
 
   private static List<X509Certificate> certificates(Bytes pem) {
@@ -68,15 +89,32 @@ final class Ed25519Roles {
   }
 
   /**
-   * Returns the roles of a valid member. If the certificate's organizational units match several
-   * roles, the member gets none of those roles.
+   * Returns whether the MSP has an administrator role or lists administrators, all of them valid.
    */
+  boolean hasAdministrators(Predicate<X509Certificate> isValid) {
+    return (nodeOus.containsKey(Role.ADMIN) || !admins.isEmpty())
+        && admins.stream().allMatch(isValid);
+  }
+
+  /** Returns whether a certificate has a required unit and, with NodeOUs, exactly one role. */
+  boolean admits(X509Certificate member) {
+    return (requiredUnits.isEmpty()
+            || requiredUnits.stream().anyMatch(unit -> unit.matches(member)))
+        && (nodeOus.isEmpty() || roleOf(member).isPresent());
+  }
+
+  private Optional<Role> roleOf(X509Certificate member) {
+    List<Map.Entry<Role, Unit>> named =
+        nodeOus.entrySet().stream().filter(role -> role.getValue().isNamedIn(member)).toList();
+    return named.size() == 1 && named.getFirst().getValue().matches(member)
+        ? Optional.of(named.getFirst().getKey())
+        : Optional.empty();
+  }
+
+  /** Returns the roles of a valid member. */
   Set<Role> rolesOf(X509Certificate member) {
     Set<Role> roles = EnumSet.of(Role.MEMBER);
-    List<NodeOu> matching = nodeOus.stream().filter(ou -> ou.matches(member)).toList();
-    if (matching.size() == 1) {
-      roles.add(matching.getFirst().role());
-    }
+    roleOf(member).ifPresent(roles::add);
     if (admins.contains(member)) {
       roles.add(Role.ADMIN);
     }

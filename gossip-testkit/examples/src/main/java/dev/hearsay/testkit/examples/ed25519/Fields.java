@@ -146,6 +146,22 @@ final class Fields {
     return of(bytes(field));
   }
 
+  /**
+   * Returns a string or message field that may occur only once, or empty bytes if it is absent.
+   * Other parsers merge the occurrences of a message, so they would see content that was ignored
+   * here.
+   *
+   * @throws MalformedMessageException if the field is repeated
+   */
+  Bytes single(int field) throws MalformedMessageException {
+    Cursor cursor = new Cursor(message);
+    Bytes first = cursor.find(field, BYTES) ? cursor.bytes() : Bytes.EMPTY;
+    if (cursor.find(field, BYTES)) {
+      throw new MalformedMessageException("a field is repeated");
+    }
+    return first;
+  }
+
   /** Writes a message that has the given strings or messages as fields 1, 2 and so on. */
   static Bytes write(Bytes... values) {
     ByteArrayOutputStream written = new ByteArrayOutputStream();

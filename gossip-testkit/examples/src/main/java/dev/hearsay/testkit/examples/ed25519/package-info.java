@@ -8,10 +8,11 @@
  * <p>Its rules are simpler than the rules of Fabric's membership service providers (MSPs):
  *
  * <ul>
- *   <li>An organization has Ed25519 root certificates and CRLs, but no intermediate certificates.
- *   <li>Its members are the holders of certificates that a root has issued and not revoked.
+ *   <li>Its members are the holders of Ed25519 certificates that a root CA has issued and not
+ *       revoked. Intermediate CAs and CAs with name constraints have no members.
  *   <li>Roles come from the administrators and NodeOUs in the channel configuration. Policies that
  *       require any other organizational unit are never satisfied.
+ *   <li>Block signatures must contain the orderer's identity, which rules out BFT channels.
  * </ul>
  *
  * <p>The adapter reads the files that {@code hearsay crypto generate --algorithm ed25519} writes.

@@ -54,9 +54,12 @@ public final class PemReader {
     }
   }
 
-  /** Reads all CRLs in PEM text, ignoring other PEM blocks. */
+  /** Reads all CRLs in PEM text, ignoring other PEM blocks. A DER-encoded CRL is also accepted. */
   public static List<X509CRL> revocationLists(Bytes pem) {
-    return blocks(pem, "X509 CRL").stream().map(PemReader::revocationList).toList();
+    return Stream.of("X509 CRL", "")
+        .flatMap(type -> blocks(pem, type).stream())
+        .map(PemReader::revocationList)
+        .toList();
   }
 
   private static X509CRL revocationList(byte[] der) {
