@@ -3,12 +3,17 @@ package dev.hearsay.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.config.ChannelRules;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.MessageCryptoService;
@@ -16,7 +21,6 @@ import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.AbstractBooleanAssert;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -24,9 +28,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Contract tests for {@link ChannelConfigurations}: a node's crypto service validates identities
- * and signatures against the latest configuration of each channel.
+ * and signatures against the latest configuration of each channel. {@link CryptoContract} tests
+ * more, if the adapter uses Fabric's formats.
  */
-@ExtendWith(DisplayNameInFailure.class)
+@ExtendWith({DisplayNameInFailure.class, FailFast.class})
 public abstract class ChannelConfigurationsContract {
 
   private static final ChannelId CHANNEL = ChannelId.of("contract");
@@ -64,6 +69,10 @@ public abstract class ChannelConfigurationsContract {
 
     private void accept(ChannelId channel, long sequence, Organization... readers) {
       channels.accept(new ChannelConfig(channel, sequence, List.of(readers), List.of()));
+    }
+
+    private void acceptOrderer(long sequence, Organization orderer) {
+      channels.accept(new ChannelConfig(CHANNEL, sequence, List.of(own), List.of(orderer)));
     }
 
     private IdentityVerdict verdict() {
@@ -114,6 +123,8 @@ public abstract class ChannelConfigurationsContract {
   public void aNewConfigurationTakesThePlaceOfTheFormerOne() {
     World world = world();
     world.accept(CHANNEL, 1, world.own(), world.foreign());
+    assertThatMemberReads(world, CHANNEL).isTrue();
+    assertTrusted(world);
 
     world.accept(CHANNEL, 2, world.own());
 
@@ -136,6 +147,7 @@ public abstract class ChannelConfigurationsContract {
   public void aForgottenChannelIsReadByNobodyUntilItIsAcceptedAgain() {
     World world = world();
     world.accept(CHANNEL, 1, world.own(), world.foreign());
+    assertThatMemberReads(world, CHANNEL).isTrue();
 
     world.channels().forget(CHANNEL);
     assertThatMemberReads(world, CHANNEL).isFalse();
@@ -159,9 +171,7 @@ public abstract class ChannelConfigurationsContract {
   public void ordererOrganizationsAreTrustedButDoNotRead() {
     World world = world();
 
-    world
-        .channels()
-        .accept(new ChannelConfig(CHANNEL, 1, List.of(world.own()), List.of(world.foreign())));
+    world.acceptOrderer(1, world.foreign());
 
     assertTrusted(world);
     assertThatMemberReads(world, CHANNEL).isFalse();
@@ -203,6 +213,82 @@ public abstract class ChannelConfigurationsContract {
   }
 
   @Test
+  @DisplayName("an invalid MSP is rejected for an orderer organization too")
+  public void unusableOrdererOrganizationIsRejected() {
+    World world = world();
+    world.acceptOrderer(1, world.foreign());
+
+    for (Organization unusable : world.unusable()) {
+      assertThatThrownBy(() -> world.acceptOrderer(2, unusable))
+          .isInstanceOf(IllegalArgumentException.class);
+    }
+  }
+
+  @Test
+  @DisplayName("no part of an invalid configuration takes effect")
+  public void unusableConfigurationAddsNoOrganization() {
+    World world = world();
+    Bytes msp = world.unusable().getFirst().msp();
+    Organization third = new Organization(new OrgId("UnusableMSP"), msp, List.of(), List.of());
+
+    Throwable rejection = catchThrowable(() -> world.accept(CHANNEL, 1, world.foreign(), third));
+
+    assumeTrue(rejection != null, "the unusable MSP is usable under another name");
+    assertForeign(world);
+    assertThatMemberReads(world, CHANNEL).isFalse();
+  }
+
+  @Test
+  @DisplayName("an update that changes only the policies takes effect")
+  public void updateReplacesThePolicies() {
+    World world = world();
+    List<Organization> both = List.of(world.own(), world.foreign());
+    world.accept(CHANNEL, 1, world.own(), world.foreign());
+    assertThatMemberReads(world, CHANNEL).isTrue();
+
+    ChannelRules withoutForeign = ChannelRules.ofMembers(List.of(world.own()), List.of());
+    world.channels().accept(new ChannelConfig(CHANNEL, 2, both, List.of(), withoutForeign));
+
+    assertThatMemberReads(world, CHANNEL).isFalse();
+  }
+
+  @Test
+  @DisplayName("an update can add and remove an orderer organization")
+  public void updateReplacesTheOrdererOrganizations() {
+    World world = world();
+    world.accept(CHANNEL, 1, world.own());
+    assertForeign(world);
+
+    world.acceptOrderer(2, world.foreign());
+    assertTrusted(world);
+
+    world.accept(CHANNEL, 3, world.own());
+    assertForeign(world);
+  }
+
+  @Test
+  @DisplayName("the local organization is always trusted, but reads only its own channels")
+  public void localOrganizationNeedsNoChannel() {
+    World world = world();
+    MessageCryptoService own = world.crypto();
+    PeerIdentity self = own.self().identity();
+    world.accept(CHANNEL, 1, world.own(), world.foreign());
+    assertThat(own.verifyByChannel(CHANNEL, self, own.sign(MESSAGE), MESSAGE)).isTrue();
+
+    world.accept(CHANNEL, 2, world.foreign());
+    assertThat(own.verifyByChannel(CHANNEL, self, own.sign(MESSAGE), MESSAGE)).isFalse();
+
+    world.channels().forget(CHANNEL);
+    assertThat(own.validate(self)).isEqualTo(new IdentityVerdict.Valid(own.self()));
+  }
+
+  /** Keeps a test report from suggesting that this contract is complete. */
+  @Test
+  void updateReplacesTheCasAndCrls() {
+    abort("this contract cannot change an organization's MSP; extend CryptoContract, which can");
+  }
+
+  @Test
   public void channelsMayBeAcceptedByManyThreads() {
     World world = world();
     List<ChannelId> channels = new ArrayList<>();
@@ -234,7 +320,6 @@ public abstract class ChannelConfigurationsContract {
   }
 
   private static CompletableFuture<Void> onNewThread(Runnable action) {
-    return CompletableFuture.runAsync(action, task -> Thread.ofPlatform().daemon().start(task))
-        .orTimeout(20, TimeUnit.SECONDS);
+    return CompletableFuture.runAsync(action, task -> Thread.ofPlatform().daemon().start(task));
   }
 }

@@ -4,6 +4,7 @@ package dev.hearsay.testkit.contracts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
@@ -15,6 +16,7 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.policy.Principal;
 import dev.hearsay.domain.policy.Signers;
+import dev.hearsay.domain.port.BlockVerifier;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
@@ -22,9 +24,9 @@ import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import dev.hearsay.domain.port.SecurityCheck;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -34,11 +36,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Contract tests for {@link MessageCryptoService}: which identities, signatures and blocks are
  * valid. To test an adapter, extend this class and create the {@link World} that the tests use.
  *
+ * <p>This contract works with any format of identities and blocks, so it can create few forgeries.
+ * Passing it does not show that an adapter is safe. If the adapter uses Fabric's formats, extend
+ * {@link CryptoContract} instead.
+ *
  * <p>If the adapter does not implement a {@link SecurityCheck}, the tests for that check are
  * skipped with an explanation. Some tests also need input from an optional method of this class.
  * Until you override that method, those tests are skipped with a message that names it.
  */
-@ExtendWith(DisplayNameInFailure.class)
+@ExtendWith({DisplayNameInFailure.class, FailFast.class})
 public abstract class MessageCryptoServiceContract {
 
   /** The channel that the services in a {@link World} are configured with. */
@@ -51,6 +57,14 @@ public abstract class MessageCryptoServiceContract {
   protected static final long BLOCK_NUMBER = 7;
 
   private static final Bytes MESSAGE = Bytes.utf8("signed message");
+
+  private static final String USE_CRYPTO_CONTRACT =
+      "extend CryptoContract, which creates the forgeries for Fabric's formats";
+
+  // The protobuf field numbers that lead to parts of a Fabric block.
+  private static final List<Integer> PREVIOUS_HASH = List.of(TestBlock.HEADER, 2);
+  private static final List<Integer> TRANSACTIONS = List.of(TestBlock.DATA, 1);
+  private static final List<Integer> SIGNATURES = List.of(TestBlock.METADATA, 1, 2, 2);
 
   /**
    * The test fixture: nodes of two organizations that trust each other and are the application
@@ -108,6 +122,14 @@ public abstract class MessageCryptoServiceContract {
   }
 
   /**
+   * Returns arbitrary data with a correct signature from {@link World#revoked}. The configuration
+   * of {@link #CHANNEL} must revoke that identity too.
+   */
+  protected Optional<SignedData> signatureOfRevokedMember() {
+    return Optional.empty();
+  }
+
+  /**
    * Returns a configuration of {@link #CHANNEL} that contains neither the organization that signed
    * {@link World#block} nor the organization of {@link World#other}. The test that uses it modifies
    * {@link World#own} temporarily, so it must not run concurrently with other tests that share the
@@ -115,6 +137,15 @@ public abstract class MessageCryptoServiceContract {
    */
   protected Optional<ChannelConfig> configurationWithOtherMembers() {
     return Optional.empty();
+  }
+
+  /** Keeps a test report from suggesting that this contract is complete. */
+  @Test
+  void forgedCertificatesAndSignersAreRejected() {
+    abort(
+        "this contract cannot forge certificates, roles or orderers, because it has none of their"
+            + " keys; "
+            + USE_CRYPTO_CONTRACT);
   }
 
   @Test
@@ -246,10 +277,14 @@ public abstract class MessageCryptoServiceContract {
   @DisplayName("a corrupt signature is rejected")
   public void aDamagedSignatureIsRefusedWhateverTheDamage() {
     MessageCryptoService own = world().own();
-    for (Bytes damaged : damaged(own.sign(MESSAGE))) {
-      assertThat(own.verify(own.self(), damaged, MESSAGE))
-          .as("verify() for signature '%s'", damaged.toHex())
-          .isFalse();
+    for (MessageCryptoService author : services(world())) {
+      Bytes signature = author.sign(MESSAGE);
+      assertThat(own.verify(author.self(), signature, MESSAGE)).isTrue();
+      for (Bytes damaged : Damage.toSignature(signature)) {
+        assertThat(own.verify(author.self(), damaged, MESSAGE))
+            .as("verify() for signature '%s'", damaged.toHex())
+            .isFalse();
+      }
     }
   }
 
@@ -257,14 +292,81 @@ public abstract class MessageCryptoServiceContract {
   @DisplayName("verifyByChannel() accepts only valid signatures from the channel's members")
   public void applicationOrganizationsReadTheirChannel() {
     World world = world();
-    MessageCryptoService other = world.other();
-    PeerIdentity author = other.self().identity();
-    Bytes signature = other.sign(MESSAGE);
-    assertThat(world.own().verifyByChannel(CHANNEL, author, signature, MESSAGE)).isTrue();
-    assertThat(world.own().verifyByChannel(CHANNEL, author, signature, Bytes.EMPTY)).isFalse();
-    assertThat(world.own().verifyByChannel(NOWHERE, author, signature, MESSAGE)).isFalse();
-    assertThat(world.own().verifyByChannel(CHANNEL, world.strange(), signature, MESSAGE)).isFalse();
-    assertThat(world.own().verifyByChannel(CHANNEL, world.revoked(), signature, MESSAGE)).isFalse();
+    MessageCryptoService own = world.own();
+    for (MessageCryptoService reader : services(world)) {
+      PeerIdentity author = reader.self().identity();
+      Bytes signature = reader.sign(MESSAGE);
+      assertThat(own.verifyByChannel(CHANNEL, author, signature, MESSAGE)).isTrue();
+      assertThat(own.verifyByChannel(CHANNEL, author, signature, Bytes.EMPTY))
+          .as("the signature of another message")
+          .isFalse();
+      assertThat(own.verifyByChannel(NOWHERE, author, signature, MESSAGE))
+          .as("an unknown channel")
+          .isFalse();
+      for (Bytes damaged : Damage.toSignature(signature)) {
+        assertThat(own.verifyByChannel(CHANNEL, author, damaged, MESSAGE))
+            .as("a damaged signature")
+            .isFalse();
+      }
+      for (PeerIdentity another : identitiesOtherThan(reader)) {
+        assertThat(own.verifyByChannel(CHANNEL, another, signature, MESSAGE))
+            .as("the signature of another identity")
+            .isFalse();
+      }
+    }
+  }
+
+  private List<PeerIdentity> identitiesOtherThan(MessageCryptoService peer) {
+    World world = world();
+    return Stream.concat(
+            services(world).stream().map(each -> each.self().identity()),
+            Stream.of(world.strange(), world.revoked(), world.forged()))
+        .filter(identity -> !identity.equals(peer.self().identity()))
+        .toList();
+  }
+
+  /**
+   * Without {@link #signatureOfRevokedMember}, any signature is wrong, so a rejection proves
+   * nothing. The test then passes only if the adapter demonstrably rejects the revoked identity
+   * before it reads the signature, and is skipped otherwise.
+   */
+  @Test
+  @DisplayName("a revoked member cannot read a channel or sign for it")
+  public void revokedMemberIsNeitherAReaderNorASigner() {
+    World world = world();
+    MessageCryptoService own = world.own();
+    Optional<SignedData> signed = signatureOfRevokedMember();
+    if (signed.isEmpty()) {
+      assumeTrue(
+          readsSignatureOf(world.colleague().self().identity())
+              && !readsSignatureOf(world.revoked()),
+          "override signatureOfRevokedMember() to test that a revoked member cannot read, or "
+              + USE_CRYPTO_CONTRACT);
+      return;
+    }
+    SignedData valid = signedBy(world.colleague());
+    assertThat(
+            Stream.of(valid, signed.get())
+                .map(each ->
+                    own.verifyByChannel(CHANNEL, each.signer(), each.signature(), each.data())))
+        .as("verifyByChannel() for a valid and a revoked member")
+        .containsExactly(true, false);
+    own.signers(CHANNEL, List.of(valid, signed.get()))
+        .ifPresent(signers ->
+            assertThat(signers.count()).as("signers() for a valid and a revoked member").isOne());
+  }
+
+  /** Passes null as the signature, which makes the adapter throw if it reads the signature. */
+  @SuppressWarnings("NullAway")
+  private boolean readsSignatureOf(PeerIdentity author) {
+    boolean accepted;
+    try {
+      accepted = world().own().verifyByChannel(CHANNEL, author, null, MESSAGE);
+    } catch (RuntimeException | AssertionError read) {
+      return true;
+    }
+    assertThat(accepted).as("verifyByChannel() without a signature").isFalse();
+    return false;
   }
 
   @Test
@@ -277,6 +379,14 @@ public abstract class MessageCryptoServiceContract {
     assertThat(signer.fits(0, new Principal.Exactly(peer.identity()))).isTrue();
     assertThat(signer.fits(0, member(world.other()))).isTrue();
     assertThat(signer.fits(0, member(world.own()))).isFalse();
+    assertThat(signer.fits(0, new Principal.Exactly(world.own().self().identity()))).isFalse();
+    assertThat(
+            world
+                .own()
+                .signer(CHANNEL, world.colleague().self())
+                .fits(0, new Principal.Exactly(world.own().self().identity())))
+        .as("a member matches the identity of another member of its organization")
+        .isFalse();
   }
 
   @Test
@@ -299,6 +409,12 @@ public abstract class MessageCryptoServiceContract {
     Signers signers = own.signers(CHANNEL, signatures).orElseThrow();
     assertThat(signers.count()).isEqualTo(1);
     assertThat(signers.fits(0, member(world.other()))).isTrue();
+    for (Bytes damaged : Damage.toSignature(signature)) {
+      assertThat(own.signers(CHANNEL, List.of(new SignedData(other, MESSAGE, damaged))))
+          .as("signers() for a damaged signature")
+          .map(Signers::count)
+          .contains(0);
+    }
     assertThat(own.signers(NOWHERE, signatures)).map(Signers::count).contains(0);
   }
 
@@ -370,6 +486,77 @@ public abstract class MessageCryptoServiceContract {
     assertRefused(own.verifyBlock(CHANNEL, BLOCK_NUMBER, Bytes.utf8("no block")));
     Bytes half = world.block().slice(0, world.block().length() / 2);
     assertRefused(own.verifyBlock(CHANNEL, BLOCK_NUMBER, half));
+  }
+
+  @Test
+  @DisplayName("a block's transactions must match its data hash")
+  public void blockWithChangedTransactionsIsRejected() {
+    MessageCryptoService own = world().own();
+    Bytes forged = fabricBlockWithChanged(TRANSACTIONS, world().block());
+    assertOnlyOriginalPasses("verifyBlock()", own, world().block(), forged);
+    assertOnlyOriginalPasses("verifyContent()", own::verifyContent, world().block(), forged);
+  }
+
+  @Test
+  @DisplayName("a block needs a correct signature over its header")
+  public void blockWithAChangedSignatureOrHeaderIsRejected() {
+    for (List<Integer> part : List.of(SIGNATURES, PREVIOUS_HASH)) {
+      Bytes forged = fabricBlockWithChanged(part, world().block());
+      assertOnlyOriginalPasses("verifyBlock()", world().own(), world().block(), forged);
+    }
+  }
+
+  @Test
+  @DisplayName("a block without its data needs a correct signature over its header")
+  public void headerWithAChangedSignatureOrPreviousHashIsRejected() {
+    MessageCryptoService own = world().own();
+    assumeImplemented(SecurityCheck.BLOCK_WITHHOLDING, own);
+    Bytes header = provided(blockWithoutData(), "blockWithoutData");
+    for (List<Integer> part : List.of(SIGNATURES, PREVIOUS_HASH)) {
+      Bytes forged = fabricBlockWithChanged(part, header);
+      assertOnlyOriginalPasses("verifyHeader()", own::verifyHeader, header, forged);
+    }
+  }
+
+  /** In any format, a peer may change only those bytes of a block that its hashes do not cover. */
+  @Test
+  @DisplayName("a changed block is rejected unless it has the same hashes")
+  public void blockWithOtherHashesIsRejected() {
+    MessageCryptoService own = world().own();
+    assumeImplemented(SecurityCheck.HASH_CHAIN, own);
+    Bytes block = world().block();
+    for (Bytes damaged : Damage.throughout(block, 200)) {
+      if (!own.linkOf(damaged).equals(own.linkOf(block))) {
+        assertRefused(own.verifyBlock(CHANNEL, BLOCK_NUMBER, damaged));
+      }
+    }
+  }
+
+  /**
+   * Changes one bit in each occurrence of a field. Skips the test unless the block has Fabric's
+   * format, in which it is known which bytes must be protected.
+   */
+  private Bytes fabricBlockWithChanged(List<Integer> part, Bytes block) {
+    BiPredicate<List<Integer>, Bytes> has =
+        (path, bytes) -> !Protobuf.change(bytes, path, Damage::flipLastBit).equals(bytes);
+    assumeTrue(
+        has.test(TRANSACTIONS, world().block())
+            && has.test(SIGNATURES, block)
+            && has.test(part, block),
+        "this contract can tamper only with the fields of a Fabric block; test your own format"
+            + " yourself, or "
+            + USE_CRYPTO_CONTRACT);
+    return Protobuf.change(block, part, Damage::flipLastBit);
+  }
+
+  private static void assertOnlyOriginalPasses(
+      String method, BlockVerifier verifier, Bytes original, Bytes forged) {
+    assertThat(verifier.verifyBlock(CHANNEL, BLOCK_NUMBER, original))
+        .as("%s for the original", method)
+        .isEqualTo(new BlockVerdict.Valid());
+    assertThat(verifier.verifyBlock(CHANNEL, BLOCK_NUMBER, forged))
+        .as("%s after one bit was changed", method)
+        .isInstanceOf(BlockVerdict.Refused.class);
   }
 
   @Test
@@ -504,24 +691,5 @@ public abstract class MessageCryptoServiceContract {
     return Stream.of(Bytes.EMPTY, Bytes.hex("00"), Bytes.hex("ffffff"), Bytes.utf8("Org1MSP"), half)
         .map(PeerIdentity::new)
         .toList();
-  }
-
-  private static List<Bytes> damaged(Bytes signature) {
-    int length = signature.length();
-    return List.of(
-        Bytes.EMPTY,
-        Bytes.hex("00"),
-        signature.slice(0, length - 1),
-        signature.slice(1, length - 1),
-        Bytes.wrap(Arrays.copyOf(signature.toArray(), length + 1)),
-        withFlippedBit(signature, 0),
-        withFlippedBit(signature, length / 2),
-        withFlippedBit(signature, length - 1));
-  }
-
-  private static Bytes withFlippedBit(Bytes signature, int index) {
-    byte[] bytes = signature.toArray();
-    bytes[index] ^= 1;
-    return Bytes.wrap(bytes);
   }
 }

@@ -8,9 +8,14 @@ import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.ChannelConfigurations;
+import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.testkit.contracts.ChannelConfigurationsContract;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -40,7 +45,14 @@ final class ChannelConfigurationsContractTest {
         ChannelConfigurationsContract::anUnusableConfigurationIsRefusedAndTheFormerOneStays),
     IGNORES_UNUSABLE_MSPS(
         ChannelConfigurationsContract::anUnusableConfigurationIsRefusedAndTheFormerOneStays),
-    IGNORES_OTHER_THREADS(ChannelConfigurationsContract::channelsMayBeAcceptedByManyThreads);
+    IGNORES_OTHER_THREADS(ChannelConfigurationsContract::channelsMayBeAcceptedByManyThreads),
+    IGNORES_UNUSABLE_ORDERERS(ChannelConfigurationsContract::unusableOrdererOrganizationIsRejected),
+    APPLIES_EACH_ORGANIZATION_IN_TURN(
+        ChannelConfigurationsContract::unusableConfigurationAddsNoOrganization),
+    IGNORES_UPDATES_WITH_THE_SAME_READERS(ChannelConfigurationsContract::updateReplacesThePolicies),
+    KEEPS_ORDERERS(ChannelConfigurationsContract::updateReplacesTheOrdererOrganizations),
+    ADDS_THE_LOCAL_ORGANIZATION(ChannelConfigurationsContract::localOrganizationNeedsNoChannel),
+    CACHES_READERS(ChannelConfigurationsContract::aNewConfigurationTakesThePlaceOfTheFormerOne);
 
     @SuppressWarnings("ImmutableEnumChecker") // The method references have no state.
     private final Consumer<ChannelConfigurationsContract> test;
@@ -79,17 +91,37 @@ final class ChannelConfigurationsContractTest {
     protected World world() {
       return new World(
           this,
-          correct.crypto(),
+          bug == Bug.CACHES_READERS ? cachingReaders(correct.crypto()) : correct.crypto(),
           correct.own(),
           correct.foreign(),
           correct.member(),
           correct.unusable());
     }
 
+    private static MessageCryptoService cachingReaders(MessageCryptoService crypto) {
+      Map<Object, Object> readers = new HashMap<>();
+      InvocationHandler handler =
+          (proxy, method, arguments) -> {
+            Object answer = method.invoke(crypto, arguments);
+            return method.getName().equals("verifyByChannel")
+                ? readers.computeIfAbsent(arguments[1], first -> answer)
+                : answer;
+          };
+      Class<?>[] port = {MessageCryptoService.class};
+      return (MessageCryptoService) Proxy.newProxyInstance(port[0].getClassLoader(), port, handler);
+    }
+
     @Override
     public void accept(ChannelConfig config) {
       if (bug == Bug.KEEPS_ONE_CHANNEL || bug == Bug.FORGETS_BEFORE_CHECKING) {
         accepted.forEach(former -> forget(former.channel()));
+      }
+      if (bug == Bug.APPLIES_EACH_ORGANIZATION_IN_TURN) {
+        correct
+            .channels()
+            .accept(
+                new ChannelConfig(
+                    config.channel(), 0, config.applicationOrgs().subList(0, 1), List.of()));
       }
       if (!ignores(config)) {
         correct.channels().accept(altered(config));
@@ -103,6 +135,11 @@ final class ChannelConfigurationsContractTest {
         case KEEPS_THE_FIRST_CONFIGURATION -> !accepted.isEmpty();
         case IGNORES_UNUSABLE_MSPS ->
             !Collections.disjoint(config.applicationOrgs(), correct.unusable());
+        case IGNORES_UNUSABLE_ORDERERS ->
+            !Collections.disjoint(config.ordererOrgs(), correct.unusable());
+        case IGNORES_UPDATES_WITH_THE_SAME_READERS ->
+            accepted.stream()
+                .anyMatch(former -> former.applicationOrgs().equals(config.applicationOrgs()));
         case IGNORES_OTHER_THREADS -> !Thread.currentThread().equals(creator);
         case null, default -> false;
       };
@@ -114,6 +151,15 @@ final class ChannelConfigurationsContractTest {
             withMoreReaders(
                 config, accepted.stream().flatMap(former -> former.applicationOrgs().stream()));
         case LETS_ORDERERS_READ -> withMoreReaders(config, config.ordererOrgs().stream());
+        case KEEPS_ORDERERS ->
+            new ChannelConfig(
+                config.channel(),
+                config.sequence(),
+                config.applicationOrgs(),
+                Stream.concat(accepted.stream(), Stream.of(config))
+                    .flatMap(each -> each.ordererOrgs().stream())
+                    .toList());
+        case ADDS_THE_LOCAL_ORGANIZATION -> withMoreReaders(config, Stream.of(correct.own()));
         case IGNORES_THE_RULES -> withMoreReaders(config, Stream.empty());
         case null, default -> config;
       };

@@ -47,6 +47,13 @@ final class KeylessCryptoTest extends MessageCryptoServiceContract {
   }
 
   @Override
+  protected Optional<SignedData> signatureOfRevokedMember() {
+    PeerIdentity revoked = world().revoked();
+    Bytes data = Bytes.utf8("state info");
+    return Optional.of(new SignedData(revoked, data, shared.authority.signature(revoked, data)));
+  }
+
+  @Override
   protected Optional<ChannelConfig> configurationWithOtherMembers() {
     return Optional.of(shared.earlierConfig());
   }

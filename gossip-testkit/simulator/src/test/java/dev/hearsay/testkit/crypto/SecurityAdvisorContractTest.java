@@ -3,9 +3,12 @@ package dev.hearsay.testkit.crypto;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.testkit.contracts.SecurityAdvisorContract;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +25,10 @@ final class SecurityAdvisorContractTest {
         SecurityAdvisorContract::anIdentityThatIsNotValidAnyMoreStillHasItsOrganization),
     BELIEVES_EVERY_IDENTITY(SecurityAdvisorContract::thereIsNoAnswerForStrangersAndNonsense),
     ANSWERS_FOR_MALFORMED_IDENTITIES(
-        SecurityAdvisorContract::thereIsNoAnswerForStrangersAndNonsense);
+        SecurityAdvisorContract::thereIsNoAnswerForStrangersAndNonsense),
+    REPEATS_ITS_LAST_ANSWER_FOR_STRANGERS(SecurityAdvisorContract::answersAreIndependent),
+    READS_THE_WHOLE_ARRAY(SecurityAdvisorContract::sliceHasTheOrganizationOfItsCopy),
+    THROWS_FOR_DAMAGED_IDENTITIES(SecurityAdvisorContract::damagedIdentityIsAnswered);
 
     @SuppressWarnings("ImmutableEnumChecker") // The method references have no state.
     private final Consumer<SecurityAdvisorContract> test;
@@ -43,6 +49,7 @@ final class SecurityAdvisorContractTest {
   private static final class Contract extends SecurityAdvisorContract {
     private final Bug bug;
     private final World w = KeylessAdvisorTest.newWorld();
+    private final List<OrgId> answers = new ArrayList<>();
 
     Contract(Bug bug) {
       this.bug = bug;
@@ -62,6 +69,18 @@ final class SecurityAdvisorContractTest {
         case REJECTS_REVOKED_IDENTITIES -> correct.filter(ignored -> !identity.equals(w.revoked()));
         case BELIEVES_EVERY_IDENTITY -> KeylessIdentity.parse(identity).map(KeylessIdentity::org);
         case ANSWERS_FOR_MALFORMED_IDENTITIES -> correct.or(() -> Optional.of(w.ownOrg()));
+        case REPEATS_ITS_LAST_ANSWER_FOR_STRANGERS -> {
+          correct.ifPresent(answers::addFirst);
+          yield answers.stream().findFirst();
+        }
+        case READS_THE_WHOLE_ARRAY ->
+            w.advisor()
+                .orgOf(
+                    new PeerIdentity(
+                        identity
+                            .serialized()
+                            .read((array, offset, length) -> Bytes.copyOf(array))));
+        case THROWS_FOR_DAMAGED_IDENTITIES -> Optional.of(correct.orElseThrow());
       };
     }
   }
