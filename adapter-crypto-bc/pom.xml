@@ -70,4 +70,44 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <!-- Tests the crypto contract by mutating the verification code. Not bound to a phase: only .ci/mutate runs it. -->
+        <groupId>org.pitest</groupId>
+        <artifactId>pitest-maven</artifactId>
+        <configuration>
+          <skip>false</skip>
+          <targetClasses>
+            <class>dev.hearsay.crypto.BcMessageCryptoService*</class>
+            <class>dev.hearsay.crypto.BcSecurityAdvisor</class>
+            <class>dev.hearsay.crypto.*MspManager*</class>
+            <class>dev.hearsay.crypto.TrustRegistry*</class>
+            <class>dev.hearsay.crypto.block.BlockHashes</class>
+            <class>dev.hearsay.crypto.block.FabricBlockVerifier</class>
+            <class>dev.hearsay.crypto.msp.Msp</class>
+            <class>dev.hearsay.crypto.msp.MspAuthorities*</class>
+            <class>dev.hearsay.crypto.msp.OrganizationalUnitRules*</class>
+            <class>dev.hearsay.crypto.msp.ParsedIdentity</class>
+            <class>dev.hearsay.crypto.signature.EcdsaSignature</class>
+            <class>dev.hearsay.crypto.signature.SignatureForm*</class>
+            <class>dev.hearsay.crypto.signature.VerificationKey</class>
+            <class>dev.hearsay.crypto.x509.*</class>
+          </targetClasses>
+          <targetTests>dev.hearsay.crypto.BcCryptoContractTest</targetTests>
+          <!-- Each condition is replaced with both true and false, which is what omitting a check amounts to. -->
+          <mutators>DEFAULTS,REMOVE_CONDITIONALS</mutators>
+          <mutationThreshold>60</mutationThreshold>
+          <!-- The tests compute signatures, which is much faster with the optimizing compiler. -->
+          <jvmArgs>
+            <arg>-Xmx768m</arg>
+            <arg>-XX:+UseSerialGC</arg>
+          </jvmArgs>
+          <outputFormats>HTML,XML</outputFormats>
+          <parseSurefireConfig>false</parseSurefireConfig>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>
