@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto;
 
+import java.security.KeyPairGenerator;
+import java.security.Signature;
+
 import dev.hearsay.crypto.algorithm.MlDsa;
 import dev.hearsay.crypto.algorithm.Sm2;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
@@ -19,13 +22,6 @@ import org.junit.jupiter.api.Tag;
 final class OtherAlgorithmsContractTest {
 
   private static final Provider BOUNCY_CASTLE = new BouncyCastleProvider();
-
-  private static TestAlgorithm describe(SignatureAlgorithm algorithm) {
-    return TestAlgorithm.of(
-        algorithm.inCertificates().getAlgorithm().getId(),
-        () -> algorithm.newKeys(BOUNCY_CASTLE, new SecureRandom()),
-        () -> algorithm.newSignature(BOUNCY_CASTLE));
-  }
 
   @Nested
   final class OnP384 extends CryptoContract {
@@ -52,7 +48,11 @@ final class OtherAlgorithmsContractTest {
 
     @Override
     protected TestAlgorithm algorithm() {
-      return describe(new Sm2().algorithm())
+      SignatureAlgorithm sm2 = new Sm2().algorithm();
+      return TestAlgorithm.of(
+          "1.2.156.10197.1.501",
+          () -> sm2.newKeys(BOUNCY_CASTLE, new SecureRandom()),
+          () -> sm2.newSignature(BOUNCY_CASTLE))
           .withHash(() -> MessageDigest.getInstance("SM3", BOUNCY_CASTLE));
     }
   }
@@ -66,7 +66,10 @@ final class OtherAlgorithmsContractTest {
 
     @Override
     protected TestAlgorithm algorithm() {
-      return describe(new MlDsa().algorithm());
+      return TestAlgorithm.of(
+          "2.16.840.1.101.3.4.3.18",
+          () -> KeyPairGenerator.getInstance("ML-DSA-65", BOUNCY_CASTLE).generateKeyPair(),
+          () -> Signature.getInstance("ML-DSA-65", BOUNCY_CASTLE));
     }
   }
 }

@@ -9,7 +9,7 @@ import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 public interface BlockVerifier {
 
   /**
-   * Verifies that a block belongs to {@code channel}, has the claimed number, and is signed as the
+   * Verifies that a block belongs to {@code channel}, has the claimed number, contains the data that its header describes, and is signed as the
    * channel's policy requires.
    */
   BlockVerdict verifyBlock(ChannelId channel, long claimedNumber, Bytes block);

@@ -25,6 +25,9 @@ public interface IdentityValidator {
 
   /**
    * Returns whether {@code signature} is a valid signature by {@code author} over {@code message}.
+   * A node keeps validated identities, so an adapter should do as Fabric does, and also return
+   * false if the author is no longer valid, or belongs to another organization and may not read any
+   * of the node's channels.
    */
   boolean verify(ValidatedIdentity author, Bytes signature, Bytes message);
 

@@ -22,6 +22,7 @@ class HowToPageTest {
     "membership.md, java",
     "spread-blocks.md, java xml",
     "swap-an-adapter.md, java xml",
+    "swap-crypto.md, java",
     "test-with-containers.md, java xml"
   })
   void everyCodeBlockIsAnExcerptOfItsSource(String name, String languages) {

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The section "Security checks" of {@code docs/howto/swap-an-adapter.md}. */
+/** The section "Security checks" of {@code docs/howto/swap-crypto.md}. */
 class MissingChecksTest {
 
   @Test
@@ -66,7 +66,7 @@ class MissingChecksTest {
 
   @Test
   void theManualListsEveryCheck() {
-    String page = HowToPage.of("swap-an-adapter.md").text();
+    String page = HowToPage.of("swap-crypto.md").text();
 
     for (SecurityCheck check : SecurityCheck.values()) {
       assertThat(page)

@@ -16,12 +16,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The commands in {@code swap-an-adapter.md} and {@code spread-blocks.md}. */
+/** The commands in {@code swap-crypto.md} and {@code spread-blocks.md}. */
 @Timeout(300)
 @Tag("slow")
 class SwapAnAdapterTest {
   private static final List<HowToPage> PAGES =
-      List.of(HowToPage.of("swap-an-adapter.md"), HowToPage.of("spread-blocks.md"));
+      List.of(HowToPage.of("swap-crypto.md"), HowToPage.of("spread-blocks.md"));
   private static final String PROGRAM = "./hearsay";
 
   @TempDir private Path folder;
