@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.contracts;
 
+import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import static dev.hearsay.testkit.contracts.TestBlock.CONFIG;
 import static dev.hearsay.testkit.contracts.TestBlock.DATA;
 import static dev.hearsay.testkit.contracts.TestBlock.ENDORSER_TRANSACTION;
@@ -168,6 +171,19 @@ abstract class CryptoBlockContract extends CryptoMessageContract {
         "a block whose envelope is malformed because it has no signature",
         blockOf.apply(new Protobuf().bytes(1, payload).bytes(2, self.key().sign(payload))),
         blockOf.apply(new Protobuf().bytes(1, payload)));
+  }
+
+  @Test
+  void genesisBlockHasValidContent() {
+    Bytes payload = TestBlock.payload(CONFIG, CHANNEL, self, "configuration");
+    TestBlock genesis =
+        unsignedBlock(new Protobuf().bytes(1, payload).encode()).withNumber(0).withPreviousHash(Bytes.EMPTY);
+    assumeTrue(
+        node.crypto().verifyContent(CHANNEL, NUMBER, unsignedBlock().encode()) instanceof BlockVerdict.Valid,
+        "verifyContent() requires signatures, so the node cannot backfill the genesis block");
+    assertAccepted(
+        "a genesis block, whose only envelope has no signature",
+        new Answers().askVerdict("verifyContent()", () -> node.crypto().verifyContent(CHANNEL, 0, genesis.encode())));
   }
 
   /** A node's protobuf parser merges the occurrences of a message field. */

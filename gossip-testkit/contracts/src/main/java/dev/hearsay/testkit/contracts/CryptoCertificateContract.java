@@ -1,6 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.contracts;
 
+import java.util.ArrayList;
+import java.util.Arrays;
+import dev.hearsay.wire.der.Der;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.function.Supplier;
+
 import static dev.hearsay.testkit.contracts.TestCertificate.AUTHORITY_KEY_ID;
 import static dev.hearsay.testkit.contracts.TestCertificate.CA_START;
 import static dev.hearsay.testkit.contracts.TestCertificate.CLIENT_AUTHENTICATION;
@@ -206,17 +213,17 @@ abstract class CryptoCertificateContract extends CryptoTestBed {
   void nameConstraintsApply() {
     needs(CryptoFeature.NAME_CONSTRAINTS);
     TestMsp msp = org.withRoots(org.root().withNameConstraints("org2.test", "lab.org2.test"));
-    TestMember valid = member.with(same -> same.withDnsName("peer.org2.test"));
+    TestMember valid = member.with(same -> same.withDnsNames("peer.org2.test"));
     assertNoMember(
         "a certificate with a name that its CA's name constraints do not permit",
         msp,
         valid,
-        valid.with(same -> same.withDnsName("peer.org1.test")));
+        valid.with(same -> same.withDnsNames("peer.org1.test")));
     assertNoMember(
         "a certificate with a name that its CA's name constraints exclude",
         msp,
         valid,
-        valid.with(same -> same.withDnsName("peer.lab.org2.test")));
+        valid.with(same -> same.withDnsNames("peer.lab.org2.test")));
     assertNoMember(
         "a certificate that evades name constraints by having a host name only as its common name",
         msp,
@@ -224,21 +231,64 @@ abstract class CryptoCertificateContract extends CryptoTestBed {
         member.with(same -> same.withCommonName("peer.org1.test")));
   }
 
+  /** Fabric gives up after 250,000 comparisons of names with constraints, and then rejects. */
+  @Test
+  void nameConstraintsApplyToManyNames() {
+    needs(CryptoFeature.NAME_CONSTRAINTS);
+    IntFunction<String[]> names =
+        count -> IntStream.range(0, count).mapToObj(i -> i + ".org2.test").toArray(String[]::new);
+    TestMember hiding = member.with(same -> same.withDnsNames(names.apply(700)));
+    Supplier<Answers> validates = () -> node.validates(hiding.identity());
+    Function<String[], TestChannel> excluding =
+        excluded -> channelWith(org.withRoots(org.root().withNameConstraints("org2.test", excluded)));
+    assertRejected(
+        "a certificate with hundreds of names that its CA's name constraints exclude",
+        askAfter(excluding.apply(new String[] {"lab.org2.test"}), validates),
+        askAfter(excluding.apply(names.apply(400)), validates));
+  }
+
+  @Test
+  void memberNeedsNoExtensions() {
+    assertAccepted(
+        "a certificate without extensions", admits(org, member.with(TestCertificate::withoutExtensions)));
+  }
+
   // ---- algorithms
+
+  @Test
+  void signatureOfTheCaMustBeIntact() {
+    assertSignatureIsChecked(org.root());
+  }
 
   @Test
   void caWithAnotherAlgorithmMustSignToo() {
     needs(CryptoFeature.MIXED_ALGORITHMS);
     for (TestAlgorithm other :
         List.of(TestAlgorithm.P384_WITH_SHA384, TestAlgorithm.ED25519, TestAlgorithm.RSA)) {
-      TestCertificate root = TestCertificate.root("ca", other.newKey());
-      TestMember valid = member.with(same -> same.withIssuer(root));
-      Bytes damaged = Damage.flipLastBit(valid.certificate().signature());
-      assertNoMember(
-          "a certificate with a damaged signature of a CA that uses another algorithm",
-          org.withRoots(root),
-          valid,
-          valid.with(same -> same.withSignature(damaged)));
+      assertSignatureIsChecked(TestCertificate.root("ca", other.newKey()));
+    }
+  }
+
+  private void assertSignatureIsChecked(TestCertificate root) {
+    TestMember valid = issuedBy(root);
+    Function<TestMember, Answers> admits = trust(org.withRoots(root), valid.sibling());
+    Answers accepted = admits.apply(valid);
+    for (Bytes damaged : Damage.toSignature(valid.certificate().signature())) {
+      assertRejected(
+          "a certificate whose CA signature is empty, truncated, extended or altered",
+          accepted,
+          admits.apply(valid.with(same -> same.withSignature(damaged))));
+    }
+    TestKey key = root.key();
+    for (TestAlgorithm label :
+        List.of(TestAlgorithm.P256, TestAlgorithm.P384_WITH_SHA384, TestAlgorithm.ED25519, TestAlgorithm.RSA)) {
+      if (!Arrays.equals(label.identifier(), key.algorithm().identifier())) {
+        TestKey mislabeled = new TestKey(key.algorithm().labeledAs(label), key.pair());
+        assertRejected(
+            "a certificate that names another algorithm than the one that its CA signed with",
+            accepted,
+            admits.apply(valid.with(same -> same.withIssuerKey(mislabeled))));
+      }
     }
   }
 
@@ -279,6 +329,14 @@ abstract class CryptoCertificateContract extends CryptoTestBed {
         isMember.apply(channel.withLevel(ChannelLevel.V1_4_3)));
   }
 
+  @Test
+  void ecdsaNeedsNoChannelCapability() {
+    assumeTrue(algorithm.isFabricEcdsa(), "the adapter's members do not use Fabric's ECDSA");
+    assertAccepted(
+        "a member of a channel without the capability V3_0",
+        askAfter(channel.withLevel(ChannelLevel.V1_4_3), () -> node.reads(CHANNEL, member.sign(MESSAGE))));
+  }
+
   // ---- encodings
 
   @Test
@@ -309,7 +367,15 @@ abstract class CryptoCertificateContract extends CryptoTestBed {
         member.with(same -> same.withSignature(Damage.append(valid.signature(), Bytes.hex("00")))));
     assertNotWellFormed(
         "a certificate that names two different signature algorithms",
-        member.with(same -> same.withUnsignedAlgorithm(TestAlgorithm.P384_WITH_SHA384)));
+        member.with(same -> same.withUnsignedAlgorithm(TestAlgorithm.P384_WITH_SHA384.identifier())));
+    assertNotWellFormed(
+        "a certificate with parameters that were added to its signature algorithm",
+        member.with(same -> same.withUnsignedAlgorithm(Asn1.sequence(algorithm.objectIdentifier(), Asn1.integer(1)))));
+    List<byte[]> fields = new ArrayList<>(Der.children(valid.der().toArray(), Der.SEQUENCE));
+    fields.add(Asn1.integer(1));
+    assertNotWellFormed(
+        "a certificate with an additional field after its signature",
+        member.with(same -> same.withEncoding(Bytes.wrap(Der.constructed(Der.SEQUENCE, fields)))));
   }
 
   @Test

@@ -187,6 +187,9 @@ abstract class CryptoMessageContract extends CryptoRoleContract {
         "a signature whose numbers are zero",
         (author, valid) -> withSignature(valid, Bytes.hex("3006020100020100")));
     assertNotAuthentic(
+        "a signature whose first number exceeds the order of the curve",
+        (author, valid) -> withSignature(valid, author.key().withLargerR(valid.signature())));
+    assertNotAuthentic(
         "a signature that is not in canonical DER",
         (author, valid) -> withSignature(valid, Damage.withPaddedNumber(valid.signature())));
   }

@@ -36,6 +36,9 @@ abstract class CryptoRoleContract extends CryptoCertificateContract {
     }
     assertNoMember(
         "a certificate that has a role only in its common name",
+        member.with(valid -> valid.withUnits().withCommonName("peer")));
+    assertNoMember(
+        "a certificate whose common name imitates an organizational unit",
         member.with(valid -> valid.withUnits().withCommonName("member,OU=peer")));
   }
 
@@ -56,11 +59,13 @@ abstract class CryptoRoleContract extends CryptoCertificateContract {
   @Test
   void onlyTheConfiguredCaAssignsARole() {
     TestCertificate other = TestCertificate.root("other ca", algorithm.newKey());
-    assertNoMember(
-        "a certificate with a role that only another CA may assign",
-        org.withRoots(org.root(), other).withRole(Role.PEER, new TestMsp.Unit("peer", org.root())),
-        member,
-        member.with(valid -> valid.withIssuer(other)));
+    for (TestMsp msp : List.of(org.withRoots(org.root(), other), org.withRoots(other, org.root()))) {
+      assertNoMember(
+          "a certificate with a role that only another CA may assign",
+          msp.withRole(Role.PEER, new TestMsp.Unit("peer", org.root())),
+          member,
+          member.with(valid -> valid.withIssuer(other)));
+    }
   }
 
   @Test

@@ -187,7 +187,7 @@ abstract class CryptoTestBed {
    *
    * @param insider the member that runs the node with the local MSP
    */
-  private Function<TestMember, Answers> trust(TestMsp msp, TestMember insider) {
+  Function<TestMember, Answers> trust(TestMsp msp, TestMember insider) {
     Function<TestMember, Answers> locally = trustLocally(msp, insider);
     Function<TestMember, Answers> inChannel = trustInChannel(msp);
     return identity -> inChannel.apply(identity).and(locally.apply(identity));

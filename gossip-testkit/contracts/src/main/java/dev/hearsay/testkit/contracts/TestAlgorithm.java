@@ -132,7 +132,16 @@ public final class TestAlgorithm {
 
   /** Returns the encoded {@code AlgorithmIdentifier} of certificates and CRLs. */
   byte[] identifier() {
-    return Asn1.sequence(Asn1.identifier(identifier));
+    return Asn1.sequence(objectIdentifier());
+  }
+
+  byte[] objectIdentifier() {
+    return Asn1.identifier(identifier);
+  }
+
+  /** Returns a copy that signs in the same way, but claims to be another algorithm. */
+  TestAlgorithm labeledAs(TestAlgorithm other) {
+    return new TestAlgorithm(other.identifier, keys, signatures, digests, hasLowS);
   }
 
   TestKey newKey() {

@@ -173,21 +173,22 @@ final class TestCertificate {
     return withExtension(EXTENDED_KEY_USAGE, false, sequence(identifiers));
   }
 
-  TestCertificate withDnsName(String name) {
-    return withAlternativeName(dnsName(name));
+  TestCertificate withDnsNames(String... names) {
+    return withAlternativeNames(Stream.of(names).map(TestCertificate::dnsName).toArray(byte[][]::new));
   }
 
-  /** Sets the only alternative name, which is an encoded {@code GeneralName}. */
-  TestCertificate withAlternativeName(byte[] name) {
-    return withExtension(ALTERNATIVE_NAMES, false, sequence(name));
+  /** Sets the alternative names, each of which is an encoded {@code GeneralName}. */
+  TestCertificate withAlternativeNames(byte[]... names) {
+    return withExtension(ALTERNATIVE_NAMES, false, sequence(names));
   }
 
   /** Allows a CA to issue only DNS names in {@code permitted} that are not in {@code excluded}. */
-  TestCertificate withNameConstraints(String permitted, String excluded) {
-    return withExtension(
-        NAME_CONSTRAINTS,
-        true,
-        sequence(tagged(0, sequence(dnsName(permitted))), tagged(1, sequence(dnsName(excluded)))));
+  TestCertificate withNameConstraints(String permitted, String... excluded) {
+    return withExtension(NAME_CONSTRAINTS, true, sequence(subtrees(0, permitted), subtrees(1, excluded)));
+  }
+
+  private static byte[] subtrees(int tag, String... names) {
+    return tagged(tag, Stream.of(names).map(name -> sequence(dnsName(name))).toArray(byte[][]::new));
   }
 
   TestCertificate withExtension(String identifier, boolean critical, byte[] value) {
@@ -198,6 +199,10 @@ final class TestCertificate {
     return with(copy -> copy.extensions.remove(identifier));
   }
 
+  TestCertificate withoutExtensions() {
+    return with(copy -> copy.extensions.clear());
+  }
+
   // ---- changes that anyone can make
 
   /** Replaces the issuer's signature. */
@@ -206,8 +211,8 @@ final class TestCertificate {
   }
 
   /** Replaces the identifier of the signature algorithm outside the signed part. */
-  TestCertificate withUnsignedAlgorithm(TestAlgorithm algorithm) {
-    return withEncoding(encode(algorithm.identifier(), signature()));
+  TestCertificate withUnsignedAlgorithm(byte[] identifier) {
+    return withEncoding(encode(identifier, signature()));
   }
 
   TestCertificate withEncoding(Bytes encoding) {
@@ -267,6 +272,7 @@ final class TestCertificate {
   }
 
   private byte[] signedPart() {
+    byte[][] extensions = content.extensions.values().toArray(byte[][]::new);
     return sequence(
         tagged(0, integer(2)),
         integer(content.serial),
@@ -275,7 +281,7 @@ final class TestCertificate {
         sequence(Asn1.time(content.notBefore), Asn1.time(content.notAfter)),
         subject(),
         content.key.pair().getPublic().getEncoded(),
-        tagged(3, sequence(content.extensions.values().toArray(byte[][]::new))));
+        extensions.length == 0 ? new byte[0] : tagged(3, sequence(extensions)));
   }
 
   private Bytes encode(byte[] algorithm, Bytes signature) {

@@ -37,6 +37,13 @@ record TestKey(TestAlgorithm algorithm, KeyPair pair) {
             Der.integer(numbers.getFirst()), Der.integer(order().subtract(numbers.getLast()))));
   }
 
+  /** Adds the order of the curve to R, which changes nothing for a verifier that reduces R. */
+  Bytes withLargerR(Bytes signature) {
+    List<BigInteger> numbers = numbers(signature);
+    return Bytes.wrap(
+        Asn1.sequence(Der.integer(numbers.getFirst().add(order())), Der.integer(numbers.getLast())));
+  }
+
   private static List<BigInteger> numbers(Bytes signature) {
     return Der.children(signature.toArray(), Der.SEQUENCE).stream()
         .map(number -> Der.positiveInteger(number).orElseThrow())

@@ -109,6 +109,7 @@ enum Omission {
   MSPS_OF_THE_CHANNEL(CryptoContract::eachChannelHasItsOwnMsps, "does not list its organization"),
   ROOT_CAS(CryptoContract::malformedMspIsRejected, "without a root CA"),
   ADMINISTRATORS(CryptoContract::mspNeedsValidAdministrators, "without administrators"),
+  ROLES_OF_ADMINISTRATORS(CryptoContract::mspNeedsValidAdministrators, "peer as an administrator"),
   MSP_NAME(CryptoContract::organizationHasOneMspWithItsOwnName, "another name"),
   SINGLE_MSP(CryptoContract::organizationHasOneMspWithItsOwnName, "different MSPs"),
   EARLIER_CONFIGURATION(

@@ -434,16 +434,17 @@ final class OmittingCrypto implements StrictCryptoService, SecurityAdvisor, Chan
     Block block = Block.parseFrom(encoded.toArray());
     List<ByteString> data = block.getData().getDataList();
     Payload first = Payload.parseFrom(Envelope.parseFrom(data.getFirst()).getPayload());
-    String name = ChannelHeader.parseFrom(first.getHeader().getChannelHeader()).getChannelId();
+    ChannelHeader header = ChannelHeader.parseFrom(first.getHeader().getChannelHeader());
+    boolean isConfiguration = data.size() == 1 && header.getType() == TestBlock.CONFIG;
     omitted.require(Omission.BLOCK_NUMBER, block.getHeader().getNumber() == number);
-    omitted.require(Omission.BLOCK_CHANNEL, ChannelId.of(name).equals(channel));
+    omitted.require(Omission.BLOCK_CHANNEL, ChannelId.of(header.getChannelId()).equals(channel));
     omitted.require(hashCheck, hash(data).equals(bytes(block.getHeader().getDataHash())));
     omitted.require(
         Omission.PADDING, encoded.length() - block.getData().getSerializedSize() < 1 << 20);
     for (ByteString transaction : data) {
       Envelope envelope = Envelope.parseFrom(transaction);
       omitted.require(Omission.ENVELOPES, envelope.toByteString().equals(transaction));
-      omitted.require(Omission.ENVELOPE_SIGNATURE, !envelope.getSignature().isEmpty());
+      omitted.require(Omission.ENVELOPE_SIGNATURE, isConfiguration || !envelope.getSignature().isEmpty());
     }
     return block;
   }

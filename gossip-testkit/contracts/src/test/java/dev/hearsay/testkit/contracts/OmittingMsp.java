@@ -72,11 +72,11 @@ final class OmittingMsp {
       crls.add((X509CRL) CertificateFactory.getInstance("X.509").generateCRL(crl.newInput()));
     }
     omitted.require(Omission.ROOT_CAS, !roots.isEmpty());
-    if (!config.getFabricNodeOus().getEnable()) {
-      omitted.require(Omission.ADMINISTRATORS, !admins.isEmpty());
-      for (ByteString admin : config.getAdminsList()) {
-        validate(admin, ChannelLevel.V3_0);
-      }
+    boolean hasRoles = config.getFabricNodeOus().getEnable();
+    omitted.require(Omission.ADMINISTRATORS, hasRoles || !admins.isEmpty());
+    for (X509Certificate admin : admins) {
+      Set<Role> roles = rolesOf(admin, chainOf(admin).get(1));
+      omitted.require(Omission.ROLES_OF_ADMINISTRATORS, !roles.contains(Role.PEER) && !roles.contains(Role.ORDERER));
     }
   }
 

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.examples.ed25519;
 
+import dev.hearsay.wire.der.Der;
+import java.util.List;
+
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
@@ -32,9 +35,6 @@ record Ed25519Identity(OrgId org, X509Certificate certificate, Bytes pem, PeerId
 
   private static final int MAX_BYTES = 16 * 1024;
 
-  /** The DER header of a sequence, to be followed by a two-byte length. */
-  private static final byte[] SEQUENCE_HEADER = HexFormat.of().parseHex("3082");
-
   /** The Ed25519 algorithm identifier, followed by the header of a 64-byte signature. */
   private static final byte[] SIGNATURE_HEADER = HexFormat.of().parseHex("300506032b6570034100");
 
@@ -52,16 +52,9 @@ record Ed25519Identity(OrgId org, X509Certificate certificate, Bytes pem, PeerId
    */
   private static byte[] canonicalDer(X509Certificate certificate) {
     try {
-      byte[] signedPart = certificate.getTBSCertificate();
-      byte[] signature = certificate.getSignature();
-      int length = signedPart.length + SIGNATURE_HEADER.length + signature.length;
-      return ByteBuffer.allocate(SEQUENCE_HEADER.length + Short.BYTES + length)
-          .put(SEQUENCE_HEADER)
-          .putShort((short) length)
-          .put(signedPart)
-          .put(SIGNATURE_HEADER)
-          .put(signature)
-          .array();
+      return Der.constructed(
+          Der.SEQUENCE,
+          List.of(certificate.getTBSCertificate(), SIGNATURE_HEADER, certificate.getSignature()));
     } catch (CertificateEncodingException e) {
       throw new IllegalStateException("a certificate that was decoded cannot be encoded", e);
     }

@@ -88,12 +88,15 @@ final class Ed25519Roles {
     return pem.isEmpty() ? List.of() : PemReader.certificates(pem);
   }
 
-  /**
-   * Returns whether the MSP has an administrator role or lists administrators, all of them valid.
-   */
-  boolean hasAdministrators(Predicate<X509Certificate> isValid) {
+  /** Returns whether the MSP has an administrator role or lists administrators, all of them valid. */
+  boolean hasAdministrators(Predicate<X509Certificate> isIssued) {
     return (nodeOus.containsKey(Role.ADMIN) || !admins.isEmpty())
-        && admins.stream().allMatch(isValid);
+        && admins.stream().allMatch(admin -> isIssued.test(admin) && mayAdminister(admin));
+  }
+
+  private boolean mayAdminister(X509Certificate listed) {
+    return nodeOus.isEmpty()
+        || roleOf(listed).filter(role -> role == Role.ADMIN || role == Role.CLIENT).isPresent();
   }
 
   /** Returns whether a certificate has a required unit and, with NodeOUs, exactly one role. */
