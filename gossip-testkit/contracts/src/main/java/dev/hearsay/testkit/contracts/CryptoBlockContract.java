@@ -471,7 +471,7 @@ abstract class CryptoBlockContract extends CryptoMessageContract {
       BlockLink link =
           new BlockLink(algorithm.hash(List.of(block.headerBytes())), block.previousHash());
       for (Bytes encoded : List.of(block.encode(), block.encode(HEADER, METADATA))) {
-        assertThat(node.crypto().linkOf(Damage.asSlice(encoded)))
+        assertThat(node.crypto().linkOf(Buffers.view(encoded)))
             .as("linkOf() returns the hash of the header in DER format, and the previous hash")
             .isEqualTo(link);
       }

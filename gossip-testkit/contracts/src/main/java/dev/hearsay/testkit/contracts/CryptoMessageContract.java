@@ -64,7 +64,7 @@ abstract class CryptoMessageContract extends CryptoRoleContract {
 
   @Test
   void otherNodesCanVerifyTheSignatures() {
-    for (Bytes message : List.of(MESSAGE, Bytes.EMPTY, Damage.asSlice(MESSAGE), largeMessage())) {
+    for (Bytes message : List.of(MESSAGE, Bytes.EMPTY, Buffers.view(MESSAGE), largeMessage())) {
       assertThat(self.key().hasSigned(message, node.crypto().sign(message)))
           .as("sign() makes a standard signature over all %d bytes", message.length())
           .isTrue();
@@ -230,40 +230,23 @@ abstract class CryptoMessageContract extends CryptoRoleContract {
 
   @Test
   void adapterIsThreadSafe() {
-    int threads = 4;
-    CyclicBarrier start = new CyclicBarrier(threads);
-    List<FutureTask<Answers>> tasks = new ArrayList<>();
-    for (int i = 0; i < threads; i++) {
+    MessageCryptoService crypto = node.crypto();
+    Concurrently.run(thread -> {
       TestMember author = org.newMember(Role.PEER);
-      Bytes message = Bytes.utf8(("message " + i).repeat(2_000));
+      PeerIdentity identity = author.identity();
+      String text = ("message " + thread).repeat(2_000);
+      Bytes message = Bytes.utf8(text);
       Bytes signature = author.key().sign(message);
-      TestBlock block = unsignedBlock(transaction(CHANNEL, message.toUtf8())).signedBy(orderer);
-      tasks.add(
-          new FutureTask<>(() -> {
-            start.await();
-            Answers answers = new Answers();
-            MessageCryptoService crypto = node.crypto();
-            for (int round = 0; round < 5; round++) {
-              answers
-                  .ask("sign()", () -> self.key().hasSigned(message, crypto.sign(message)))
-                  .ask(
-                      "pkiIdOf()",
-                      () -> crypto.pkiIdOf(author.identity()).equals(Optional.of(author.pkiId())))
-                  .ask(
-                      "verifyByChannel()",
-                      () -> crypto.verifyByChannel(CHANNEL, author.identity(), signature, message))
-                  .askVerdict(
-                      "verifyBlock()", () -> crypto.verifyBlock(CHANNEL, NUMBER, block.encode()));
-            }
-            return answers;
-          }));
-    }
-    tasks.forEach(task -> Thread.ofPlatform().daemon().start(task));
-    for (var task : tasks) {
-      assertThat(task)
-          .succeedsWithin(ContractTimeout.get())
-          .satisfies(answers -> answers.assertAccepted("valid input on several threads"));
-    }
+      Bytes block = unsignedBlock(transaction(CHANNEL, text)).signedBy(orderer).encode();
+      for (int round = 0; round < 10; round++) {
+        new Answers()
+            .ask("sign()", () -> self.key().hasSigned(message, crypto.sign(message)))
+            .ask("pkiIdOf()", () -> crypto.pkiIdOf(identity).equals(Optional.of(author.pkiId())))
+            .ask("verifyByChannel()", () -> crypto.verifyByChannel(CHANNEL, identity, signature, message))
+            .askVerdict("verifyBlock()", () -> crypto.verifyBlock(CHANNEL, NUMBER, block))
+            .assertAccepted("valid input on several threads");
+      }
+    });
   }
 
   // ---- readers

@@ -59,10 +59,4 @@ final class Damage {
   static Bytes append(Bytes bytes, Bytes more) {
     return Bytes.concat(List.of(bytes, more));
   }
-
-  /** Returns equal bytes in the middle of a larger array, which is how a node passes them. */
-  static Bytes asSlice(Bytes bytes) {
-    Bytes margin = Bytes.hex("ffffff");
-    return Bytes.concat(List.of(margin, bytes, margin)).slice(margin.length(), bytes.length());
-  }
 }

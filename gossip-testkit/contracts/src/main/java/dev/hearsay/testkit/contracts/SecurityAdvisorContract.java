@@ -88,7 +88,7 @@ public abstract class SecurityAdvisorContract {
   @DisplayName("an identity may be a slice of a larger array")
   public void sliceHasTheOrganizationOfItsCopy() {
     World world = world();
-    PeerIdentity slice = new PeerIdentity(Damage.asSlice(world.other().serialized()));
+    PeerIdentity slice = new PeerIdentity(Buffers.view(world.other().serialized()));
     assertThat(world.advisor().orgOf(slice)).contains(world.otherOrg());
   }
 

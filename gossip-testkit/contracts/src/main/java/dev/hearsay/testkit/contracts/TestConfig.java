@@ -19,7 +19,7 @@ record TestConfig(
 
   @Override
   public String listenHost() {
-    return "127.0.0.1";
+    return ByteStreamContract.HOST;
   }
 
   @Override

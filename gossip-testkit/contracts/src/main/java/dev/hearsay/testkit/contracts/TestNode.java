@@ -107,13 +107,13 @@ final class TestNode {
             () ->
                 author != null
                     && crypto.verify(
-                        author, Damage.asSlice(signed.signature()), Damage.asSlice(signed.data())));
+                        author, Buffers.view(signed.signature()), Buffers.view(signed.data())));
   }
 
   /** Asks whether a message was signed by a reader of a channel. */
   Answers reads(ChannelId channel, SignedData signed) {
-    Bytes signature = Damage.asSlice(signed.signature());
-    Bytes message = Damage.asSlice(signed.data());
+    Bytes signature = Buffers.view(signed.signature());
+    Bytes message = Buffers.view(signed.data());
     validates(signed.signer());
     ValidatedIdentity author = validated.get(signed.signer());
     return new Answers()
@@ -142,7 +142,7 @@ final class TestNode {
   }
 
   private static PeerIdentity asSlice(PeerIdentity identity) {
-    return new PeerIdentity(Damage.asSlice(identity.serialized()));
+    return new PeerIdentity(Buffers.view(identity.serialized()));
   }
 
   // ---- blocks
@@ -157,18 +157,18 @@ final class TestNode {
   Answers verifiesContent(ChannelId channel, long number, Bytes block) {
     return verifiesBlock(channel, number, block)
         .askVerdict(
-            "verifyContent()", () -> crypto.verifyContent(channel, number, Damage.asSlice(block)));
+            "verifyContent()", () -> crypto.verifyContent(channel, number, Buffers.view(block)));
   }
 
   Answers verifiesHeader(ChannelId channel, long number, Bytes header) {
     return new Answers()
         .askVerdict(
-            "verifyHeader()", () -> crypto.verifyHeader(channel, number, Damage.asSlice(header)));
+            "verifyHeader()", () -> crypto.verifyHeader(channel, number, Buffers.view(header)));
   }
 
   /** Asks the methods that verify everything about a block. */
   Answers verifiesBlock(ChannelId channel, long number, Bytes encoded) {
-    Bytes block = Damage.asSlice(encoded);
+    Bytes block = Buffers.view(encoded);
     Answers answers =
         new Answers().askVerdict("verifyBlock()", () -> crypto.verifyBlock(channel, number, block));
     ChannelConfig config = channels.get(channel);

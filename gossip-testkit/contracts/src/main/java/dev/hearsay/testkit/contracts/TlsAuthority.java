@@ -1,51 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.contracts;
 
-import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.Sha256;
-import dev.hearsay.domain.provider.TlsCredentials;
-import dev.hearsay.wire.der.Der;
-import dev.hearsay.wire.der.PemBlock;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.math.BigInteger;
-import java.net.InetAddress;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.PublicKey;
-import java.security.Signature;
+import java.io.IOException;
+import dev.hearsay.domain.InternalApi;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.nio.file.Path;
+import dev.hearsay.domain.provider.TlsCredentials;
+import java.io.UncheckedIOException;
 
-/**
- * A TLS CA for tests, which writes P-256 keys and certificates to PEM files. It encodes the
- * certificates itself (RFC 5280 §4.1), so that adapter authors need no cryptography library.
- */
+import static dev.hearsay.testkit.contracts.TestCertificate.CA_START;
+import static dev.hearsay.testkit.contracts.TestCertificate.END;
+import static dev.hearsay.testkit.contracts.TestCertificate.MEMBER_START;
+
+import java.net.InetAddress;
+
+/** A TLS CA for tests, which writes P-256 keys and certificates to PEM files. */
 @InternalApi
 public final class TlsAuthority {
 
-  private static final int SET = 0x31;
-  private static final int OBJECT_IDENTIFIER = 0x06;
-  private static final int UTF8_STRING = 0x0c;
-  private static final int UTC_TIME = 0x17;
-  private static final int GENERALIZED_TIME = 0x18;
-  private static final int VERSION = 0xa0;
-  private static final int EXTENSIONS = 0xa3;
-  private static final int KEY_IDENTIFIER = 0x80;
-  private static final int DNS_NAME = 0x82;
-  private static final int IP_ADDRESS = 0x87;
-
-  private static final String ECDSA_WITH_SHA256 = "2a8648ce3d040302";
-  private static final String COMMON_NAME = "550403";
-  private static final String BASIC_CONSTRAINTS = "551d13";
-  private static final String ALTERNATIVE_NAMES = "551d11";
-  private static final String SUBJECT_KEY = "551d0e";
-  private static final String AUTHORITY_KEY = "551d23";
-  private static final Bytes TRUE = Bytes.hex("0101ff");
+  private static final int IP_ADDRESS = 7;
 
   /** The one thing that is wrong with a certificate. */
   enum Flaw {
@@ -57,28 +32,25 @@ public final class TlsAuthority {
 
   private final Path directory;
   private final String name;
-  private final KeyPair keys = newKeys();
-  private final byte[] certificate;
+  private final TestCertificate certificate;
   private final Path root;
 
   /** The intermediate certificates, in PEM format, that a node sends after its own certificate. */
-  private final String chain;
+  private final Bytes chain;
 
-  private long serial;
+  private int issued;
 
   /** Creates a CA that writes its files to {@code directory}. */
   public TlsAuthority(Path directory, String name) {
-    this(directory, name, null, true);
+    this(directory, name, TestCertificate.root(name, newKey()), Bytes.EMPTY);
   }
 
-  private TlsAuthority(Path directory, String name, @Nullable TlsAuthority parent, boolean isCa) {
+  private TlsAuthority(Path directory, String name, TestCertificate certificate, Bytes chain) {
     this.directory = directory;
     this.name = name;
-    byte[] constraints = extension(BASIC_CONSTRAINTS, isCa ? sequence(TRUE.toArray()) : sequence());
-    this.certificate =
-        (parent == null ? this : parent).sign(name, keys.getPublic(), constraints, Flaw.NONE);
-    this.root = write(name + ".crt", pem().toUtf8());
-    this.chain = parent == null ? "" : pem().toUtf8() + parent.chain;
+    this.certificate = certificate;
+    this.chain = chain;
+    this.root = write(name + ".crt", certificate.pem());
   }
 
   /**
@@ -87,7 +59,8 @@ public final class TlsAuthority {
    * @param isCa whether the certificate allows its owner to issue certificates
    */
   TlsAuthority intermediate(String subject, boolean isCa) {
-    return new TlsAuthority(directory, subject, this, isCa);
+    TestCertificate below = certificate.issueCa(subject, newKey()).withCaFlag(isCa);
+    return new TlsAuthority(directory, subject, below, Damage.append(below.pem(), chain));
   }
 
   /** Returns the PEM file of this CA's certificate. */
@@ -97,12 +70,12 @@ public final class TlsAuthority {
 
   /** Returns this CA's certificate in DER format. */
   public Bytes der() {
-    return Bytes.copyOf(certificate);
+    return certificate.der();
   }
 
   /** Returns this CA's certificate in PEM format. */
   public Bytes pem() {
-    return PemBlock.encode(PemBlock.CERTIFICATE, certificate);
+    return certificate.pem();
   }
 
   /**
@@ -129,102 +102,38 @@ public final class TlsAuthority {
 
   /** Writes a certificate and its key, and returns their file name without the extension. */
   private String issueFiles(String host, Flaw flaw) {
-    String subject = name + "-" + serial;
-    KeyPair issued = newKeys();
-    byte[] names = extension(ALTERNATIVE_NAMES, sequence(alternativeName(host)));
-    byte[] der = sign(subject, issued.getPublic(), names, flaw);
-    write(subject + ".crt", PemBlock.encode(PemBlock.CERTIFICATE, der).toUtf8() + chain);
-    write(
-        subject + ".key",
-        PemBlock.encode("PRIVATE KEY", issued.getPrivate().getEncoded()).toUtf8());
+    String subject = name + "-" + ++issued;
+    TestCertificate valid = forHost(certificate.issue(subject, newKey()), host);
+    TestCertificate node =
+        switch (flaw) {
+          case NONE -> valid;
+          case EXPIRED -> valid.withValidity(CA_START, MEMBER_START);
+          case NOT_YET_VALID -> valid.withValidity(END.minusSeconds(60), END);
+          case SIGNED_WITH_ANOTHER_KEY -> valid.withIssuerKey(newKey());
+        };
+    write(subject + ".crt", Damage.append(node.pem(), chain));
+    write(subject + ".key", node.key().pem());
     return subject;
   }
 
-  private static byte[] alternativeName(String host) {
+  private static TestCertificate forHost(TestCertificate node, String host) {
     try {
       return Character.isDigit(host.charAt(0))
-          ? Der.primitive(IP_ADDRESS, InetAddress.getByName(host).getAddress())
-          : text(DNS_NAME, host);
+          ? node.withAlternativeNames(
+              Asn1.implicit(IP_ADDRESS, InetAddress.getByName(host).getAddress()))
+          : node.withDnsNames(host);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private byte[] sign(String subject, PublicKey key, byte[] extension, Flaw flaw) {
-    byte[] algorithm = sequence(identifier(ECDSA_WITH_SHA256));
-    byte[] content =
-        sequence(
-            Der.primitive(VERSION, Der.integer(BigInteger.TWO)),
-            Der.integer(BigInteger.valueOf(++serial)),
-            algorithm,
-            distinguishedName(name),
-            sequence(
-                flaw == Flaw.NOT_YET_VALID
-                    ? text(GENERALIZED_TIME, "99990101000000Z")
-                    : text(UTC_TIME, "200101000000Z"),
-                flaw == Flaw.EXPIRED
-                    ? text(UTC_TIME, "210101000000Z")
-                    : text(GENERALIZED_TIME, "99991231235959Z")),
-            distinguishedName(subject),
-            key.getEncoded(),
-            Der.primitive(
-                EXTENSIONS,
-                sequence(
-                    extension,
-                    extension(SUBJECT_KEY, Der.octetString(keyIdentifier(key))),
-                    extension(
-                        AUTHORITY_KEY,
-                        sequence(
-                            Der.primitive(KEY_IDENTIFIER, keyIdentifier(keys.getPublic())))))));
+  private static TestKey newKey() {
+    return TestAlgorithm.P256.newKey();
+  }
+
+  private Path write(String file, Bytes pem) {
     try {
-      Signature signature = Signature.getInstance("SHA256withECDSA");
-      signature.initSign((flaw == Flaw.SIGNED_WITH_ANOTHER_KEY ? newKeys() : keys).getPrivate());
-      signature.update(content);
-      return sequence(content, algorithm, Der.bitString(signature.sign()));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("the JDK cannot sign a certificate", e);
-    }
-  }
-
-  /** Some TLS libraries need key identifiers to distinguish CAs that have the same name. */
-  private static byte[] keyIdentifier(PublicKey key) {
-    return Sha256.digest().digest(key.getEncoded());
-  }
-
-  private static byte[] distinguishedName(String commonName) {
-    return sequence(
-        Der.primitive(SET, sequence(identifier(COMMON_NAME), text(UTF8_STRING, commonName))));
-  }
-
-  private static byte[] extension(String identifier, byte[] value) {
-    return sequence(identifier(identifier), Der.octetString(value));
-  }
-
-  private static byte[] identifier(String hex) {
-    return Der.primitive(OBJECT_IDENTIFIER, Bytes.hex(hex).toArray());
-  }
-
-  private static byte[] text(int tag, String text) {
-    return Der.primitive(tag, Bytes.utf8(text).toArray());
-  }
-
-  private static byte[] sequence(byte[]... elements) {
-    return Der.constructed(Der.SEQUENCE, List.of(elements));
-  }
-
-  private static KeyPair newKeys() {
-    try {
-      KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-      generator.initialize(256);
-      return generator.generateKeyPair();
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("the JDK cannot generate a P-256 key", e);
-    }
-  }
-
-  private Path write(String file, String pem) {
-    try {
-      return Files.writeString(directory.resolve(file), pem);
+      return Files.write(directory.resolve(file), pem.toArray());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -302,7 +302,7 @@ public abstract class TransportContract extends TransportTlsContract {
   private TransportAdapter create(int port, TlsCredentials files, int maxMessageBytes) {
     Path home = directory.resolve("node-" + ++nodes);
     return sharedProvider()
-        .create(new TestConfig(port, secured() ? files : null, maxMessageBytes, home));
+        .create(new TestConfig(new OrgId("Org1MSP"), home, port, secured() ? files : null, maxMessageBytes));
   }
 
   private static CommStation station(TransportAdapter adapter) {
@@ -327,51 +327,5 @@ public abstract class TransportContract extends TransportTlsContract {
 
   private static Envelope envelopeOf(int bytes) {
     return Envelope.unsigned(Bytes.wrap(new byte[bytes]));
-  }
-
-  /** The configuration of a node that has no MSP and stores no private data. */
-  private record TestConfig(
-      int listenPort, @Nullable TlsCredentials files, int maxMessageBytes, Path dataFolder)
-      implements ConfiguredNode {
-
-    @Override
-    public String listenHost() {
-      return HOST;
-    }
-
-    @Override
-    public Optional<TlsCredentials> tls() {
-      return Optional.ofNullable(files);
-    }
-
-    @Override
-    public MessageCodec codec() {
-      return new EnvelopeOnlyCodec();
-    }
-
-    @Override
-    public InstantSource clock() {
-      return InstantSource.system();
-    }
-
-    @Override
-    public OrgId org() {
-      return new OrgId("Org1MSP");
-    }
-
-    @Override
-    public Path mspFolder() {
-      return dataFolder.resolve("msp");
-    }
-
-    @Override
-    public Path keystore() {
-      return mspFolder().resolve("keystore");
-    }
-
-    @Override
-    public long maxPrivateDataBytes() {
-      return 0;
-    }
   }
 }
