@@ -74,6 +74,12 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- The checks have their own timeout, which does not depend on the load. See EndlessLoops. -->
+            <hearsay.contracts.timeoutSeconds>3600</hearsay.contracts.timeoutSeconds>
+          </systemPropertyVariables>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

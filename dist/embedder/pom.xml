@@ -88,6 +88,7 @@
           </goals>
           <properties>
             <hearsay.version>${project.version}</hearsay.version>
+            <hearsay.contracts.timeoutSeconds>${hearsay.contracts.timeoutSeconds}</hearsay.contracts.timeoutSeconds>
           </properties>
           <quiet>true</quiet>
           <parallelThreads>1C</parallelThreads>
