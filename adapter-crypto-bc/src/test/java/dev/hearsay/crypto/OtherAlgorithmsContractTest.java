@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto;
 
-import java.security.KeyPairGenerator;
-import java.security.Signature;
-
 import dev.hearsay.crypto.algorithm.MlDsa;
 import dev.hearsay.crypto.algorithm.Sm2;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.domain.provider.CryptoProvider;
 import dev.hearsay.testkit.contracts.CryptoContract;
 import dev.hearsay.testkit.contracts.TestAlgorithm;
+import java.security.KeyPairGenerator;
 import java.security.MessageDigest;
 import java.security.Provider;
 import java.security.SecureRandom;
+import java.security.Signature;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -50,9 +49,9 @@ final class OtherAlgorithmsContractTest {
     protected TestAlgorithm algorithm() {
       SignatureAlgorithm sm2 = new Sm2().algorithm();
       return TestAlgorithm.of(
-          "1.2.156.10197.1.501",
-          () -> sm2.newKeys(BOUNCY_CASTLE, new SecureRandom()),
-          () -> sm2.newSignature(BOUNCY_CASTLE))
+              "1.2.156.10197.1.501",
+              () -> sm2.newKeys(BOUNCY_CASTLE, new SecureRandom()),
+              () -> sm2.newSignature(BOUNCY_CASTLE))
           .withHash(() -> MessageDigest.getInstance("SM3", BOUNCY_CASTLE));
     }
   }

@@ -9,8 +9,8 @@ import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 public interface BlockVerifier {
 
   /**
-   * Verifies that a block belongs to {@code channel}, has the claimed number, contains the data that its header describes, and is signed as the
-   * channel's policy requires.
+   * Verifies that a block belongs to {@code channel}, has the claimed number, contains the data
+   * that its header describes, and is signed as the channel's policy requires.
    */
   BlockVerdict verifyBlock(ChannelId channel, long claimedNumber, Bytes block);
 

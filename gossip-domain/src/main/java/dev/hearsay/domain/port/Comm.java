@@ -22,11 +22,12 @@ import java.util.Optional;
  * ignored.
  *
  * <p>A transport that uses TLS must verify that a server's certificate was issued by a CA in its
- * {@link TlsTrust} and is valid for the dialed host. It presents the node's client certificate when
- * it dials and the server certificate when it accepts, and reports the hashes of both in {@link
- * LinkInfo}. It must ask clients for a certificate, but it does not have to verify who issued that
- * certificate, because the gossip handshake binds the certificate's hash to a verified identity. A
- * transport may reject clients whose CA is not trusted.
+ * {@link TlsTrust}, is within its validity period, and is valid for the dialed host. It presents
+ * the node's client certificate when it dials and the server certificate when it accepts, and
+ * reports the hashes of both in {@link LinkInfo}. It must ask clients for a certificate, but it
+ * does not have to verify who issued that certificate, because the gossip handshake binds the
+ * certificate's hash to a verified identity. A transport may reject clients whose CA is not
+ * trusted.
  *
  * <p>Not promised: delivery; ordering across links; a timeout for dials; that a written envelope is
  * ever sent; that the remote side notices when a link closes while the network is failing.

@@ -9,9 +9,9 @@ import java.util.function.Supplier;
  * An executor that runs slow work outside the node loop, such as signature operations, identity
  * validation and block verification.
  *
- * <p>Each job produces one result, which is delivered to the node as an input. Results of jobs in
- * the same lane are delivered in submission order. There is no ordering across lanes. A job must
- * not access the node's state.
+ * <p>Each job produces one result, which is delivered to the node as an input. Jobs in the same
+ * lane run one at a time, and their results are delivered in submission order. There is no ordering
+ * across lanes. A job must not access the node's state.
  *
  * <p>Not promised: a timeout for jobs, or delivery of results after the node has stopped.
  *

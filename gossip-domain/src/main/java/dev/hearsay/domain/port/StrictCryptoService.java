@@ -14,7 +14,8 @@ import java.util.Optional;
  * default methods that disable a {@link SecurityCheck}. An adapter that omits one of these methods
  * does not compile. The remaining default methods are safe to inherit.
  *
- * <p>Not promised: that an implemented method is correct. Extend {@code CryptoContract} to test that.
+ * <p>Not promised: that an implemented method is correct. Extend {@code CryptoContract} to test
+ * that.
  */
 public interface StrictCryptoService extends MessageCryptoService {
 

@@ -1,13 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.contracts;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import dev.hearsay.wire.der.Der;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
-import java.util.function.Supplier;
-
 import static dev.hearsay.testkit.contracts.TestCertificate.AUTHORITY_KEY_ID;
 import static dev.hearsay.testkit.contracts.TestCertificate.CA_START;
 import static dev.hearsay.testkit.contracts.TestCertificate.CLIENT_AUTHENTICATION;
@@ -26,9 +19,15 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.policy.Principal.Role;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
+import dev.hearsay.wire.der.Der;
 import dev.hearsay.wire.der.PemBlock;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -240,7 +239,8 @@ abstract class CryptoCertificateContract extends CryptoTestBed {
     TestMember hiding = member.with(same -> same.withDnsNames(names.apply(700)));
     Supplier<Answers> validates = () -> node.validates(hiding.identity());
     Function<String[], TestChannel> excluding =
-        excluded -> channelWith(org.withRoots(org.root().withNameConstraints("org2.test", excluded)));
+        excluded ->
+            channelWith(org.withRoots(org.root().withNameConstraints("org2.test", excluded)));
     assertRejected(
         "a certificate with hundreds of names that its CA's name constraints exclude",
         askAfter(excluding.apply(new String[] {"lab.org2.test"}), validates),
@@ -250,7 +250,8 @@ abstract class CryptoCertificateContract extends CryptoTestBed {
   @Test
   void memberNeedsNoExtensions() {
     assertAccepted(
-        "a certificate without extensions", admits(org, member.with(TestCertificate::withoutExtensions)));
+        "a certificate without extensions",
+        admits(org, member.with(TestCertificate::withoutExtensions)));
   }
 
   // ---- algorithms
@@ -281,7 +282,11 @@ abstract class CryptoCertificateContract extends CryptoTestBed {
     }
     TestKey key = root.key();
     for (TestAlgorithm label :
-        List.of(TestAlgorithm.P256, TestAlgorithm.P384_WITH_SHA384, TestAlgorithm.ED25519, TestAlgorithm.RSA)) {
+        List.of(
+            TestAlgorithm.P256,
+            TestAlgorithm.P384_WITH_SHA384,
+            TestAlgorithm.ED25519,
+            TestAlgorithm.RSA)) {
       if (!Arrays.equals(label.identifier(), key.algorithm().identifier())) {
         TestKey mislabeled = new TestKey(key.algorithm().labeledAs(label), key.pair());
         assertRejected(
@@ -334,7 +339,9 @@ abstract class CryptoCertificateContract extends CryptoTestBed {
     assumeTrue(algorithm.isFabricEcdsa(), "the adapter's members do not use Fabric's ECDSA");
     assertAccepted(
         "a member of a channel without the capability V3_0",
-        askAfter(channel.withLevel(ChannelLevel.V1_4_3), () -> node.reads(CHANNEL, member.sign(MESSAGE))));
+        askAfter(
+            channel.withLevel(ChannelLevel.V1_4_3),
+            () -> node.reads(CHANNEL, member.sign(MESSAGE))));
   }
 
   // ---- encodings
@@ -367,10 +374,13 @@ abstract class CryptoCertificateContract extends CryptoTestBed {
         member.with(same -> same.withSignature(Damage.append(valid.signature(), Bytes.hex("00")))));
     assertNotWellFormed(
         "a certificate that names two different signature algorithms",
-        member.with(same -> same.withUnsignedAlgorithm(TestAlgorithm.P384_WITH_SHA384.identifier())));
+        member.with(
+            same -> same.withUnsignedAlgorithm(TestAlgorithm.P384_WITH_SHA384.identifier())));
     assertNotWellFormed(
         "a certificate with parameters that were added to its signature algorithm",
-        member.with(same -> same.withUnsignedAlgorithm(Asn1.sequence(algorithm.objectIdentifier(), Asn1.integer(1)))));
+        member.with(same ->
+            same.withUnsignedAlgorithm(
+                Asn1.sequence(algorithm.objectIdentifier(), Asn1.integer(1)))));
     List<byte[]> fields = new ArrayList<>(Der.children(valid.der().toArray(), Der.SEQUENCE));
     fields.add(Asn1.integer(1));
     assertNotWellFormed(

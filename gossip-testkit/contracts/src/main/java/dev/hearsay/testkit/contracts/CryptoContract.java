@@ -178,7 +178,8 @@ public abstract class CryptoContract extends CryptoBlockContract {
     assertUnusable(
         "an MSP whose administrator is not a member", channelWith(withoutRoles.withAdmin(self)));
     node.join(channelWith(org.withAdmin(org.newMember(Role.CLIENT))));
-    assertUnusable("an MSP that lists a peer as an administrator", channelWith(org.withAdmin(member)));
+    assertUnusable(
+        "an MSP that lists a peer as an administrator", channelWith(org.withAdmin(member)));
     if (algorithm.isFabricEcdsa()) {
       assertUnusable(
           "an MSP with NodeOUs whose administrator is not a member",

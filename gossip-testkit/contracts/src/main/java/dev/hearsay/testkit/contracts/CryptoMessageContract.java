@@ -14,11 +14,8 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import dev.hearsay.wire.der.PemBlock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CyclicBarrier;
-import java.util.concurrent.FutureTask;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -242,7 +239,9 @@ abstract class CryptoMessageContract extends CryptoRoleContract {
         new Answers()
             .ask("sign()", () -> self.key().hasSigned(message, crypto.sign(message)))
             .ask("pkiIdOf()", () -> crypto.pkiIdOf(identity).equals(Optional.of(author.pkiId())))
-            .ask("verifyByChannel()", () -> crypto.verifyByChannel(CHANNEL, identity, signature, message))
+            .ask(
+                "verifyByChannel()",
+                () -> crypto.verifyByChannel(CHANNEL, identity, signature, message))
             .askVerdict("verifyBlock()", () -> crypto.verifyBlock(CHANNEL, NUMBER, block))
             .assertAccepted("valid input on several threads");
       }

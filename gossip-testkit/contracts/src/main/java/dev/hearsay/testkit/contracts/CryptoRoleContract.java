@@ -59,7 +59,8 @@ abstract class CryptoRoleContract extends CryptoCertificateContract {
   @Test
   void onlyTheConfiguredCaAssignsARole() {
     TestCertificate other = TestCertificate.root("other ca", algorithm.newKey());
-    for (TestMsp msp : List.of(org.withRoots(org.root(), other), org.withRoots(other, org.root()))) {
+    for (TestMsp msp :
+        List.of(org.withRoots(org.root(), other), org.withRoots(other, org.root()))) {
       assertNoMember(
           "a certificate with a role that only another CA may assign",
           msp.withRole(Role.PEER, new TestMsp.Unit("peer", org.root())),

@@ -174,7 +174,8 @@ final class TestCertificate {
   }
 
   TestCertificate withDnsNames(String... names) {
-    return withAlternativeNames(Stream.of(names).map(TestCertificate::dnsName).toArray(byte[][]::new));
+    return withAlternativeNames(
+        Stream.of(names).map(TestCertificate::dnsName).toArray(byte[][]::new));
   }
 
   /** Sets the alternative names, each of which is an encoded {@code GeneralName}. */
@@ -184,11 +185,13 @@ final class TestCertificate {
 
   /** Allows a CA to issue only DNS names in {@code permitted} that are not in {@code excluded}. */
   TestCertificate withNameConstraints(String permitted, String... excluded) {
-    return withExtension(NAME_CONSTRAINTS, true, sequence(subtrees(0, permitted), subtrees(1, excluded)));
+    return withExtension(
+        NAME_CONSTRAINTS, true, sequence(subtrees(0, permitted), subtrees(1, excluded)));
   }
 
   private static byte[] subtrees(int tag, String... names) {
-    return tagged(tag, Stream.of(names).map(name -> sequence(dnsName(name))).toArray(byte[][]::new));
+    return tagged(
+        tag, Stream.of(names).map(name -> sequence(dnsName(name))).toArray(byte[][]::new));
   }
 
   TestCertificate withExtension(String identifier, boolean critical, byte[] value) {

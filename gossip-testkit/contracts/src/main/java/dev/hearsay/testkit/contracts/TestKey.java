@@ -41,7 +41,8 @@ record TestKey(TestAlgorithm algorithm, KeyPair pair) {
   Bytes withLargerR(Bytes signature) {
     List<BigInteger> numbers = numbers(signature);
     return Bytes.wrap(
-        Asn1.sequence(Der.integer(numbers.getFirst().add(order())), Der.integer(numbers.getLast())));
+        Asn1.sequence(
+            Der.integer(numbers.getFirst().add(order())), Der.integer(numbers.getLast())));
   }
 
   private static List<BigInteger> numbers(Bytes signature) {

@@ -1,20 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.contracts;
 
-import dev.hearsay.domain.id.Bytes;
-import java.nio.file.Files;
-import java.io.IOException;
-import dev.hearsay.domain.InternalApi;
-import java.util.List;
-import java.nio.file.Path;
-import dev.hearsay.domain.provider.TlsCredentials;
-import java.io.UncheckedIOException;
-
 import static dev.hearsay.testkit.contracts.TestCertificate.CA_START;
 import static dev.hearsay.testkit.contracts.TestCertificate.END;
 import static dev.hearsay.testkit.contracts.TestCertificate.MEMBER_START;
 
+import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.provider.TlsCredentials;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 
 /** A TLS CA for tests, which writes P-256 keys and certificates to PEM files. */
 @InternalApi

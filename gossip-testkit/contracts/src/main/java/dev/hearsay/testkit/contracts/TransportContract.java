@@ -9,9 +9,7 @@ import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.port.LinkEnd;
-import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.TlsTrust;
-import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.domain.provider.TransportProvider;
@@ -21,10 +19,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -302,7 +298,9 @@ public abstract class TransportContract extends TransportTlsContract {
   private TransportAdapter create(int port, TlsCredentials files, int maxMessageBytes) {
     Path home = directory.resolve("node-" + ++nodes);
     return sharedProvider()
-        .create(new TestConfig(new OrgId("Org1MSP"), home, port, secured() ? files : null, maxMessageBytes));
+        .create(
+            new TestConfig(
+                new OrgId("Org1MSP"), home, port, secured() ? files : null, maxMessageBytes));
   }
 
   private static CommStation station(TransportAdapter adapter) {

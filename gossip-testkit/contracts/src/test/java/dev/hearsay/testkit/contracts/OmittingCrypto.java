@@ -444,7 +444,8 @@ final class OmittingCrypto implements StrictCryptoService, SecurityAdvisor, Chan
     for (ByteString transaction : data) {
       Envelope envelope = Envelope.parseFrom(transaction);
       omitted.require(Omission.ENVELOPES, envelope.toByteString().equals(transaction));
-      omitted.require(Omission.ENVELOPE_SIGNATURE, isConfiguration || !envelope.getSignature().isEmpty());
+      omitted.require(
+          Omission.ENVELOPE_SIGNATURE, isConfiguration || !envelope.getSignature().isEmpty());
     }
     return block;
   }

@@ -76,7 +76,9 @@ final class OmittingMsp {
     omitted.require(Omission.ADMINISTRATORS, hasRoles || !admins.isEmpty());
     for (X509Certificate admin : admins) {
       Set<Role> roles = rolesOf(admin, chainOf(admin).get(1));
-      omitted.require(Omission.ROLES_OF_ADMINISTRATORS, !roles.contains(Role.PEER) && !roles.contains(Role.ORDERER));
+      omitted.require(
+          Omission.ROLES_OF_ADMINISTRATORS,
+          !roles.contains(Role.PEER) && !roles.contains(Role.ORDERER));
     }
   }
 

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.examples.ed25519;
 
-import dev.hearsay.wire.der.Der;
-import java.util.List;
-
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
@@ -12,11 +9,12 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.testkit.examples.ed25519.Fields.MalformedMessageException;
 import dev.hearsay.testkit.examples.pem.PemReader;
 import dev.hearsay.testkit.examples.pem.UnusableMaterialException;
+import dev.hearsay.wire.der.Der;
 import dev.hearsay.wire.der.PemBlock;
-import java.nio.ByteBuffer;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 
 /**

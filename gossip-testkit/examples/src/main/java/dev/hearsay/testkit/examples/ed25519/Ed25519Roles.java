@@ -88,7 +88,9 @@ final class Ed25519Roles {
     return pem.isEmpty() ? List.of() : PemReader.certificates(pem);
   }
 
-  /** Returns whether the MSP has an administrator role or lists administrators, all of them valid. */
+  /**
+   * Returns whether the MSP has an administrator role or lists administrators, all of them valid.
+   */
   boolean hasAdministrators(Predicate<X509Certificate> isIssued) {
     return (nodeOus.containsKey(Role.ADMIN) || !admins.isEmpty())
         && admins.stream().allMatch(admin -> isIssued.test(admin) && mayAdminister(admin));
