@@ -68,7 +68,7 @@ abstract class CryptoBlockContract extends CryptoMessageContract {
                 .and(node.verifiesHeader(CHANNEL, number, block.encode(HEADER, METADATA)));
     for (long claimed : List.of(NUMBER - 1, NUMBER + 1, NUMBER + (1L << 32), 0L)) {
       assertRejected(
-          "block %d if it is claimed to be block %d".formatted(NUMBER, claimed),
+          "block %s if it is claimed to be block %s".formatted(NUMBER, claimed),
           claiming.apply(NUMBER),
           claiming.apply(claimed));
     }
@@ -265,7 +265,7 @@ abstract class CryptoBlockContract extends CryptoMessageContract {
         TestBlock block =
             unsignedBlock(TestBlock.transaction(type, CHANNEL, self, "data")).withNumber(number);
         assertNotSigned(
-            "%s block %d without a signature"
+            "%s block %s without a signature"
                 .formatted(type == CONFIG ? "configuration" : "ordinary", number),
             block.signedBy(orderer),
             block);

@@ -77,7 +77,7 @@ public final class TestAlgorithm {
    */
   public static TestAlgorithm of(
       String identifier, Callable<KeyPair> keys, Callable<Signature> signatures) {
-    var unused = Asn1.identifier(identifier);
+    Asn1.identifier(identifier);
     return new TestAlgorithm(identifier, keys, signatures, Sha256::digest, false);
   }
 

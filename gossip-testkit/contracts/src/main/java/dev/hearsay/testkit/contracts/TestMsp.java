@@ -156,7 +156,7 @@ final class TestMsp {
   }
 
   private static List<Bytes> issuerOf(Unit unit) {
-    return pems(Stream.ofNullable(unit.issuer()).toList());
+    return unit.issuer() == null ? List.of() : List.of(unit.issuer().pem());
   }
 
   private static List<Bytes> pems(List<TestCertificate> certificates) {

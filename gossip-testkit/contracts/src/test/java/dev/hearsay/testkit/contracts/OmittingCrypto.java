@@ -569,7 +569,8 @@ final class OmittingCrypto implements StrictCryptoService, SecurityAdvisor, Chan
     return Optional.of(
         switch (omitted) {
           case CONFIGURATION_OF_A_VERIFIER -> this;
-          case BACKFILL_SIGNATURE -> this::verifyContent;
+          case BACKFILL_SIGNATURE ->
+              (channel, number, block) -> verifyContent(channel, number, block);
           default ->
               (channel, number, block) ->
                   verdict(() ->

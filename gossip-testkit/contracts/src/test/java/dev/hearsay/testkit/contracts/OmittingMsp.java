@@ -105,7 +105,9 @@ final class OmittingMsp {
     omitted.require(
         Omission.ED25519_CAPABILITY, !(key instanceof EdECKey) || level == ChannelLevel.V3_0);
     omitted.require(Omission.MEMBER_IS_NO_CA, leaf.getBasicConstraints() < 0);
-    omitted.require(Omission.VALIDITY_PERIOD, leaf.getNotBefore().before(leaf.getNotAfter()));
+    omitted.require(
+        Omission.VALIDITY_PERIOD,
+        leaf.getNotBefore().toInstant().isBefore(leaf.getNotAfter().toInstant()));
     List<X509Certificate> chain = chainOf(leaf);
     for (X509Certificate each : chain) {
       omitted.require(Omission.CRITICAL_EXTENSIONS, !each.hasUnsupportedCriticalExtension());
