@@ -46,12 +46,12 @@ import org.junit.jupiter.api.Test;
  * <p>Not tested: resistance to side channels, the protection of private keys, and the time and
  * memory that hostile input can consume.
  */
-public abstract class CryptoContract extends CryptoBlockContract {
+public abstract class CryptoContract extends CryptoCacheContract {
 
   @Test
   void everySecurityCheckIsImplemented() {
     assertThat(SecurityCheck.missingFrom(node.crypto()).stream().map(SecurityCheck::warning))
-        .as("the missing security checks")
+        .as("the checks whose method is not overridden, or calls a default method of the port")
         .isEmpty();
   }
 
@@ -215,7 +215,10 @@ public abstract class CryptoContract extends CryptoBlockContract {
           return verifiesBlock(node.crypto(), number, signer)
               .and(node.verifiesHeader(CHANNEL, number, header));
         };
-    assertRejected(forgery, orders.apply(valid), orders.apply(other));
+    String block = "block " + Long.toUnsignedString(number);
+    Answers ofValid = orders.apply(valid);
+    orders.apply(other).assertRejected(block + " of " + forgery);
+    assertAccepted(block + " of the right orderer, as opposed to " + forgery, ofValid);
   }
 
   /** Returns a configuration in which a former organization has taken the place of all others. */
@@ -231,18 +234,22 @@ public abstract class CryptoContract extends CryptoBlockContract {
 
     node.crypto().verifyPast(earlierConfig(formerOrg), NUMBER);
     for (long old : List.of(NUMBER - 1, NUMBER)) {
-      assertOrderer("an old block of a current orderer after verifyPast()", old, former, orderer);
+      assertOrderer("a current orderer after verifyPast(earlier, 7)", old, former, orderer);
     }
     for (long later : List.of(NUMBER + 1, -2L)) {
-      assertOrderer("a later block of a former orderer after verifyPast()", later, orderer, former);
+      assertOrderer("a former orderer after verifyPast(earlier, 7)", later, orderer, former);
     }
     assertAccepted("a block after verifyPast() of another channel", orders(OTHER_CHANNEL, orderer));
 
     node.crypto().verifyPast(earlierConfig(formerOrg), NUMBER - 1);
-    assertOrderer("a block that only a replaced verifyPast() covers", NUMBER, orderer, former);
+    assertOrderer(
+        "a former orderer after verifyPast(earlier, 6) has replaced verifyPast(earlier, 7)",
+        NUMBER,
+        orderer,
+        former);
 
     node.crypto().verifyPresent(CHANNEL);
-    assertOrderer("a block of a former orderer after verifyPresent()", NUMBER - 1, orderer, former);
+    assertOrderer("a former orderer after verifyPresent()", NUMBER - 1, orderer, former);
   }
 
   @Test
@@ -274,7 +281,7 @@ public abstract class CryptoContract extends CryptoBlockContract {
     TestMember former = formerOrg.newMember(Role.ORDERER);
 
     BlockVerifier verifier = node.verifierOf(earlierConfig(formerOrg));
-    assertOrderer("a block of a former orderer after verifierOf()", NUMBER, orderer, former);
+    assertOrderer("a former orderer after verifierOf()", NUMBER, orderer, former);
     node.validates(former.identity()).assertRejected("a former member after verifierOf()");
 
     node.verifierOf(channel.config(2));

@@ -11,7 +11,6 @@ import dev.hearsay.domain.policy.Principal.InRole;
 import dev.hearsay.domain.policy.Principal.InUnit;
 import dev.hearsay.domain.policy.Principal.Role;
 import dev.hearsay.domain.policy.Signers;
-import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -91,17 +90,7 @@ abstract class CryptoRoleContract extends CryptoCertificateContract {
 
   /** Asks whether a member of {@link #CHANNEL} matches a principal. */
   private Answers matches(TestMember signer, Principal.OfMember principal) {
-    return new Answers()
-        .ask("signers()", () -> fits(node.signers(CHANNEL, signer.sign(MESSAGE)), principal))
-        .ask(
-            "signer()",
-            () ->
-                node.crypto().validate(signer.identity()) instanceof IdentityVerdict.Valid valid
-                    && fits(node.crypto().signer(CHANNEL, valid.identity()), principal));
-  }
-
-  private static boolean fits(Signers signers, Principal.OfMember principal) {
-    return signers.count() == 1 && signers.fits(0, principal);
+    return node.matches(CHANNEL, signer, principal);
   }
 
   private InRole inRole(Role role) {
@@ -237,8 +226,12 @@ abstract class CryptoRoleContract extends CryptoCertificateContract {
     assertThat(node.signers(CHANNEL, member.sign(MESSAGE), member.sibling().sign(MESSAGE)).count())
         .as("signers() counts two members of one organization with the same name")
         .isEqualTo(2);
+    SignedData signed = member.sign(MESSAGE);
+    assertThat(node.signers(CHANNEL, signed, signed, member.sign(Bytes.EMPTY)).count())
+        .as("signers() counts a signer once, however often and whatever it signs")
+        .isEqualTo(1);
     for (TestMember same : encodingsOf(member)) {
-      assertThat(node.signers(CHANNEL, member.sign(MESSAGE), same.sign(Bytes.EMPTY)).count())
+      assertThat(node.signers(CHANNEL, signed, same.sign(MESSAGE)).count())
           .as("signers() counts a signer once, however its certificate is encoded")
           .isEqualTo(1);
     }

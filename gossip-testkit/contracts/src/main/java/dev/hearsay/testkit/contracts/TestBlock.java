@@ -72,7 +72,8 @@ record TestBlock(
   static Bytes payload(int type, ChannelId channel, TestMember creator, String data) {
     Protobuf channelHeader = new Protobuf().number(1, type).bytes(4, channel.name());
     return new Protobuf()
-        .message(1, new Protobuf().message(1, channelHeader).bytes(2, signatureHeader(creator)))
+        .message(
+            1, new Protobuf().message(1, channelHeader).bytes(2, signatureHeader(creator, "nonce")))
         .text(2, data)
         .encode();
   }
@@ -89,7 +90,7 @@ record TestBlock(
   TestBlock signedBy(TestMember... orderers) {
     TestBlock signed = this;
     for (TestMember orderer : orderers) {
-      Bytes header = signatureHeader(orderer);
+      Bytes header = signatureHeader(orderer, signed.nextNonce());
       signed = signed.plus(new OrdererSignature(header, sign(orderer, header), Bytes.EMPTY));
     }
     return signed;
@@ -97,12 +98,17 @@ record TestBlock(
 
   /** Adds a signature that identifies the signer by a consenter number, as in a BFT channel. */
   TestBlock signedAs(int consenter, TestMember orderer) {
-    Bytes header = new Protobuf().number(1, consenter).text(2, "nonce").encode();
+    Bytes header = new Protobuf().number(1, consenter).text(2, nextNonce()).encode();
     return plus(new OrdererSignature(Bytes.EMPTY, sign(orderer, header), header));
   }
 
-  private static Bytes signatureHeader(TestMember signer) {
-    return new Protobuf().bytes(1, signer.identity().serialized()).text(2, "nonce").encode();
+  /** Two signatures of one orderer cover different bytes, because each has its own nonce. */
+  private String nextNonce() {
+    return "nonce " + signatures.size();
+  }
+
+  private static Bytes signatureHeader(TestMember signer, String nonce) {
+    return new Protobuf().bytes(1, signer.identity().serialized()).text(2, nonce).encode();
   }
 
   private Bytes sign(TestMember orderer, Bytes signerHeader) {

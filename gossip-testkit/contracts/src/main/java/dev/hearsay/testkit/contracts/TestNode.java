@@ -12,6 +12,7 @@ import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.Envelope;
+import dev.hearsay.domain.policy.Principal;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.BlockVerifier;
 import dev.hearsay.domain.port.MessageCryptoService;
@@ -28,6 +29,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * The crypto adapter of one node. Each question goes to all the methods that a node could use to
@@ -133,6 +135,18 @@ final class TestNode {
   /** Asks whether a signature counts toward a channel's policies. */
   Answers counts(ChannelId channel, SignedData signed) {
     return new Answers().ask("signers()", () -> signers(channel, signed).count() > 0);
+  }
+
+  /** Asks whether a member of a channel matches a principal. */
+  Answers matches(ChannelId channel, TestMember member, Principal.OfMember principal) {
+    Predicate<Signers> fits = signers -> signers.count() == 1 && signers.fits(0, principal);
+    return new Answers()
+        .ask("signers()", () -> fits.test(signers(channel, member.sign(Bytes.utf8("an update")))))
+        .ask(
+            "signer()",
+            () ->
+                crypto.validate(member.identity()) instanceof IdentityVerdict.Valid valid
+                    && fits.test(crypto.signer(channel, valid.identity())));
   }
 
   Signers signers(ChannelId channel, SignedData... signatures) {

@@ -102,6 +102,14 @@ enum Omission {
   CONSENTER_CAPABILITY(CryptoContract::consenterMustBeAValidMember, "capability V3_0"),
   HEADER_HASH(CryptoContract::linkHasTheHashOfTheHeaderAndThePreviousHash, "hash of the header"),
 
+  // ---- caches
+  CHANNEL_IN_THE_READERS_CACHE(
+      CryptoContract::eachChannelAppliesItsOwnPolicies, "channel in the cache key"),
+  SIGNATURES_IN_THE_BLOCK_CACHE(
+      CryptoContract::validBlockDoesNotVouchForItsHeader, "whole block the cache key"),
+  CONFIGURATION_IN_THE_VERIFIER_CACHE(
+      CryptoContract::eachConfigurationHasItsOwnVerifier, "cached per channel"),
+
   // ---- channels
   CONFIGURATION_UPDATE(
       CryptoContract::organizationIsTrustedWhileAChannelListsIt, "update has removed"),
@@ -113,9 +121,10 @@ enum Omission {
   MSP_NAME(CryptoContract::organizationHasOneMspWithItsOwnName, "another name"),
   SINGLE_MSP(CryptoContract::organizationHasOneMspWithItsOwnName, "different MSPs"),
   EARLIER_CONFIGURATION(
-      CryptoContract::earlierConfigurationVerifiesOnlyItsBlocks, "after verifyPast()"),
+      CryptoContract::earlierConfigurationVerifiesOnlyItsBlocks,
+      "block 6 of a current orderer after verifyPast"),
   LAST_EARLIER_BLOCK(
-      CryptoContract::earlierConfigurationVerifiesOnlyItsBlocks, "later block of a former"),
+      CryptoContract::earlierConfigurationVerifiesOnlyItsBlocks, "block 8 of a former orderer"),
   RETURN_TO_THE_PRESENT(
       CryptoContract::earlierConfigurationVerifiesOnlyItsBlocks, "after verifyPresent()"),
   EARLIER_ADMINISTRATORS(

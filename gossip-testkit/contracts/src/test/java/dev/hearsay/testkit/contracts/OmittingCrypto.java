@@ -90,6 +90,9 @@ final class OmittingCrypto implements StrictCryptoService, SecurityAdvisor, Chan
   private final Map<ChannelId, Channel> channels = new ConcurrentHashMap<>();
   private final Map<ChannelId, Past> past = new ConcurrentHashMap<>();
 
+  /** The results that an omission reuses although their key is incomplete. */
+  private final Map<Object, Object> cache = new HashMap<>();
+
   private record Channel(ChannelId id, Map<OrgId, OmittingMsp> msps, ChannelRules rules) {}
 
   private record Past(Channel channel, long last) {}
@@ -126,6 +129,11 @@ final class OmittingCrypto implements StrictCryptoService, SecurityAdvisor, Chan
     } catch (Exception failed) {
       throw new IllegalArgumentException(failed);
     }
+  }
+
+  @SuppressWarnings("unchecked") // Only one omission uses the cache.
+  private <T> T cached(Omission check, Object key, T fresh) {
+    return check == omitted ? (T) cache.computeIfAbsent(key, first -> fresh) : fresh;
   }
 
   // ---- the local MSP
@@ -338,7 +346,9 @@ final class OmittingCrypto implements StrictCryptoService, SecurityAdvisor, Chan
   private Member reader(Channel channel, PeerIdentity identity) throws Exception {
     Member reader =
         omitted == Omission.MSPS_OF_THE_CHANNEL ? member(identity) : member(channel, identity);
-    omitted.require(Omission.READERS_POLICY, channel.rules().mayRead(signers(List.of(reader))));
+    boolean mayRead = channel.rules().mayRead(signers(List.of(reader)));
+    omitted.require(
+        Omission.READERS_POLICY, cached(Omission.CHANNEL_IN_THE_READERS_CACHE, identity, mayRead));
     return reader;
   }
 
@@ -468,7 +478,10 @@ final class OmittingCrypto implements StrictCryptoService, SecurityAdvisor, Chan
       }
     }
     Signers signers = signers(channel, signatures, Omission.BLOCK_SIGNATURE);
-    omitted.require(Omission.BLOCK_VALIDATION_POLICY, channel.rules().mayOrder(signers));
+    boolean mayOrder = channel.rules().mayOrder(signers);
+    omitted.require(
+        Omission.BLOCK_VALIDATION_POLICY,
+        cached(Omission.SIGNATURES_IN_THE_BLOCK_CACHE, block.getHeader(), mayOrder));
   }
 
   private static List<PeerIdentity> creator(ByteString header) throws IOException {
@@ -565,7 +578,8 @@ final class OmittingCrypto implements StrictCryptoService, SecurityAdvisor, Chan
 
   @Override
   public Optional<BlockVerifier> verifierOf(ChannelConfig config) {
-    Channel own = channelOf(config);
+    Channel own =
+        cached(Omission.CONFIGURATION_IN_THE_VERIFIER_CACHE, config.channel(), channelOf(config));
     return Optional.of(
         switch (omitted) {
           case CONFIGURATION_OF_A_VERIFIER -> this;
