@@ -20,6 +20,9 @@ public interface ChannelConfigurations {
    */
   void accept(ChannelConfig config);
 
-  /** Removes the configuration of a channel. Unknown channels are ignored. */
+  /**
+   * Removes the configuration of a channel. Unknown channels are ignored. A node releases an
+   * earlier configuration separately, with {@link HistoricalVerifier#verifyPresent}.
+   */
   void forget(ChannelId channel);
 }

@@ -146,16 +146,18 @@ abstract class CryptoBlockContract extends CryptoMessageContract {
     for (int type : List.of(ENDORSER_TRANSACTION, CONFIG)) {
       Bytes first = TestBlock.transaction(type, CHANNEL, self, "pay 100");
       TestBlock block = unsignedBlock(first, second).signedBy(orderer);
+      String kind =
+          type == CONFIG ? "a block that begins with a CONFIG transaction, and" : "a block";
       assertInvalidContent(
-          "a block in which two transactions were merged into one malformed envelope",
+          kind + " in which two transactions were merged into one malformed envelope",
           block,
           block.withTransactions(Damage.append(first, second)));
       assertInvalidContent(
-          "a block in which a transaction was split into two malformed envelopes",
+          kind + " in which a transaction was split into two malformed envelopes",
           block,
           block.withTransactions(first, start, end));
       assertInvalidContent(
-          "a block to which an empty envelope was added",
+          kind + " to which an empty envelope was added",
           block,
           block.withTransactions(first, second, Bytes.EMPTY));
     }

@@ -259,10 +259,9 @@ public abstract class CryptoContract extends CryptoCacheContract {
     SignedData current = org.newMember(Role.ADMIN).sign(MESSAGE);
 
     node.crypto().verifyPast(earlierConfig(formerOrg), NUMBER);
-    assertRejected(
-        "the signature of a later administrator after verifyPast()",
-        node.counts(CHANNEL, former),
-        node.counts(CHANNEL, current));
+    Answers ofFormer = node.counts(CHANNEL, former);
+    node.counts(CHANNEL, current).assertRejected("a later administrator after verifyPast()");
+    assertAccepted("an administrator of the configuration in verifyPast()", ofFormer);
     assertRejected(
         "a former member as a reader or a valid identity after verifyPast()",
         node.reads(CHANNEL, current).and(node.validates(current.signer())),

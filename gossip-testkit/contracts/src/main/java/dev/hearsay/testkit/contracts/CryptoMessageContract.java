@@ -192,6 +192,16 @@ abstract class CryptoMessageContract extends CryptoRoleContract {
   }
 
   @Test
+  void signatureUsesTheHashFamilyOfItsMsp() {
+    assumeTrue(algorithm.isFabricEcdsa(), "only Fabric's ECDSA depends on the hash family");
+    Supplier<Answers> isAuthentic = () -> isAuthentic(member.sign(MESSAGE));
+    assertRejected(
+        "a signature with SHA-256 from an MSP whose hash family is SHA3",
+        askAfter(channel, isAuthentic),
+        askAfter(channelWith(org.withSha3()), isAuthentic));
+  }
+
+  @Test
   void malformedIdentityIsRejected() {
     Bytes valid = member.identity().serialized();
     List<Bytes> malformed =

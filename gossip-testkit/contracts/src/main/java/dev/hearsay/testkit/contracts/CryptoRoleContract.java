@@ -173,6 +173,18 @@ abstract class CryptoRoleContract extends CryptoCertificateContract {
   }
 
   @Test
+  void localMspAssignsNoRolesInAChannel() {
+    TestMember admin = local.newMember(Role.CLIENT);
+    TestMsp listing = local.withAdmin(admin);
+    node = newNode(listing, self);
+    Supplier<Answers> isAdmin = () -> matches(admin, new InRole(local.org(), Role.ADMIN));
+    assertRejected(
+        "as a channel's administrator a certificate that only the local MSP lists",
+        askAfter(channel.withApplication(listing.inChannel()), isAdmin),
+        askAfter(channel, isAdmin));
+  }
+
+  @Test
   void revokedAdministratorDoesNotSign() {
     TestMember admin = org.newMember(Role.CLIENT);
     TestMsp listing = org.withAdmin(admin);

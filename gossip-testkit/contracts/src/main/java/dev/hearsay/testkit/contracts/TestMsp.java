@@ -33,6 +33,7 @@ final class TestMsp {
   private List<Bytes> crls = List.of();
   private List<Unit> requiredUnits = List.of();
   private boolean enforcesRoles = true;
+  private String hashFamily = "SHA2";
   private final Map<Role, Unit> roles = new EnumMap<>(Role.class);
 
   /**
@@ -66,6 +67,7 @@ final class TestMsp {
     copy.crls = crls;
     copy.requiredUnits = requiredUnits;
     copy.enforcesRoles = enforcesRoles;
+    copy.hashFamily = hashFamily;
     copy.roles.putAll(roles);
     change.accept(copy);
     return copy;
@@ -113,6 +115,11 @@ final class TestMsp {
     return with(copy -> copy.enforcesRoles = false);
   }
 
+  /** Requires SHA3-256 in the members' ECDSA signatures. Only a channel can configure that. */
+  TestMsp withSha3() {
+    return with(copy -> copy.hashFamily = "SHA3");
+  }
+
   OrgId org() {
     return org;
   }
@@ -145,7 +152,7 @@ final class TestMsp {
         .repeated(4, pems(admins))
         .repeated(5, crls)
         .repeated(7, requiredUnits.stream().map(TestMsp::encode).toList())
-        .message(8, new Protobuf().text(1, "SHA2").text(2, "SHA256"))
+        .message(8, new Protobuf().text(1, hashFamily).text(2, "SHA256"))
         .repeated(9, pems(tlsRoots))
         .message(11, nodeOus)
         .encode();

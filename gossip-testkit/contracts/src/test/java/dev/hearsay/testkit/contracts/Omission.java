@@ -59,6 +59,8 @@ enum Omission {
   NODE_OUS_ENABLED(CryptoContract::unitsGrantNoRolesIfNodeOusAreDisabled, "NodeOUs are disabled"),
   LISTED_ADMINISTRATOR(
       CryptoContract::onlyAListedCertificateIsAnAdministrator, "name and serial of a listed"),
+  ROLES_OF_THE_CHANNEL(
+      CryptoContract::localMspAssignsNoRolesInAChannel, "only the local MSP lists"),
   EXACT_IDENTITY(
       CryptoContract::identityPrincipalMatchesOnlyThatIdentity, "identity of another member"),
   CERTIFIERS_OF_A_UNIT(
@@ -77,6 +79,7 @@ enum Omission {
   READER_SIGNATURE(CryptoContract::signatureBelongsToItsAuthor, "Accepted by: verifyByChannel()"),
   SIGNATURE_OF_ITSELF(CryptoContract::damagedSignatureIsRejected, "signature that is empty"),
   LOW_S(CryptoContract::ecdsaSignatureHasOnlyOneForm, "high S value"),
+  HASH_FAMILY(CryptoContract::signatureUsesTheHashFamilyOfItsMsp, "hash family is SHA3"),
   READERS_POLICY(CryptoContract::readerMustSatisfyTheReadersPolicy, "Readers policy"),
   READERS_POLICY_FOR_AUTHORS(
       CryptoContract::foreignAuthorMustBeAReader, "may not read any channel"),

@@ -354,7 +354,11 @@ final class OmittingCrypto implements StrictCryptoService, SecurityAdvisor, Chan
 
   @Override
   public Signers signer(ChannelId channel, ValidatedIdentity member) {
-    return signers(attempt(() -> member(current(channel), member.identity())).stream().toList());
+    Callable<Member> withRoles =
+        omitted == Omission.ROLES_OF_THE_CHANNEL
+            ? () -> member(member.identity())
+            : () -> member(current(channel), member.identity());
+    return signers(attempt(withRoles).stream().toList());
   }
 
   @Override

@@ -71,6 +71,8 @@ final class OmittingMsp {
     for (ByteString crl : config.getRevocationListList()) {
       crls.add((X509CRL) CertificateFactory.getInstance("X.509").generateCRL(crl.newInput()));
     }
+    omitted.require(
+        Omission.HASH_FAMILY, !config.getCryptoConfig().getSignatureHashFamily().equals("SHA3"));
     omitted.require(Omission.ROOT_CAS, !roots.isEmpty());
     boolean hasRoles = config.getFabricNodeOus().getEnable();
     omitted.require(Omission.ADMINISTRATORS, hasRoles || !admins.isEmpty());
