@@ -19,11 +19,11 @@ import java.util.Optional;
  * @param number the block number (unsigned)
  * @param channel the channel of the first transaction, or empty if the block has no data
  * @param link the hashes of this block and the previous block
- * @param hasValidData whether the data hash in the header matches the transactions
+ * @param problem what is wrong with the block's content, or an empty string if nothing is
  * @param signatures the orderers' signatures
  */
 record Ed25519Block(
-    long number, Bytes channel, BlockLink link, boolean hasValidData, List<SignedData> signatures) {
+    long number, Bytes channel, BlockLink link, String problem, List<SignedData> signatures) {
 
   private static final int HASH_BYTES = 32;
   private static final int CONFIG = 1;
@@ -53,8 +53,6 @@ record Ed25519Block(
       Bytes previousHash = header.bytes(2);
       Bytes dataHash = header.bytes(3);
       if (metadata.isEmpty()
-          || serialized.length() - transactions.length() > MAX_OTHER_BYTES
-          || !(isConfiguration(data) || data.all(1).allMatch(Ed25519Block::isEnvelope))
           || previousHash.length() > HASH_BYTES
           || dataHash.length() > HASH_BYTES) {
         return Optional.empty();
@@ -65,11 +63,22 @@ record Ed25519Block(
               header.number(1),
               transaction.isPresent() ? channelHeaderOf(transaction.get()).bytes(4) : Bytes.EMPTY,
               new BlockLink(Ed25519Signatures.sha256(signedHeader), previousHash),
-              Ed25519Signatures.sha256(data.all(1)).equals(dataHash),
+              problemWithContent(data, dataHash, serialized.length() - transactions.length()),
               signatures(Fields.of(metadata.get()), signedHeader)));
     } catch (MalformedMessageException malformed) {
       return Optional.empty();
     }
+  }
+
+  private static String problemWithContent(Fields data, Bytes dataHash, int otherBytes)
+      throws MalformedMessageException {
+    if (!Ed25519Signatures.sha256(data.all(1)).equals(dataHash)) {
+      return "its data hash does not match its transactions";
+    }
+    if (!isConfiguration(data) && !data.all(1).allMatch(Ed25519Block::isEnvelope)) {
+      return "one of its transactions is malformed";
+    }
+    return otherBytes > MAX_OTHER_BYTES ? "it has more than 1 MiB outside its transactions" : "";
   }
 
   private static Fields channelHeaderOf(Bytes transaction) throws MalformedMessageException {

@@ -226,8 +226,8 @@ public final class Ed25519Crypto
       return new BlockVerdict.Refused(
           "it is not block " + Long.toUnsignedString(claimedNumber) + " of channel " + channel);
     }
-    if (!parsed.get().hasValidData()) {
-      return new BlockVerdict.Refused("its data hash does not match its transactions");
+    if (!parsed.get().problem().isEmpty()) {
+      return new BlockVerdict.Refused(parsed.get().problem());
     }
     return signatures.apply(parsed.get());
   }

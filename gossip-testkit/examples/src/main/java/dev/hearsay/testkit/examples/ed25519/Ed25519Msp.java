@@ -76,7 +76,8 @@ final class Ed25519Msp {
       if (roots.isEmpty()) {
         throw new UnusableMaterialException("it has no root certificate");
       }
-      this.intermediates = certificatesIn(intermediateFiles);
+      this.intermediates =
+          certificatesIn(intermediateFiles).stream().filter(ca -> !roots.contains(ca)).toList();
       this.revocationLists =
           crlFiles.flatMap(file -> PemReader.revocationLists(file).stream()).toList();
     } catch (UnusableMaterialException e) {
