@@ -124,14 +124,17 @@ final class Publisher {
     }
   }
 
-  /** Delivers the blocks that were held back from isolated organizations. */
+  /**
+   * Delivers the blocks that were held back from isolated organizations. A node that has failed
+   * meanwhile does not keep the network from healing.
+   */
   void deliverAfterHealing() {
-    try {
-      for (String mspId : List.copyOf(cutOff)) {
+    for (String mspId : List.copyOf(cutOff)) {
+      try {
         deliver(mspId);
+      } catch (IOException e) {
+        LOG.warn("{} gets its missing blocks with the next one: {}", mspId, e.getMessage());
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 

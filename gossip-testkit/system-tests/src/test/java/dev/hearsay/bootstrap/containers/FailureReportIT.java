@@ -98,7 +98,10 @@ final class FailureReportIT {
   @Test
   void logOfANodeThatEndsIsInTheMessage() {
     try (HearsayNetwork network = oneNode()) {
+      network.isolate("peer0.org1");
+      network.publish("held back until the network heals");
       engine().killContainerCmd(network.nodes().getFirst().getContainerId()).exec();
+      network.heal();
 
       assertThatThrownBy(network::awaitMembership)
           .hasMessageContainingAll("peer0.org1 has exited with code 137", "serving at");
