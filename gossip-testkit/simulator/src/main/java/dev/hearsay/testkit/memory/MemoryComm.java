@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.memory;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #write} tells the caller to wait, but does not prevent further writes. The listener is
  * called under the network's lock, and never from within another callback.
  */
-public final class MemoryComm implements Comm {
+public final class MemoryComm implements Comm, Comm.Resolver {
 
   private final MemoryNetwork network;
   private final String name;
@@ -41,6 +42,13 @@ public final class MemoryComm implements Comm {
   /** Returns the node's name, as it appears in a {@link Transit}. */
   public String name() {
     return name;
+  }
+
+  /** Returns no addresses, because each name in a memory network belongs to one node. */
+  @InternalApi
+  @Override
+  public List<String> addressesOf(Endpoint shared) {
+    return List.of();
   }
 
   /** Returns the endpoints at which this node can be dialed. */
