@@ -104,8 +104,7 @@ class CodecContractCatchesBrokenCodecsTest {
           case Decoded.Failed<Secret> failed -> throw new IllegalStateException(failed.detail());
         };
       }
-    }.failsWith(
-        IllegalStateException.class,
+    }.fails(
         MessageCodecContract::anyBytesGiveAValueOrANamedFailure,
         MessageCodecContract::aMessageCutShortAnywhereGivesAValueOrANamedFailure,
         MessageCodecContract::aMessageWithAnyBitFlippedGivesAValueOrANamedFailure);
@@ -154,10 +153,6 @@ class CodecContractCatchesBrokenCodecsTest {
     }
 
     void fails(ContractTest... tests) {
-      failsWith(AssertionError.class, tests);
-    }
-
-    void failsWith(Class<? extends Throwable> failure, ContractTest... tests) {
       MessageCodecContract contract =
           new MessageCodecContract() {
             @Override
@@ -166,7 +161,7 @@ class CodecContractCatchesBrokenCodecsTest {
             }
           };
       for (ContractTest test : tests) {
-        assertThatThrownBy(() -> test.accept(contract)).isInstanceOf(failure);
+        assertThatThrownBy(() -> test.accept(contract)).isInstanceOf(AssertionError.class);
       }
     }
   }
