@@ -64,6 +64,7 @@ final class Answers {
     } catch (RuntimeException e) {
       faults.add(new AssertionError(method + " throws " + e + " instead of answering", e));
     }
+    FailFast.answered();
     return this;
   }
 

@@ -82,6 +82,14 @@ final class FailFast implements InvocationInterceptor {
     }
   }
 
+  /** Gives the test the whole timeout again, because the adapter has just answered. */
+  static void answered() {
+    Step step = CURRENT.get();
+    if (step != null) {
+      step.busySinceNanos = System.nanoTime();
+    }
+  }
+
   /** Runs a part of a test, or skips the test if an earlier one has timed out. */
   <T extends @Nullable Object> T run(Invocation<T> invocation) throws Throwable {
     return run(invocation, timeout);
