@@ -23,10 +23,14 @@ import dev.hearsay.wire.der.Der;
 import dev.hearsay.wire.der.PemBlock;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -304,6 +308,9 @@ abstract class CryptoCertificateContract extends CryptoTestBed {
     assertNoMember(
         "a certificate that its CA signed with SHA-1",
         member.with(valid -> valid.withIssuerKey(withSha1)));
+    TestCertificate ca = newIntermediate();
+    assertNoMemberThrough(
+        "a certificate whose intermediate CA is signed with SHA-1", ca, ca.withIssuerKey(withSha1));
   }
 
   @Test
@@ -439,12 +446,53 @@ abstract class CryptoCertificateContract extends CryptoTestBed {
         "a certificate from an intermediate CA that the root CA did not sign",
         ca,
         ca.withIssuerKey(algorithm.newKey()));
-    assertNoMemberThrough(
-        "a certificate from an intermediate that is not a CA", ca, ca.withCaFlag(false));
-    assertNoMemberThrough(
-        "a certificate from an intermediate CA that had expired",
-        ca,
-        ca.withValidity(CA_START, MEMBER_START.minusSeconds(60)));
+  }
+
+  @Test
+  void rulesForCasApplyThroughoutTheChain() {
+    TestCertificate upper = newIntermediate();
+    TestCertificate lower = upper.issueCa("lower intermediate", algorithm.newKey());
+    TestMember leaf = issuedBy(lower).with(same -> same.withDnsNames("peer.org1.test"));
+    TestMsp msp = org.withIntermediates(upper, lower);
+    Answers valid = admits(msp, leaf);
+    Map<String, UnaryOperator<TestCertificate>> flaws = new LinkedHashMap<>();
+    flaws.put("is not a CA", ca -> ca.withCaFlag(false));
+    flaws.put(
+        "lacks the key usage for signing certificates", ca -> ca.withCertificateSigning(false));
+    flaws.put("had expired", ca -> ca.withValidity(CA_START, MEMBER_START.minusSeconds(60)));
+    flaws.put("was not valid yet", ca -> ca.withValidity(EARLIER, END));
+    flaws.put(
+        "has an unknown critical extension",
+        ca -> ca.withExtension(UNKNOWN_EXTENSION, true, Asn1.sequence()));
+    flaws.put(
+        "lacks the extended key usage for servers",
+        ca -> ca.withExtendedKeyUsage(CLIENT_AUTHENTICATION));
+    flaws.put(
+        "has name constraints that it violates",
+        ca -> ca.withNameConstraints("org2.test", "lab.org2.test"));
+    BiConsumer<String, TestMsp> assertBroken =
+        (chain, changed) ->
+            assertRejected("a certificate whose " + chain, valid, admits(changed, leaf));
+    flaws.forEach((flaw, change) -> {
+      assertBroken.accept(
+          "intermediate CA " + flaw, org.withIntermediates(upper, change.apply(lower)));
+      assertBroken.accept(
+          "upper intermediate CA " + flaw, org.withIntermediates(change.apply(upper), lower));
+      assertBroken.accept(
+          "root CA, above two intermediates, " + flaw, msp.withRoots(change.apply(org.root())));
+    });
+    assertBroken.accept(
+        "chain exceeds an intermediate CA's path length",
+        org.withIntermediates(upper.withMaxPathLength(0), lower));
+    assertBroken.accept(
+        "upper intermediate CA is revoked", msp.withCrls(TestCrl.of(org.root(), upper.serial())));
+    assertBroken.accept(
+        "intermediate CA is revoked by another one",
+        msp.withCrls(TestCrl.of(upper, lower.serial())));
+    assertRejected(
+        "a certificate from an intermediate CA that has another one below it",
+        valid,
+        admits(msp, issuedBy(upper)));
   }
 
   @Test

@@ -33,6 +33,9 @@ enum Omission {
   SINGLE_PEM_BLOCK(CryptoContract::identityHasExactlyOneCertificate, "PEM block"),
   CERTIFICATE_ENCODING(CryptoContract::unsignedPartsOfACertificateCannotChange, "additional bytes"),
   CHAIN_TO_A_ROOT(CryptoContract::intermediateCaMustBeACaOfTheRoot, "root CA did not sign"),
+  EXTENSIONS_OF_INTERMEDIATES(
+      CryptoContract::rulesForCasApplyThroughoutTheChain,
+      "intermediate CA has an unknown critical"),
   PATH_LENGTH(CryptoContract::pathLengthIsLimited, "path length"),
   ISSUER_WITHOUT_INTERMEDIATES(
       CryptoContract::caWithIntermediatesIssuesNoIdentities, "intermediate CA below"),

@@ -112,7 +112,11 @@ final class OmittingMsp {
         leaf.getNotBefore().toInstant().isBefore(leaf.getNotAfter().toInstant()));
     List<X509Certificate> chain = chainOf(leaf);
     for (X509Certificate each : chain) {
-      omitted.require(Omission.CRITICAL_EXTENSIONS, !each.hasUnsupportedCriticalExtension());
+      omitted.require(
+          intermediates.contains(each)
+              ? Omission.EXTENSIONS_OF_INTERMEDIATES
+              : Omission.CRITICAL_EXTENSIONS,
+          !each.hasUnsupportedCriticalExtension());
       List<String> purposes = each.getExtendedKeyUsage();
       omitted.require(
           Omission.EXTENDED_KEY_USAGE,
