@@ -43,27 +43,35 @@ final class ConfigYamlTest {
   @ValueSource(
       strings = {
         PLAIN,
-        "\uFEFF# ours\r\n"
-            + "NodeOUs:\r\n"
-            + "  Enable : yes\r\n"
-            + "  PeerOUIdentifier:\r\n"
-            + "    OrganizationalUnitIdentifier: 'UNIT'\r\n",
+        """
+        \uFEFF# ours\r
+        NodeOUs:\r
+          Enable : yes\r
+          PeerOUIdentifier:\r
+            OrganizationalUnitIdentifier: 'UNIT'\r
+        """,
         "---\nOrganizationalUnitIdentifiers: []\n" + PLAIN + "...\n",
-        "NodeOUs:\n"
-            + "  PeerOUIdentifier:\n"
-            + "    OrganizationalUnitIdentifier:\n"
-            + "      UNIT\t# ours\n"
-            + "  Enable: true",
+        """
+        NodeOUs:
+          PeerOUIdentifier:
+            OrganizationalUnitIdentifier:
+              UNIT\t# ours
+          Enable: true\
+        """,
         "{\"NodeOUs\": {\"Enable\": true, PeerOUIdentifier: {OrganizationalUnitIdentifier: UNIT}}}",
-        "Unit: &unit UNIT\n"
-            + "NodeOUs:\n"
-            + "  Enable: true\n"
-            + "  PeerOUIdentifier:\n"
-            + "    OrganizationalUnitIdentifier: *unit\n",
-        "OrganizationalUnitIdentifiers:\n"
-            + "  - OrganizationalUnitIdentifier: UNIT\n"
-            + "    Certificate: cacerts/ca.org1-cert.pem\n"
-            + "  - OrganizationalUnitIdentifier: hr\n"
+        """
+        Unit: &unit UNIT
+        NodeOUs:
+          Enable: true
+          PeerOUIdentifier:
+            OrganizationalUnitIdentifier: *unit
+        """,
+        """
+        OrganizationalUnitIdentifiers:
+          - OrganizationalUnitIdentifier: UNIT
+            Certificate: cacerts/ca.org1-cert.pem
+          - OrganizationalUnitIdentifier: hr
+        """
       })
   void rulesApplyInEveryStyle(String yaml) throws IOException {
     assertThat(admits(yaml.replace("UNIT", "peer"), StandardCharsets.UTF_8)).isTrue();
