@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>An adapter must implement every {@link SecurityCheck}. It may leave out a {@link
  * CryptoFeature}, by overriding {@link #unsupportedFeatures}. For an algorithm that Fabric does not
- * have, override {@link #algorithm}. For an adapter with its own formats, which has no provider,
+ * have, override {@link #algorithm()}. For an adapter with its own formats, which has no provider,
  * use {@link MessageCryptoServiceContract} instead.
  *
  * <p>Not tested: resistance to side channels, the protection of private keys, and the time and
