@@ -6,7 +6,7 @@ import dev.hearsay.wire.der.Der;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The ways in which the crypto contracts corrupt valid bytes. */
+/** The ways in which the contracts corrupt valid bytes. */
 final class Damage {
 
   private Damage() {}
@@ -21,7 +21,7 @@ final class Damage {
         signature.slice(1, length - 1),
         append(signature, Bytes.hex("00")),
         flipBit(signature, 0),
-        flipBit(signature, length / 2),
+        flipBit(signature, length / 2 * Byte.SIZE),
         flipLastBit(signature));
   }
 
@@ -32,7 +32,7 @@ final class Damage {
     List<Bytes> damaged = new ArrayList<>();
     for (int at = 0; at < valid.length(); at += 1 + valid.length() / places) {
       damaged.add(valid.slice(0, at));
-      damaged.add(flipBit(valid, at));
+      damaged.add(flipBit(valid, at * Byte.SIZE));
     }
     return damaged;
   }
@@ -45,15 +45,15 @@ final class Damage {
     return Bytes.wrap(Asn1.sequence(padded, numbers.getLast()));
   }
 
-  static Bytes flipBit(Bytes bytes, int index) {
+  static Bytes flipBit(Bytes bytes, int bit) {
     byte[] copy = bytes.toArray();
-    copy[index] ^= 1;
+    copy[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
     return Bytes.wrap(copy);
   }
 
   /** Changes the last byte, if there is one. */
   static Bytes flipLastBit(Bytes bytes) {
-    return bytes.isEmpty() ? bytes : flipBit(bytes, bytes.length() - 1);
+    return bytes.isEmpty() ? bytes : flipBit(bytes, (bytes.length() - 1) * Byte.SIZE);
   }
 
   static Bytes append(Bytes bytes, Bytes more) {

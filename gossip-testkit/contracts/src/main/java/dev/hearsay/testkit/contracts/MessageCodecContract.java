@@ -306,7 +306,7 @@ public abstract class MessageCodecContract {
     for (GossipMessage message : new MessageGenerator(3).oneOfEach()) {
       Bytes whole = codec().encode(message);
       for (int bit = 0; bit < whole.length() * Byte.SIZE; bit++) {
-        assertAllDecodersReturn(withFlippedBit(whole, bit));
+        assertAllDecodersReturn(Damage.flipBit(whole, bit));
       }
     }
   }
@@ -354,12 +354,6 @@ public abstract class MessageCodecContract {
     } catch (RuntimeException | StackOverflowError thrown) {
       fail("Decoding " + bytes + " threw " + thrown, thrown);
     }
-  }
-
-  private static Bytes withFlippedBit(Bytes bytes, int bit) {
-    byte[] array = bytes.toArray();
-    array[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
-    return Bytes.wrap(array);
   }
 
   // ---- helpers ---------------------------------------------------------------------------------
