@@ -154,8 +154,7 @@ public abstract class CryptoContract extends CryptoCacheContract {
             () -> node.verifierOf(unusable.config(1)), "verifierOf() must reject %s", problem)
         .isInstanceOf(IllegalArgumentException.class);
     assertRejected(
-        "an organization that only a rejected configuration lists, unlike those of the previous"
-            + " one",
+        "an organization that only a rejected configuration lists",
         isInChannel(CHANNEL, member),
         isTrusted(added.newMember(Role.PEER)));
   }

@@ -83,7 +83,8 @@ abstract class TransportTlsContract extends ByteStreamContract {
   // ---- hashes
 
   @Test
-  @DisplayName("the hashes are those of the dialer's client and the acceptor's server certificate")
+  @DisplayName(
+      "the hashes match the dialer's client certificate and the acceptor's server certificate")
   void tlsHashesMatchTheClientAndServerCertificates() throws IOException {
     assumeTls();
 
