@@ -10,6 +10,7 @@ import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,9 @@ record ClientChannels(
     Duration keepaliveTimeout,
     GrpcLimits.Sizes sizes) {
 
+  /** The initial window of a shared connection's streams, which usually carry only a header. */
+  private static final int SHARED_STREAM_WINDOW = 32 * 1024;
+
   /**
    * Creates a gRPC channel without connecting it.
    *
@@ -37,8 +41,26 @@ record ClientChannels(
    * @throws IllegalArgumentException if the endpoint is not dialable or not a valid host name, or
    *     if its proxy address is malformed
    */
-  @SuppressWarnings("deprecation") // The replacement API sets a process-wide resolver.
   ManagedChannel newChannel(Endpoint endpoint, @Nullable SslContext tls, DialOrder order) {
+    return newChannel(endpoint, tls, order, sizes.window(), transports::tune);
+  }
+
+  /**
+   * Creates a gRPC channel for many independent streams. Their windows start small, so a stream
+   * that is canceled early wastes few bytes.
+   */
+  ManagedChannel newSharedChannel(Endpoint endpoint, @Nullable SslContext tls) {
+    int window = Math.min(sizes.window(), SHARED_STREAM_WINDOW);
+    return newChannel(endpoint, tls, DialOrder.AS_RESOLVED, window, transports::tuneShared);
+  }
+
+  @SuppressWarnings("deprecation") // The replacement API sets a process-wide resolver.
+  private ManagedChannel newChannel(
+      Endpoint endpoint,
+      @Nullable SslContext tls,
+      DialOrder order,
+      int window,
+      Consumer<NioSocketChannel> tuning) {
     EndpointResolver resolver =
         new EndpointResolver(endpoint, proxy, transports, connectTimeout, order);
     NettyChannelBuilder builder =
@@ -49,14 +71,14 @@ record ClientChannels(
       builder.negotiationType(NegotiationType.TLS).sslContext(tls);
     }
     return builder
-        .channelFactory(() -> newSocket(resolver))
+        .channelFactory(() -> newSocket(resolver, tuning))
         .eventLoopGroup(transports.eventLoops())
         .directExecutor()
         .offloadExecutor(transports.blocking())
         .proxyDetector(target -> null) // The resolver handles the proxy.
         .disableServiceConfigLookUp()
         .disableRetry()
-        .flowControlWindow(sizes.window())
+        .flowControlWindow(window)
         .maxInboundMessageSize(sizes.receive())
         .keepAliveTime(keepaliveInterval.toNanos(), TimeUnit.NANOSECONDS)
         .keepAliveTimeout(keepaliveTimeout.toNanos(), TimeUnit.NANOSECONDS)
@@ -64,9 +86,10 @@ record ClientChannels(
         .build();
   }
 
-  private NioSocketChannel newSocket(EndpointResolver resolver) {
+  private static NioSocketChannel newSocket(
+      EndpointResolver resolver, Consumer<NioSocketChannel> tuning) {
     NioSocketChannel socket = resolver.newSocket();
-    transports.tune(socket);
+    tuning.accept(socket);
     return socket;
   }
 }

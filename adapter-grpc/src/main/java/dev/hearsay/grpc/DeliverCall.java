@@ -5,14 +5,13 @@ import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.port.DeliveryEnd;
+import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.OrdererListener;
-import dev.hearsay.net.DialOrder;
 import dev.hearsay.net.GuardedListener;
 import dev.hearsay.wire.DeliverCodec;
 import dev.hearsay.wire.DeliverCodec.Response;
 import dev.hearsay.wire.tls.FailureText;
-import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
 import java.util.ArrayDeque;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A single delivery of blocks from an orderer. The delivery has a {@link DeliverStream} to itself.
- * It recycles the stream after the last block of its range, and closes the stream in any other
+ * It lets the stream finish after the last block of its range, and closes the stream in any other
  * case.
  *
  * <p>The call reads ahead of the requests until it holds {@value #READ_AHEAD_BYTES} bytes, so a
@@ -40,7 +39,7 @@ final class DeliverCall implements DeliverStream.Reader {
   private final long delivery;
   private final ClientChannels channels;
   private final DeliverStream.Pool pool;
-  private final @Nullable OrdererTls tls;
+  private final OrdererConnections connections;
   private final Orderer orderer;
   private final DeliverRequest request;
   private final long last;
@@ -73,16 +72,14 @@ final class DeliverCall implements DeliverStream.Reader {
   /**
    * Creates a delivery without starting it.
    *
-   * @param tls the TLS setup, or {@code null} for plaintext
    * @param last the number of the last block, unsigned
    * @param envelope encodes and signs the request
    * @param onEnd runs once, before the end is reported, unless the delivery is canceled
    */
   DeliverCall(
       long delivery,
-      ClientChannels channels,
+      OrdererConnections connections,
       DeliverStream.Pool pool,
-      @Nullable OrdererTls tls,
       Orderer orderer,
       DeliverRequest request,
       long last,
@@ -90,8 +87,8 @@ final class DeliverCall implements DeliverStream.Reader {
       GuardedListener<OrdererListener> listener,
       Runnable onEnd) {
     this.delivery = delivery;
-    this.channels = channels;
-    this.tls = tls;
+    this.channels = connections.channels();
+    this.connections = connections;
     this.orderer = orderer;
     this.request = request;
     this.envelope = envelope;
@@ -100,7 +97,7 @@ final class DeliverCall implements DeliverStream.Reader {
     this.pool = pool;
     this.last = last;
     this.nextNumber = request.first();
-    this.stream = pool.take(orderer);
+    this.stream = request.content() == Content.BLOCKS ? pool.take(orderer) : null;
     this.mayBeStale = stream != null;
     this.context = stream == null ? GrpcTransports.newSynchronizationContext() : stream.context();
   }
@@ -123,24 +120,20 @@ final class DeliverCall implements DeliverStream.Reader {
         context.execute(() -> send(signed));
         return;
       }
-      ManagedChannel channel =
-          channels.newChannel(
-              orderer.endpoint(),
-              tls == null ? null : tls.contextFor(orderer),
-              DialOrder.AS_RESOLVED);
-      context.execute(() -> call(channel, signed));
+      OrdererConnections.Connection connection = connections.acquire(orderer, request.content());
+      context.execute(() -> call(connection, signed));
     } catch (RuntimeException e) {
       String reason = Objects.requireNonNullElse(e.getMessage(), e.toString());
       context.execute(() -> end(DeliveryEnd.UNREACHABLE, StatusText.oneLine(reason)));
     }
   }
 
-  private void call(ManagedChannel channel, Bytes signed) {
+  private void call(OrdererConnections.Connection connection, Bytes signed) {
     if (ended) {
-      channel.shutdownNow();
+      connection.release();
       return;
     }
-    stream = new DeliverStream(orderer, channel, channels, pool, context);
+    stream = new DeliverStream(orderer, connection, channels, pool, context);
     send(signed);
   }
 
@@ -209,7 +202,7 @@ final class DeliverCall implements DeliverStream.Reader {
         waiting.add(next);
         waitingBytes += next.bytes();
         if (nextNumber++ == last) {
-          Objects.requireNonNull(stream).recycle();
+          Objects.requireNonNull(stream).finishRange();
           stream = null;
           endAfterBlocks(DeliveryEnd.SUCCESS, "the orderer has sent the requested blocks");
         } else {
@@ -252,7 +245,7 @@ final class DeliverCall implements DeliverStream.Reader {
       endAfterBlocks(DeliveryEnd.CONNECTION_LOST, "the orderer closed the stream");
     } else if (wasEstablished) {
       end(DeliveryEnd.CONNECTION_LOST, StatusText.of(status));
-    } else if (tls != null && tls.library().onFailure(status.getCause())) {
+    } else if (connections.switchesTlsLibrary(status.getCause())) {
       start(); // Retry with the other TLS library.
     } else {
       end(DeliveryEnd.UNREACHABLE, StatusText.of(status));

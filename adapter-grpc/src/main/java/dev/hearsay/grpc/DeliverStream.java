@@ -9,7 +9,6 @@ import dev.hearsay.wire.DeliverCodec;
 import dev.hearsay.wire.DeliverCodec.Response;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
-import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
@@ -23,9 +22,12 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to an orderer with a single gRPC stream, which serves one delivery at a time. An
- * orderer accepts another request after it has completed a range. Reusing the stream saves the
- * handshakes, and keeps the receive window, which takes several round trips to grow.
+ * A gRPC stream to an orderer, which serves one delivery at a time.
+ *
+ * <p>An orderer accepts another request after it has completed a range. A stream that has its own
+ * connection is therefore reused, which saves the handshakes, and keeps the receive window, which
+ * takes several round trips to grow. A stream on a shared connection is half-closed after its only
+ * request, so the orderer ends it without logging an error.
  *
  * <p>Confined to its {@link #context}, which its deliveries share.
  */
@@ -80,7 +82,7 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
   }
 
   private final Orderer orderer;
-  private final ManagedChannel channel;
+  private final OrdererConnections.Connection connection;
   private final GrpcTransports transports;
   private final Pool pool;
   private final SynchronizationContext context;
@@ -97,17 +99,19 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
   /** Starts connecting. Must be called in {@code context}. */
   DeliverStream(
       Orderer orderer,
-      ManagedChannel channel,
+      OrdererConnections.Connection connection,
       ClientChannels channels,
       Pool pool,
       SynchronizationContext context) {
     this.orderer = orderer;
-    this.channel = channel;
+    this.connection = connection;
     this.transports = channels.transports();
     this.pool = pool;
     this.context = context;
     this.call =
-        channel.newCall(DELIVER, ProgressMeter.addTo(CallOptions.DEFAULT, this::onProgress));
+        connection
+            .channel()
+            .newCall(DELIVER, ProgressMeter.addTo(CallOptions.DEFAULT, this::onProgress));
     this.timeout =
         transports.schedule(channels.connectTimeout(), () -> context.execute(this::onTimeout));
     call.start(this, new Metadata());
@@ -127,33 +131,48 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
     reader = next;
     readNext();
     call.sendMessage(request.toArray());
+    if (connection.isShared()) {
+      call.halfClose();
+    }
   }
 
   void readNext() {
     call.request(1);
   }
 
-  /** Offers this stream to other deliveries, once the last block of a range has been read. */
-  void recycle() {
+  /**
+   * Reads the status that follows the last block of a range. The stream then ends if its connection
+   * is shared, and is otherwise offered to other deliveries.
+   */
+  void finishRange() {
     reader = null;
     expectsSuccess = true;
     readNext();
     timeout.cancel(false);
     timeout = transports.schedule(IDLE_TIMEOUT, () -> context.execute(this::onTimeout));
-    pool.add(this);
+    if (!connection.isShared()) {
+      pool.add(this);
+    }
   }
 
-  /** Closes the connection without notifying the reader. */
+  /** Cancels the stream and releases its connection, without notifying the reader. */
   void close() {
+    if (isClosed) {
+      return;
+    }
     isClosed = true;
     reader = null;
     pool.idle.remove(this);
     timeout.cancel(false);
-    channel.shutdownNow();
+    call.cancel("canceled by this node", null);
+    connection.release();
   }
 
   private void fail(Status status) {
     Reader last = reader;
+    if (last != null && !isEstablished) {
+      connection.retire();
+    }
     close();
     if (last != null) {
       last.onClose(status, isEstablished);
@@ -161,9 +180,10 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
   }
 
   private void onTimeout() {
-    if (pool.idle.remove(this)) {
+    if (pool.idle.remove(this) || (connection.isShared() && reader == null)) {
       close();
     } else if (!isEstablished && reader != null) {
+      connection.retire();
       reader.onConnectTimeout();
     }
   }
@@ -178,6 +198,7 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
 
   @Override
   public void onReady() {
+    connection.onEstablished();
     context.execute(() -> isEstablished = true);
   }
 

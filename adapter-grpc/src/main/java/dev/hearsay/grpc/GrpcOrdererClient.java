@@ -15,13 +15,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A client that fetches blocks from Fabric orderers. Concurrent deliveries have separate
+ * A client that fetches blocks from Fabric orderers. Concurrent deliveries of blocks have separate
  * connections, so they do not delay each other. After a complete range, the connection stays open
- * for a few seconds, for the next delivery from that orderer. Like Fabric's client, this client
- * connects through the proxy set in the process's environment variables.
+ * for a few seconds, for the next delivery from that orderer. Deliveries of headers share a
+ * connection to each orderer, which stays open for ten minutes after the last one. Like Fabric's
+ * client, this client connects through the proxy set in the process's environment variables.
  *
  * <p>Blocks are passed to the listener on the threads of {@link GrpcTransports}. Until a block is
  * requested, it is either buffered within the bounded HTTP/2 flow control window or held back by
@@ -33,9 +33,8 @@ public final class GrpcOrdererClient implements OrdererClient {
 
   private final InstantSource clock;
   private final SecureRandom random = new SecureRandom();
-  private final @Nullable OrdererTls tls;
   private final DeliverCodec.Sender sender;
-  private final ClientChannels channels;
+  private final OrdererConnections connections;
   private final DeliverStream.Pool pool = new DeliverStream.Pool();
   private final GuardedListener<OrdererListener> listener = new GuardedListener<>();
   private final Map<Long, DeliverCall> deliveries = new ConcurrentHashMap<>();
@@ -75,13 +74,13 @@ public final class GrpcOrdererClient implements OrdererClient {
       GrpcLimits.Sizes sizes,
       Map<String, String> environment) {
     this.clock = clock;
-    this.tls =
+    OrdererTls tls =
         switch (settings.security()) {
           case TransportSecurity.Plaintext ignored -> null;
           case TransportSecurity.MutualTls mutual -> new OrdererTls(mutual);
         };
     this.sender = new DeliverCodec.Sender(self, tls == null ? Bytes.EMPTY : tls.hash(), sign);
-    this.channels =
+    ClientChannels channels =
         new ClientChannels(
             transports,
             HttpsProxy.in(environment),
@@ -89,6 +88,7 @@ public final class GrpcOrdererClient implements OrdererClient {
             settings.keepaliveInterval(),
             settings.keepaliveTimeout(),
             sizes);
+    this.connections = new OrdererConnections(channels, tls, OrdererConnections.IDLE_TIMEOUT);
   }
 
   @Override
@@ -117,7 +117,7 @@ public final class GrpcOrdererClient implements OrdererClient {
     Runnable onEnd = () -> deliveries.remove(number);
     DeliverCall delivery =
         new DeliverCall(
-            number, channels, pool, tls, orderer, request, last, envelope, listener, onEnd);
+            number, connections, pool, orderer, request, last, envelope, listener, onEnd);
     if (deliveries.putIfAbsent(number, delivery) != null) {
       delivery.cancel();
       throw new IllegalArgumentException("delivery " + number + " is not new");
@@ -163,6 +163,7 @@ public final class GrpcOrdererClient implements OrdererClient {
     if (listener.close()) {
       deliveries.keySet().forEach(this::cancel);
       pool.close();
+      connections.close();
     }
   }
 }

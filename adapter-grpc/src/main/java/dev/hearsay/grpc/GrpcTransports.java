@@ -163,6 +163,11 @@ public final class GrpcTransports implements AutoCloseable {
     windows.watch(connection);
   }
 
+  /** Prepares a new connection whose streams must not delay each other. */
+  void tuneShared(Channel connection) {
+    windows.watchShared(connection);
+  }
+
   Future<?> schedule(Duration delay, Runnable action) {
     return eventLoops.schedule(action, delay.toNanos(), TimeUnit.NANOSECONDS);
   }

@@ -32,6 +32,9 @@ final class ReceiveWindowTuner {
 
   private static final int LARGEST = 8 * 1024 * 1024;
 
+  /** A connection window that is larger than the windows of all its streams together. */
+  private static final int UNLIMITED = 1 << 30;
+
   /** The ping payload, chosen to differ from the payloads of gRPC's own pings. */
   private static final long PING = 0x6865617273617931L;
 
@@ -85,7 +88,16 @@ final class ReceiveWindowTuner {
 
   /** Enables window tuning for a new connection. */
   void watch(Channel connection) {
-    connection.pipeline().addFirst(new Installer());
+    connection.pipeline().addFirst(new Installer(0));
+  }
+
+  /**
+   * Enables window tuning for a new connection on which only the streams' own windows limit the
+   * sender. Otherwise, a stream's unread data would fill the connection's window and stall the
+   * other streams. This node must limit the number of streams.
+   */
+  void watchShared(Channel connection) {
+    connection.pipeline().addFirst(new Installer(UNLIMITED));
   }
 
   /**
@@ -94,13 +106,21 @@ final class ReceiveWindowTuner {
    */
   private final class Installer extends ChannelInboundHandlerAdapter {
 
+    private final int connectionWindow;
+
+    Installer(int connectionWindow) {
+      this.connectionWindow = connectionWindow;
+    }
+
     @Override
-    public void channelRead(ChannelHandlerContext context, Object bytes) {
+    public void channelRead(ChannelHandlerContext context, Object bytes) throws Http2Exception {
       context.fireChannelRead(bytes);
       Http2ConnectionHandler http2 = context.pipeline().get(Http2ConnectionHandler.class);
       if (http2 != null && !context.isRemoved()) {
         context.pipeline().remove(this);
-        http2.decoder().frameListener(new Meter(http2));
+        Meter meter = new Meter(http2);
+        http2.decoder().frameListener(meter);
+        meter.widenConnectionTo(connectionWindow);
       }
     }
   }
@@ -207,11 +227,15 @@ final class ReceiveWindowTuner {
         }
         stream.setProperty(growth, grown(stream) + window);
         windows().incrementWindowSize(stream, window);
-        Http2Stream all = http2.connection().connectionStream();
-        int missing = 2 * window - windows().initialWindowSize(all);
-        if (missing > 0) {
-          windows().incrementWindowSize(all, missing);
-        }
+        widenConnectionTo(2 * window);
+      }
+    }
+
+    private void widenConnectionTo(int window) throws Http2Exception {
+      Http2Stream all = http2.connection().connectionStream();
+      int missing = window - windows().initialWindowSize(all);
+      if (missing > 0) {
+        windows().incrementWindowSize(all, missing);
       }
     }
 

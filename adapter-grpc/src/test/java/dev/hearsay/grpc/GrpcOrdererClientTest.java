@@ -48,8 +48,11 @@ class GrpcOrdererClientTest {
 
   private Ended endOf(GrpcOrdererClient client, Orderer orderer) {
     client.start(recorder);
+    client.deliver(0, orderer, new DeliverRequest(CHANNEL, 0, Content.HEADERS));
     client.deliver(1, orderer, new DeliverRequest(CHANNEL, 0, Content.BLOCKS));
-    return recorder.awaitEnd(1);
+    Ended end = recorder.awaitEnd(1);
+    assertThat(recorder.awaitEnd(0).cause()).as("on a shared connection").isEqualTo(end.cause());
+    return end;
   }
 
   private void assertUnreachable(Orderer orderer, String reason) {
@@ -172,6 +175,7 @@ class GrpcOrdererClientTest {
             InstantSource.system(),
             new GrpcLimits.Sizes(10_000, 1, 1, defaults.window()));
     TestOrderer orderer = orderers.start();
+    orderer.sendWholeBlocks();
     orderer.order(10_000);
 
     assertThat(endOf(client, orderer.orderer()).cause()).isEqualTo(DeliveryEnd.BLOCK_TOO_LARGE);

@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -71,6 +72,9 @@ public final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBa
   private final List<Delivery> deliveries = new ArrayList<>();
   private final Phaser connections = new Phaser(1);
   private final AtomicInteger accepted = new AtomicInteger();
+  private final Semaphore completed = new Semaphore(0);
+  private final Semaphore canceled = new Semaphore(0);
+  private volatile boolean sendsWholeBlocks;
   private volatile AfterRange afterRange = AfterRange.ACCEPTS_REQUESTS;
   private @Nullable Status refusal;
 
@@ -88,10 +92,17 @@ public final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBa
    * @param tlsRoots what the configuration of the channel says about it
    */
   public TestOrderer(String channel, SslContext tls, List<Bytes> tlsRoots) {
+    this(channel, tls, tlsRoots, 0);
+  }
+
+  /** Starts an orderer at a port, which accepts as few streams as a typical proxy. */
+  TestOrderer(String channel, SslContext tls, List<Bytes> tlsRoots, int port) {
     this.channel = channel;
     try {
       server =
-          NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+          NettyServerBuilder.forAddress(
+                  new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
+              .maxConcurrentCallsPerConnection(100)
               .sslContext(tls)
               .intercept(new SessionInterceptor())
               .addTransportFilter(new ConnectionCounter())
@@ -176,6 +187,21 @@ public final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBa
     afterRange = behavior;
   }
 
+  /** Ignores requests for headers only, as Fabric 2.5 does. */
+  void sendWholeBlocks() {
+    sendsWholeBlocks = true;
+  }
+
+  /** Waits for streams to end after a complete range, because their client has half-closed them. */
+  boolean awaitCompleted(int streams) throws InterruptedException {
+    return completed.tryAcquire(streams, 20, TimeUnit.SECONDS);
+  }
+
+  /** Waits until a client has canceled a stream. */
+  boolean awaitCanceled() throws InterruptedException {
+    return canceled.tryAcquire(20, TimeUnit.SECONDS);
+  }
+
   int acceptedConnections() {
     return accepted.get();
   }
@@ -205,14 +231,20 @@ public final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBa
   public StreamObserver<Envelope> deliver(StreamObserver<DeliverResponse> responses) {
     SSLSession session = SESSION.get();
     ((ServerCallStreamObserver<DeliverResponse>) responses)
-        .setOnCancelHandler(() -> forget(responses));
+        .setOnCancelHandler(() -> {
+          forget(responses);
+          canceled.release();
+        });
     return new StreamObserver<>() {
+      private boolean isRefused;
+
       @Override
       public void onNext(Envelope request) {
         locked(() -> {
           try {
-            accept(request, session, responses);
+            isRefused = !accept(request, session, responses);
           } catch (InvalidProtocolBufferException malformed) {
+            isRefused = true;
             new Delivery(responses, SeekInfo.getDefaultInstance()).end(Status.BAD_REQUEST);
           }
           return request;
@@ -226,16 +258,31 @@ public final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBa
 
       @Override
       public void onCompleted() {
-        // a client may close its side early
+        locked(() -> {
+          List<Delivery> running =
+              deliveries.stream().filter(delivery -> delivery.responses.equals(responses)).toList();
+          running.forEach(delivery -> delivery.isHalfClosed = true);
+          if (running.isEmpty() && !isRefused) {
+            complete(responses);
+          }
+          return running;
+        });
       }
     };
+  }
+
+  private void complete(StreamObserver<DeliverResponse> responses) {
+    if (refusal == null && afterRange != AfterRange.CLOSES_STREAM) {
+      responses.onCompleted();
+      completed.release();
+    }
   }
 
   private void forget(StreamObserver<DeliverResponse> responses) {
     locked(() -> deliveries.removeIf(delivery -> delivery.responses.equals(responses)));
   }
 
-  private void accept(
+  private boolean accept(
       Envelope request, @Nullable SSLSession session, StreamObserver<DeliverResponse> responses)
       throws InvalidProtocolBufferException {
     Payload payload = Payload.parseFrom(request.getPayload());
@@ -250,6 +297,7 @@ public final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBa
       deliveries.add(delivery);
       delivery.sendMissing();
     }
+    return end.isEmpty();
   }
 
   private Optional<Status> problem(
@@ -284,10 +332,11 @@ public final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBa
     private final boolean complete;
     private final long last;
     private long next;
+    private boolean isHalfClosed;
 
     Delivery(StreamObserver<DeliverResponse> responses, SeekInfo seek) {
       this.responses = responses;
-      this.complete = seek.getContentType() == SeekContentType.BLOCK;
+      this.complete = sendsWholeBlocks || seek.getContentType() == SeekContentType.BLOCK;
       this.last = seek.getStop().getSpecified().getNumber();
       this.next = seek.getStart().getSpecified().getNumber();
     }
@@ -304,6 +353,8 @@ public final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBa
           responses.onNext(DeliverResponse.newBuilder().setStatus(Status.SUCCESS).build());
           if (afterRange == AfterRange.CLOSES_STREAM) {
             responses.onCompleted();
+          } else if (isHalfClosed) {
+            complete(responses);
           }
           return;
         }

@@ -38,8 +38,18 @@ final class TestOrderers implements AutoCloseable {
 
   /** Starts an orderer with this certificate, which requires certificates of the authority. */
   TestOrderer start(Issued files) {
+    return start(files, 0);
+  }
+
+  /** Starts an orderer at the address of an orderer that has stopped. */
+  TestOrderer restart(TestOrderer stopped) {
+    return start(authority.issue("orderer", TestNodes.HOST), stopped.orderer().endpoint().port());
+  }
+
+  private TestOrderer start(Issued files, int port) {
     TransportSecurity.MutualTls tls = TestNodes.verifyingClients(files, authority.root());
-    TestOrderer orderer = new TestOrderer(CHANNEL, TlsContexts.load(tls).server(), tlsRoots());
+    TestOrderer orderer =
+        new TestOrderer(CHANNEL, TlsContexts.load(tls).server(), tlsRoots(), port);
     started.add(orderer);
     return orderer;
   }
