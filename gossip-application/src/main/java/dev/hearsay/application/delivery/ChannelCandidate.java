@@ -14,6 +14,7 @@ import dev.hearsay.domain.election.ElectionPeers;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.election.ElectionTimer;
 import dev.hearsay.domain.election.LeaderElection;
+import dev.hearsay.domain.election.Standby;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
@@ -44,6 +45,7 @@ public final class ChannelCandidate {
   private final ElectionSettings settings;
   private final LoopScope scope;
   private final LeaderElection election;
+  private final StandbyDriver driver;
   private final Standby standby;
   private PkiId watched = PkiId.NONE;
   private volatile boolean isDefeated;
@@ -76,7 +78,8 @@ public final class ChannelCandidate {
             new Peers(),
             this::leaderChanged,
             scope.timers(this::expired));
-    this.standby = new Standby(source, ledger, gossip, orderers, election::leader, scope);
+    this.driver = new StandbyDriver(source, ledger, gossip, orderers, election::leader, scope);
+    this.standby = driver.standby();
   }
 
   /** Starts participating in the election. */
@@ -123,7 +126,7 @@ public final class ChannelCandidate {
         released -> {
           watched = watched.equals(leader) ? PkiId.NONE : watched;
           if (election.isLeaderDead()) {
-            standby.leaderDied();
+            driver.withStandbys(standby::leaderDied);
             scope.after(settings.leaderElectionDuration(), this::confirmDeath);
           }
         },
@@ -150,7 +153,7 @@ public final class ChannelCandidate {
   private void applyOutcome() {
     isDefeated = election.isDefeated();
     if (isDefeated) {
-      standby.start();
+      standby.start(scope.now());
     }
   }
 
@@ -169,10 +172,10 @@ public final class ChannelCandidate {
     gossip.metrics().on(new GossipEvent.LeaderChanged(gossip.channel(), leads));
     if (leads) {
       standby.stop();
-      lead.accept(standby.failedPeers(), () -> scope.execute(election::yieldLeadership));
+      lead.accept(driver.failedPeers(), () -> scope.execute(election::yieldLeadership));
     } else {
       resign.run();
-      standby.start();
+      standby.start(scope.now());
     }
   }
 

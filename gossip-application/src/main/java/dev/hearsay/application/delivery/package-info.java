@@ -4,8 +4,8 @@
  * Fetches the blocks of a node's channels from the ordering service, as a Fabric leader peer does.
  *
  * <p>Start with {@link dev.hearsay.application.delivery.OrdererDelivery}. With leader election,
- * {@code ChannelCandidate} decides when to fetch as the leader, and {@code Standby} when to fetch
- * in its place.
+ * {@code ChannelCandidate} runs the state machines of {@code domain.election}, which decide when to
+ * fetch.
  */
 @NullMarked
 package dev.hearsay.application.delivery;

@@ -46,7 +46,7 @@ final class DomainPackagesTest {
     allow("trust", "compression", "event", "id", "message", "msgstore", "port", "time");
     allow("configupdate", "config", "id", "policy", "port");
     allow("delivery", "config", "id", "port", "time");
-    allow("election", "id", "message", "port", "time");
+    allow("election", "delivery", "id", "message", "port", "time");
     // the protocol
     allow("handshake", "id", "message", "port", "trust", "time");
     allow("connection", "event", "handshake", "id", "message", "port", "time", "trust");

@@ -279,8 +279,7 @@ enum Bug {
       "domain.delivery.BlockStream", "requestNext", toNothing(), CommitInvariants.KEEPS_GROWING),
 
   /** Followers wait for an election, however long the leader's blocks fail to arrive. */
-  NO_STANDBY(
-      "application.delivery.Standby", "start", toNothing(), FailoverInvariant.BLOCKS_FLOW, 7);
+  NO_STANDBY("domain.election.Standby", "start", toNothing(), FailoverInvariant.BLOCKS_FLOW, 7);
 
   private static final int SEEDS = 5;
 

@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.delivery;
+
+import dev.hearsay.application.ledger.ChannelGossip;
+import dev.hearsay.application.ledger.Follower;
+import dev.hearsay.application.loop.LoopScope;
+import dev.hearsay.application.node.Input.Command;
+import dev.hearsay.application.node.Reply;
+import dev.hearsay.domain.block.missing.Arrival;
+import dev.hearsay.domain.channel.BlockSupply;
+import dev.hearsay.domain.channel.ChannelView;
+import dev.hearsay.domain.config.OrderingService;
+import dev.hearsay.domain.election.Standby;
+import dev.hearsay.domain.election.StandbyOwner;
+import dev.hearsay.domain.election.StandbyTimer;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.port.Metric;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Connects a {@link Standby} to the ledger, the gossip node and the orderers, and makes no
+ * decisions of its own. Confined to the follower's loop.
+ */
+final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ElectedDelivery.class);
+
+  private final ChannelDelivery.Source source;
+  private final Follower ledger;
+  private final ChannelGossip gossip;
+  private final Supplier<OrderingService> orderers;
+  private final Supplier<PkiId> leader;
+  private final LoopScope scope;
+  private final Standby standby;
+  private final Queue<Runnable> heldBlocks = new ArrayDeque<>();
+
+  /** The lifetime of the current watch or delivery. */
+  private LoopScope activity;
+
+  /** The other standbys, as of the last inspection. */
+  private List<PkiId> standbys = List.of();
+
+  StandbyDriver(
+      ChannelDelivery.Source source,
+      Follower ledger,
+      ChannelGossip gossip,
+      Supplier<OrderingService> orderers,
+      Supplier<PkiId> leader,
+      LoopScope scope) {
+    this.source = source;
+    this.ledger = ledger;
+    this.gossip = gossip;
+    this.orderers = orderers;
+    this.leader = leader;
+    this.scope = scope;
+    this.activity = scope.child();
+    this.standby =
+        new Standby(source.settings(), source.gossipsBlocks(), this, scope.timers(this::expired));
+    scope.onClose(standby::stop);
+  }
+
+  Standby standby() {
+    return standby;
+  }
+
+  private void expired(StandbyTimer timer) {
+    standby.timer(timer, scope.now());
+  }
+
+  /** Updates the list of standbys, and then runs an action. */
+  void withStandbys(Runnable action) {
+    ask(/* exists= */ false, arrival -> action.run());
+  }
+
+  /** Returns the peers that should have supplied blocks before this node. */
+  Set<PkiId> failedPeers() {
+    Set<PkiId> failed = new HashSet<>(ahead());
+    failed.add(leader.get());
+    return failed;
+  }
+
+  // ---- What the standby asks for
+
+  @Override
+  public Supply supply() {
+    return new Supply(
+        ledger.height(),
+        ledger.appendedNanos(),
+        ledger.appendedBytes(),
+        ledger.hasGap(),
+        gossip.view().channel(gossip.channel()).map(ChannelView::pushedBlocks).orElse(0L),
+        gossip.advertisedHeight());
+  }
+
+  @Override
+  public Set<PkiId> ahead() {
+    PkiId self = gossip.view().self().pkiId();
+    return standbys.stream()
+        .filter(peer -> peer.compareTo(self) < 0 && !peer.equals(leader.get()))
+        .collect(Collectors.toSet());
+  }
+
+  @Override
+  public void inspect(long epoch, boolean exists) {
+    ask(exists, arrival -> standby.inspected(epoch, arrival != Arrival.MISSING, scope.now()));
+  }
+
+  private void ask(boolean exists, Consumer<Arrival> action) {
+    scope.when(
+        gossip.request(new Command.InspectSupply(gossip.channel(), ledger.height(), exists)),
+        reply -> {
+          BlockSupply supply =
+              reply instanceof Reply.Supply(var known)
+                  ? known
+                  : new BlockSupply(Arrival.MISSING, List.of());
+          standbys = supply.standbys();
+          action.accept(supply.arrival());
+        },
+        outsideChannel -> standby.restart(scope.now()));
+  }
+
+  @Override
+  public void startWatching(long number) {
+    new OrdererWatch(
+            source,
+            gossip,
+            number,
+            activity,
+            (waited, followsOutage) -> standby.exists(waited, followsOutage, scope.now()))
+        .start(orderers.get().orderers());
+  }
+
+  @Override
+  public void stopWatching() {
+    activity.close();
+    activity = scope.child();
+  }
+
+  @Override
+  public void startFetching() {
+    ChannelDelivery delivery = new ChannelDelivery(source, ledger, gossip, orderers);
+    activity.onClose(delivery::stop);
+    delivery.start(/* isStatic= */ false, failedPeers(), this);
+  }
+
+  @Override
+  public void releaseBlocks() {
+    while (!heldBlocks.isEmpty()) {
+      heldBlocks.remove().run();
+    }
+  }
+
+  @Override
+  public void stopFetching() {
+    heldBlocks.clear();
+    stopWatching();
+  }
+
+  @Override
+  public void standingIn(boolean isStandingIn) {
+    if (isStandingIn) {
+      LOG.warn(
+          "channel '{}': the leader's blocks are not arriving, so this node is standing in",
+          gossip.channel());
+    } else {
+      LOG.info("channel '{}': this node is no longer standing in", gossip.channel());
+    }
+    Metric.STANDING_IN.report(gossip.metrics(), gossip.channel(), isStandingIn ? 1 : 0);
+  }
+
+  // ---- What the delivery reports
+
+  @Override
+  public void receiving(int bytes) {
+    standby.receiving(bytes);
+  }
+
+  @Override
+  public void received(Runnable proceed) {
+    heldBlocks.add(proceed);
+    standby.received(scope.now());
+  }
+
+  @Override
+  public void added() {
+    standby.added(scope.now());
+  }
+
+  @Override
+  public void ended() {
+    activity.execute(() -> standby.restart(scope.now()));
+  }
+}
