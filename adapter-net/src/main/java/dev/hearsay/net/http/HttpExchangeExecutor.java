@@ -2,110 +2,196 @@
 
 package dev.hearsay.net.http;
 
+import com.sun.net.httpserver.HttpExchange;
+import dev.hearsay.application.platform.ThreadPool;
 import dev.hearsay.application.platform.Threads;
+import java.io.FilterInputStream;
+import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.SequencedMap;
+import java.util.Objects;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs each HTTP exchange on its own thread, from the first byte of the request to the last byte of
- * the response. A slow client therefore does not delay other clients.
+ * Runs a server's HTTP exchanges on at most {@value #MAX_THREADS} threads.
  *
- * <p>An exchange is interrupted if it exceeds the time limit. In addition, the oldest exchange is
- * interrupted if more than {@link #MAX_EXCHANGES} exchanges are running. Interrupting an exchange
- * closes its connection, because the server uses interruptible channels.
+ * <p>The JDK's server blocks a thread from the first byte of a request to the last byte of its
+ * response, so stalled clients can occupy all threads. Other exchanges then wait. For each one that
+ * waits, the exchange that has spent the most time on its client is interrupted, provided that it
+ * has had half a second. Time that a handler needs to prepare a response does not count.
+ *
+ * <p>Free threads go to the oldest waiting exchange, so that clients that keep reconnecting starve
+ * no request. Every third one goes to the newest instead, so that a health check does not have to
+ * wait for all the stalled clients before it.
+ *
+ * <p>An exchange is also interrupted if it runs for longer than the time limit. Interrupting an
+ * exchange closes its connection, because the server uses interruptible channels.
  */
 final class HttpExchangeExecutor implements Executor {
 
-  /** The maximum number of concurrent exchanges. Each needs up to 100 KB for its buffers. */
-  static final int MAX_EXCHANGES = 100;
+  static final int MAX_THREADS = 16;
 
-  /** The limit includes interrupted exchanges, which cannot end while they wait for a disk. */
-  static final int MAX_THREADS = 4 * MAX_EXCHANGES;
+  /** A waiting exchange has a connection, but no buffers yet. */
+  static final int MAX_WAITING = 1_000;
 
-  private final Duration timeLimit;
+  /**
+   * Time is counted in checks, so that a pause of the whole process is not blamed on the clients.
+   */
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
+
+  static final int GRACE_CHECKS = 5;
+  private static final int TURNS = 3;
+
+  private final long maxChecks;
+  private final ThreadPool threads = Threads.pool("http", MAX_THREADS);
   private final ScheduledExecutorService timer = Threads.timer("http-timer");
 
-  /** The running exchanges and their timeout tasks, oldest first. Guarded by {@code this}. */
-  private final SequencedMap<Thread, Future<?>> running = new LinkedHashMap<>();
+  // The remaining fields are guarded by this object.
+  private final Deque<Runnable> waiting = new ArrayDeque<>();
+  private final Map<Thread, Running> running = new HashMap<>();
+  private boolean isCheckScheduled;
+  private long turn;
 
-  private int threads;
-  private boolean closed;
+  /** The progress of an exchange that has a thread. */
+  private static final class Running {
+    final Thread thread = Thread.currentThread();
+
+    /** Null until the request's headers have arrived. */
+    volatile @Nullable HttpExchange exchange;
+
+    volatile boolean isReadingBody;
+    int checks;
+    int checksOnClient;
+    boolean isInterrupted;
+
+    boolean isOnClient() {
+      HttpExchange known = exchange;
+      return known == null || isReadingBody || known.getResponseCode() != -1;
+    }
+
+    void interrupt() {
+      isInterrupted = true;
+      thread.interrupt();
+    }
+  }
 
   HttpExchangeExecutor(Duration timeLimit) {
-    this.timeLimit = timeLimit;
+    this.maxChecks = timeLimit.dividedBy(CHECK_INTERVAL);
   }
 
   /**
-   * Starts an exchange. If this executor is closed or has too many threads, it rejects the
+   * Starts or queues an exchange. If this executor is closed or its queue is full, it rejects the
    * exchange, and the server closes the connection.
    */
   @Override
   public synchronized void execute(Runnable exchange) {
-    if (closed) {
-      throw new RejectedExecutionException("the server is closed");
+    if (waiting.size() >= MAX_WAITING) {
+      throw new RejectedExecutionException("too many requests are waiting");
     }
-    if (threads >= MAX_THREADS) {
-      throw new RejectedExecutionException("too many requests are stuck");
-    }
-    if (running.size() >= MAX_EXCHANGES) {
-      interruptOldest();
-    }
-    Thread thread = Threads.start("http", () -> run(exchange));
-    threads++;
-    running.put(
-        thread, timer.schedule(thread::interrupt, timeLimit.toMillis(), TimeUnit.MILLISECONDS));
+    waiting.addLast(exchange);
+    threads.execute(this::runNext);
+    scheduleCheck();
   }
 
-  private void run(Runnable exchange) {
+  private void runNext() {
+    Runnable exchange;
+    synchronized (this) {
+      exchange = ++turn % TURNS == 0 ? waiting.removeLast() : waiting.removeFirst();
+      running.put(Thread.currentThread(), new Running());
+    }
     try {
       exchange.run();
     } finally {
-      ended(Thread.currentThread());
+      synchronized (this) {
+        running.remove(Thread.currentThread());
+      }
     }
   }
 
-  private synchronized void ended(Thread thread) {
-    threads--;
-    Future<?> limit = running.remove(thread);
-    if (limit != null) {
-      limit.cancel(false);
+  /** Notes that the calling thread has read a request's headers, and is about to handle it. */
+  synchronized void handling(HttpExchange exchange) {
+    Running current = Objects.requireNonNull(running.get(Thread.currentThread()));
+    exchange.setStreams(new Body(exchange, current), null);
+    current.exchange = exchange;
+  }
+
+  /** A request body that reveals when the handler is waiting for the client. */
+  private static final class Body extends FilterInputStream {
+    private final Running reader;
+
+    Body(HttpExchange exchange, Running reader) {
+      super(exchange.getRequestBody());
+      this.reader = reader;
+    }
+
+    @Override
+    public int read() throws IOException {
+      byte[] one = new byte[1];
+      return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+    }
+
+    @Override
+    public int read(byte[] bytes, int offset, int length) throws IOException {
+      reader.isReadingBody = true;
+      try {
+        return in.read(bytes, offset, length);
+      } finally {
+        reader.isReadingBody = false;
+      }
     }
   }
 
-  private void interruptOldest() {
-    Map.Entry<Thread, Future<?>> oldest = running.pollFirstEntry();
-    oldest.getValue().cancel(false);
-    oldest.getKey().interrupt();
+  private void scheduleCheck() {
+    if (!isCheckScheduled && !timer.isShutdown() && !(running.isEmpty() && waiting.isEmpty())) {
+      var ignored =
+          timer.schedule(this::checkOnTimer, CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+      isCheckScheduled = true;
+    }
+  }
+
+  private synchronized void checkOnTimer() {
+    check();
+    isCheckScheduled = false;
+    scheduleCheck();
+  }
+
+  /** Interrupts the exchanges that are overdue, or that must make room for waiting ones. */
+  synchronized void check() {
+    for (Running exchange : running.values()) {
+      exchange.checksOnClient += exchange.isOnClient() ? 1 : 0;
+      if (++exchange.checks > maxChecks) {
+        exchange.interrupt();
+      }
+    }
+    running.values().stream()
+        .filter(exchange -> !exchange.isInterrupted && exchange.isOnClient())
+        .filter(exchange -> exchange.checksOnClient > GRACE_CHECKS)
+        .sorted(Comparator.comparingInt(exchange -> -exchange.checksOnClient))
+        .limit(waiting.size())
+        .forEach(Running::interrupt);
   }
 
   /**
    * Stops accepting exchanges, and interrupts any that do not finish within {@code gracePeriod}.
    */
   void close(Duration gracePeriod) {
-    List<Thread> last = stop();
-    Instant end = Instant.now().plus(gracePeriod);
+    threads.shutdown();
     try {
-      for (Thread thread : last) {
-        thread.join(Duration.between(Instant.now(), end));
-      }
+      threads.awaitTermination(gracePeriod.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
-    last.forEach(Thread::interrupt);
-    timer.shutdownNow();
-  }
-
-  private synchronized List<Thread> stop() {
-    closed = true;
-    return List.copyOf(running.keySet());
+    synchronized (this) {
+      threads.shutdownNow();
+      timer.shutdownNow();
+    }
   }
 }

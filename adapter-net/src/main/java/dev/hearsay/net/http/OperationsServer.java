@@ -18,9 +18,9 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP server for operators and monitoring systems. Slow clients do not delay other clients, and
- * both the number and the duration of requests are limited. The server owns its threads and stops
- * them when it is closed.
+ * An HTTP server for operators and monitoring systems. Stalled clients delay other clients only
+ * briefly, and both the number and the duration of requests are limited. The server owns a few
+ * threads and stops them when it is closed.
  *
  * <p>This class uses the JDK's HTTP server, whose other limits are set through system properties.
  * An application that accepts remote connections should set {@code jdk.httpserver.maxConnections}.
@@ -46,8 +46,8 @@ public final class OperationsServer implements AutoCloseable {
    * Starts a server.
    *
    * @param tls the TLS configuration, or null for plain HTTP
-   * @param timeLimit the maximum time from the first byte of a request to the last byte of its
-   *     response, after which the connection is closed
+   * @param timeLimit the maximum time for reading a request, handling it and sending its response,
+   *     after which the connection is closed
    * @param handlers the handlers, keyed by path. A path that ends with a slash matches all paths
    *     below it, and any other path must match exactly. Unmatched requests receive a 404 response.
    *     Handlers are called concurrently and do not need to close the exchange
@@ -72,7 +72,7 @@ public final class OperationsServer implements AutoCloseable {
     all.putIfAbsent("/", OperationsServer::notFound);
     all.forEach((path, handler) ->
         server.createContext(
-            path, closing(path.endsWith("/") ? handler : exactly(path, handler), log)));
+            path, closing(path.endsWith("/") ? handler : exactly(path, handler), threads, log)));
     server.start();
     return new OperationsServer(server, threads);
   }
@@ -102,9 +102,11 @@ public final class OperationsServer implements AutoCloseable {
    * Wraps a handler so that its exchanges are closed and its exceptions are caught. An uncaught
    * exception would close the connection without a response or a log entry.
    */
-  private static HttpHandler closing(HttpHandler handler, BiConsumer<String, Throwable> log) {
+  private static HttpHandler closing(
+      HttpHandler handler, HttpExchangeExecutor threads, BiConsumer<String, Throwable> log) {
     return exchange -> {
       try {
+        threads.handling(exchange);
         handler.handle(exchange);
       } catch (RuntimeException bug) {
         log.accept(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " failed", bug);

@@ -22,12 +22,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(300)
 class OperationsServerTest {
@@ -118,15 +126,87 @@ class OperationsServerTest {
     }
   }
 
+  /** The clients stall in the headers, in a body that is read or ignored, or in the response. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        HALF,
+        "POST /reads HTTP/1.1\r\nContent-Length: 9\r\n\r\nhalf",
+        "POST /exact HTTP/1.1\r\nContent-Length: 9\r\n\r\nhalf",
+        "GET /endless HTTP/1.1\r\n\r\n"
+      })
+  void stalledClientsGiveWayAndShareFewThreads(String request) throws Exception {
+    Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    HttpHandler reads =
+        exchange -> {
+          threads.add(Thread.currentThread());
+          exchange.getRequestBody().readAllBytes();
+        };
+    HttpHandler endless =
+        exchange -> {
+          threads.add(Thread.currentThread());
+          exchange.sendResponseHeaders(200, 0);
+          while (true) {
+            exchange.getResponseBody().write(new byte[1 << 16]);
+          }
+        };
+    try (OperationsServer server =
+        start(LONG, Map.of("/exact", responding("exact"), "/reads", reads, "/endless", endless))) {
+      for (int i = 0; i < 2 * HttpExchangeExecutor.MAX_THREADS; i++) {
+        send(server, request);
+      }
+
+      assertThat(get(server, "/exact").body()).isEqualTo("exact");
+      assertThat(threads).hasSizeLessThanOrEqualTo(HttpExchangeExecutor.MAX_THREADS);
+    }
+  }
+
   @Test
-  void halfSentRequestsDelayNobody() throws Exception {
+  void halfSentRequestsAreClosedToMakeRoom() throws Exception {
     try (OperationsServer server = start(LONG)) {
-      for (int i = 0; i < 2 * HttpExchangeExecutor.MAX_EXCHANGES; i++) {
+      for (int i = 0; i < 2 * HttpExchangeExecutor.MAX_THREADS + 1; i++) {
         send(server, HALF);
       }
 
       assertThat(get(server, "/exact").body()).isEqualTo("exact");
-      assertThat(isClosedByServer(sockets.getFirst())).as("the oldest is closed").isTrue();
+      var ends =
+          sockets.stream()
+              .<Callable<Boolean>>map(socket -> () -> isClosedByServer(socket))
+              .toList();
+      try (ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
+        assertThat(readers.invokeAny(ends)).isTrue();
+      }
+    }
+  }
+
+  @Test
+  void requestsThatWaitForTheirHandlerDoNotGiveWay() throws Exception {
+    CountDownLatch begun = new CountDownLatch(HttpExchangeExecutor.MAX_THREADS);
+    CountDownLatch done = new CountDownLatch(1);
+    CompletableFuture<Executor> executor = new CompletableFuture<>();
+    HttpHandler slow =
+        exchange -> {
+          executor.complete(exchange.getHttpContext().getServer().getExecutor());
+          begun.countDown();
+          awaitUninterrupted(done);
+          responding("late").handle(exchange);
+        };
+    try (OperationsServer server = start(LONG, Map.of("/slow", slow))) {
+      for (int i = 0; i < HttpExchangeExecutor.MAX_THREADS; i++) {
+        send(server, "GET /slow HTTP/1.1\r\nConnection: close\r\n\r\n");
+      }
+      begun.await();
+      HttpExchangeExecutor threads = (HttpExchangeExecutor) executor.join();
+      threads.execute(() -> {});
+
+      for (int i = 0; i < 2 * HttpExchangeExecutor.GRACE_CHECKS; i++) {
+        threads.check();
+      }
+      done.countDown();
+
+      for (Socket socket : sockets) {
+        assertThat(socket.getInputStream()).asString(StandardCharsets.US_ASCII).endsWith("late");
+      }
     }
   }
 

@@ -186,7 +186,7 @@ class AdminInterfaceTest {
     assertThat(answerForHost("localhost")).contains(" 200 ");
   }
 
-  /** The server runs a limited number of requests, and ends the oldest for a new one. */
+  /** The server runs a limited number of requests, and ends a stream for a new one. */
   @Test
   void clientsThatDoNotReadTheirEventsDelayNobody() throws Exception {
     List<Socket> sockets = new ArrayList<>();
