@@ -74,8 +74,11 @@ public final class PrivateDataHandler implements AutoCloseable {
   /** The memory that a waiting message is assumed to need in addition to its content. */
   private static final int OVERHEAD_KIB = 16;
 
-  /** The maximum number of concurrent writes, which a store can save together. */
-  private static final int MAX_WRITERS = 256;
+  /**
+   * The maximum number of concurrent writes, which a store can save together. Each write needs a
+   * thread, so peers can make the node start this many.
+   */
+  private static final int MAX_WRITERS = 64;
 
   /** The maximum size of a response. It is exceeded only if the first element alone is larger. */
   private static final long MAX_RESPONSE_BYTES = 4 << 20;
