@@ -121,18 +121,18 @@ public final class Main extends CommandGroup {
           "hearsay: Java cannot run " + program + ": rename the directory whose name ends with !");
       System.exit(ExitCodes.WRONG_USAGE);
     }
-    HeapGrowth.limitSoon();
-    if (args.length > 0 && args[0].equals("node") && LogLibrary.hasLogback()) {
-      JdkLogBridge.install();
-    }
     PrintWriter out =
         ResultStream.writer(new FileOutputStream(FileDescriptor.out), System.out.charset());
     PrintWriter err = new PrintWriter(System.err, true, System.err.charset());
     int code = ExitCodes.FAILURE;
     try {
+      HeapGrowth.limitSoon();
+      if (args.length > 0 && args[0].equals("node") && LogLibrary.hasLogback()) {
+        JdkLogBridge.install();
+      }
       code = run(args, out, err);
     } catch (Error escaped) {
-      escaped.printStackTrace(err);
+      code = OneLineErrors.report(escaped, err);
     } finally {
       // Exit even if printing fails, because other threads would keep the JVM alive.
       System.exit(code);

@@ -3,6 +3,7 @@
 package dev.hearsay.cli.node;
 
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.platform.TaskLimit;
 import dev.hearsay.application.platform.Threads;
 import dev.hearsay.cli.node.NodeLauncher.Launched;
 import dev.hearsay.cli.support.BaseCommand;
@@ -145,6 +146,9 @@ public final class NodeCommand extends BaseCommand {
   }
 
   private static String reason(ExecutionException failure) {
+    if (TaskLimit.caused(failure)) {
+      return TaskLimit.MESSAGE;
+    }
     return switch (failure.getCause()) {
       case UncheckedIOException disk -> OneLineErrors.oneLine(String.valueOf(disk.getMessage()));
       case SetupException channel -> String.valueOf(channel.getMessage());

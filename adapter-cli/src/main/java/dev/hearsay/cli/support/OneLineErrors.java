@@ -3,6 +3,7 @@
 package dev.hearsay.cli.support;
 
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.platform.TaskLimit;
 import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.domain.port.CommException;
 import java.io.PrintWriter;
@@ -22,10 +23,11 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
  * The CLI's error handler. A user error is printed as one line on standard error, with exit code 2.
- * A failed request to a node, or an error caused by an unavailable HSM, is also printed as one
- * line, but with exit code 1, because a retry may succeed. Any other exception is a bug; its stack
- * trace is printed, and the exit code is 1. An {@link Error} is handled the same way as a bug,
- * because threads left behind by the command would otherwise keep the process alive.
+ * A failed request to a node, or an error caused by an unavailable HSM or by the task limit, is
+ * also printed as one line, but with exit code 1, because a retry may succeed. Any other exception
+ * is a bug; its stack trace is printed, and the exit code is 1. An {@link Error} is handled the
+ * same way as a bug, because threads left behind by the command would otherwise keep the process
+ * alive.
  */
 public final class OneLineErrors
     implements IExecutionStrategy, IParameterExceptionHandler, IExecutionExceptionHandler {
@@ -54,18 +56,25 @@ public final class OneLineErrors
       // The exception was thrown while printing help. Exceptions from commands go to the handler
       // below.
       return help.report(errorsOf(parsed));
-    } catch (OutOfMemoryError failed) {
-      errorsOf(parsed)
-          .println(
-              "hearsay: out of memory: %s. The heap is limited to %s MB; increase it with -Xmx"
-                  .formatted(
-                      oneLine(String.valueOf(failed.getMessage())),
-                      Runtime.getRuntime().maxMemory() >> 20));
-      return ExitCodes.FAILURE;
     } catch (Error failed) {
-      failed.printStackTrace(errorsOf(parsed));
-      return ExitCodes.FAILURE;
+      return report(failed, errorsOf(parsed));
     }
+  }
+
+  /** Prints an error that ends the process, and returns the exit code. */
+  public static int report(Error failed, PrintWriter err) {
+    if (TaskLimit.caused(failed)) {
+      err.println("hearsay: " + TaskLimit.MESSAGE);
+    } else if (failed instanceof OutOfMemoryError) {
+      err.println(
+          "hearsay: out of memory: %s. The heap is limited to %s MB; increase it with -Xmx"
+              .formatted(
+                  oneLine(String.valueOf(failed.getMessage())),
+                  Runtime.getRuntime().maxMemory() >> 20));
+    } else {
+      failed.printStackTrace(err);
+    }
+    return ExitCodes.FAILURE;
   }
 
   private static PrintWriter errorsOf(ParseResult parsed) {
@@ -95,12 +104,18 @@ public final class OneLineErrors
       return lost.report(command.getErr());
     }
     if (e instanceof SetupException || e instanceof CommException || isUserError.test(e)) {
-      return print(command, e.getMessage(), ExitCodes.WRONG_USAGE);
+      return print(command, messageOf(e), ExitCodes.WRONG_USAGE);
     }
     if (e instanceof IExitCodeGenerator expected) {
-      return print(command, e.getMessage(), expected.getExitCode());
+      return print(command, messageOf(e), expected.getExitCode());
     }
-    return print(command, transientCauseOf(e).orElseThrow(() -> e).getMessage(), ExitCodes.FAILURE);
+    Throwable known = TaskLimit.caused(e) ? e : transientCauseOf(e).orElseThrow(() -> e);
+    return print(command, messageOf(known), ExitCodes.FAILURE);
+  }
+
+  /** An exception that wraps a refused thread would blame something else, such as a port. */
+  private static @Nullable String messageOf(Throwable failure) {
+    return TaskLimit.caused(failure) ? TaskLimit.MESSAGE : failure.getMessage();
   }
 
   private Optional<Throwable> transientCauseOf(Throwable failure) {

@@ -2,6 +2,7 @@
 
 package dev.hearsay.cli.support;
 
+import dev.hearsay.application.platform.TaskLimit;
 import dev.hearsay.application.platform.Threads;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -89,8 +90,8 @@ public final class Termination implements AutoCloseable {
   public void haltIfStuckAfter(BooleanSupplier hasFailed) {
     PrintStream err = System.err;
     byte[] message =
-        "hearsay: halting after a failure; if the heap is exhausted, increase it with -Xmx%n"
-            .formatted()
+        "hearsay: halting after a failure; if the heap is exhausted, increase it with -Xmx; if a thread was refused, %s%n"
+            .formatted(TaskLimit.ADVICE)
             .getBytes(StandardCharsets.US_ASCII);
     Runtime runtime = Runtime.getRuntime();
     // Print and halt on separate threads, because a write will block if no process is reading the
@@ -144,8 +145,12 @@ public final class Termination implements AutoCloseable {
   private void shutDown() {
     onSignal.run();
     int code = awaitOutcome();
-    flush();
-    Runtime.getRuntime().halt(code);
+    try {
+      flush();
+    } finally {
+      // The exit code must not depend on whether the task limit allows a thread for flushing.
+      Runtime.getRuntime().halt(code);
+    }
   }
 
   /**

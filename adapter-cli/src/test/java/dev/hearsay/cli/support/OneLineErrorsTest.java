@@ -9,7 +9,12 @@ import dev.hearsay.domain.port.CommException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -56,6 +61,28 @@ class OneLineErrorsTest {
     assertThat(runFailingWith(new OutOfMemoryError("Java heap space"))).isEqualTo(1);
     assertThat(err.toString())
         .startsWith("hearsay: out of memory: Java heap space. The heap is limited to ")
+        .containsOnlyOnce("\n");
+  }
+
+  static Stream<Arguments> refusedThreads() {
+    OutOfMemoryError refused =
+        new OutOfMemoryError(
+            "unable to create native thread: possibly out of memory or process/resource limits"
+                + " reached");
+    return Stream.of(
+        Arguments.of(refused, 1),
+        Arguments.of(new ExceptionInInitializerError(refused), 1),
+        Arguments.of(new IllegalStateException(new CompletionException(refused)), 1),
+        Arguments.of(new CommException("cannot listen; choose another port", refused), 2));
+  }
+
+  @ParameterizedTest
+  @MethodSource("refusedThreads")
+  void refusedThreadPrintsOneLineWithTheTaskLimit(Throwable failure, int exitCode) {
+    assertThat(runFailingWith(failure)).isEqualTo(exitCode);
+    assertThat(err.toString())
+        .contains("task limit", "pids limit", "ulimit -u", "TasksMax")
+        .doesNotContain("-Xmx")
         .containsOnlyOnce("\n");
   }
 

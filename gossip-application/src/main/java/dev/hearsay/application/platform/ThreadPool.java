@@ -17,6 +17,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts tasks in order, on as few threads as possible. Up to the pool's limit, a task never waits
@@ -48,6 +49,7 @@ public final class ThreadPool extends AbstractExecutorService {
 
   private long idleTimeoutNanos;
   private boolean isShutdown;
+  private boolean hasWarned;
 
   ThreadPool(ThreadFactory factory, int maxThreads, Duration idleTimeout) {
     this(factory, maxThreads, idleTimeout, null);
@@ -105,10 +107,19 @@ public final class ThreadPool extends AbstractExecutorService {
       threads.add(thread);
       return thread;
     } catch (OutOfMemoryError noThread) {
+      warnOnce(noThread);
       if (threads.isEmpty()) {
         throw noThread;
       }
       return null;
+    }
+  }
+
+  /** Most callers never see the error. The logger is created late, because few commands log. */
+  private void warnOnce(OutOfMemoryError noThread) {
+    if (!hasWarned && TaskLimit.caused(noThread)) {
+      hasWarned = true;
+      LoggerFactory.getLogger("hearsay.node").warn(TaskLimit.MESSAGE);
     }
   }
 

@@ -78,10 +78,27 @@ public final class Threads {
   private static ThreadFactory factory(String role) {
     ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
     return task -> {
-      Thread thread = Thread.ofPlatform().daemon().name(nameOf(role)).unstarted(task);
+      Thread thread = new NodeThread(task, nameOf(role));
+      thread.setDaemon(true);
       thread.setContextClassLoader(classLoader);
       return thread;
     };
+  }
+
+  /** A thread that names the {@link TaskLimit} if it cannot start, wherever the error ends up. */
+  private static final class NodeThread extends Thread {
+    NodeThread(Runnable task, String name) {
+      super(task, name);
+    }
+
+    @Override
+    public void start() {
+      try {
+        super.start();
+      } catch (OutOfMemoryError refused) {
+        throw TaskLimit.explained(refused);
+      }
+    }
   }
 
   private static String nameOf(String role) {

@@ -14,6 +14,7 @@ import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.node.NodeView;
+import dev.hearsay.application.platform.TaskLimit;
 import dev.hearsay.application.platform.Threads;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.discovery.SelfDescription;
@@ -298,7 +299,11 @@ public final class RunningNode extends NodeApi implements GossipService {
     markFailed();
     try {
       try {
-        LOG.error("node {} stopped because of a bug", node.view().self().pkiId(), bug);
+        if (TaskLimit.caused(bug)) {
+          LOG.error("node {} stopped: {}", node.view().self().pkiId(), TaskLimit.MESSAGE);
+        } else {
+          LOG.error("node {} stopped because of a bug", node.view().self().pkiId(), bug);
+        }
       } finally {
         closeAfterBug();
       }
