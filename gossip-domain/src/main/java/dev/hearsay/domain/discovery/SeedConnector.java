@@ -16,11 +16,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The component that connects to bootstrap and anchor peers, for which only an endpoint is known.
@@ -31,7 +31,8 @@ import java.util.Set;
  * SeedBackOff} determines the delays.
  *
  * <p>A name that no member advertises may stand for several nodes, which may have formed separate
- * groups. Such a name is looked up periodically, and each of its addresses is called like a seed.
+ * groups. Such a name is looked up periodically, and each of its addresses is called like a seed. A
+ * lookup never ends an attempt or a pause. If too many addresses fail, they take turns.
  *
  * <p>A <i>contact</i> is a peer that is called in the same way but is not configured. The node
  * needs a contact only to find the network once.
@@ -39,13 +40,15 @@ import java.util.Set;
 final class SeedConnector {
 
   /**
-   * How many unreached addresses of a name are called at a time. Each lookup chooses them again.
+   * How many new addresses of a name a lookup calls, and how many failed ones are retried at a
+   * time.
    */
   private static final int MAX_CALLS_PER_NAME = 8;
 
   /**
    * After this many lookups, one reached address is called again, because a load balancer or a
-   * proxy can lead to another node without any visible change.
+   * proxy can lead to another node without any visible change. So is one address of an IP version
+   * that the name does not seem to serve.
    */
   private static final int LOOKUPS_PER_RECHECK = 10;
 
@@ -96,7 +99,7 @@ final class SeedConnector {
   private final ConfiguredSeeds configured = new ConfiguredSeeds();
   private final Map<Target, State> states = new LinkedHashMap<>();
   private final Set<Endpoint> pendingLookups = new HashSet<>();
-  private final Map<Endpoint, Integer> completedLookups = new HashMap<>();
+  private final Map<Endpoint, SeedAddresses> names = new HashMap<>();
 
   SeedConnector(
       DiscoveryContext node,
@@ -146,7 +149,7 @@ final class SeedConnector {
     List<State> calls = callsTo(endpoint);
     if (!calls.isEmpty() && !remaining.contains(calls.getFirst().seed())) {
       calls.forEach(call -> states.remove(call.target()));
-      completedLookups.remove(endpoint);
+      names.remove(endpoint);
       // Another entry for the same endpoint may expect a different organization.
       remaining.forEach(other -> connect(other, now));
       if (callsTo(endpoint).isEmpty()) {
@@ -218,6 +221,10 @@ final class SeedConnector {
 
   // ---- Names with several addresses ----
 
+  private SeedAddresses addressesOf(Seed seed) {
+    return names.computeIfAbsent(seed.endpoint(), name -> new SeedAddresses());
+  }
+
   private boolean mayBeShared(Seed seed) {
     return isConfigured(seed)
         && !anyAt(table.roster(), seed.endpoint())
@@ -237,7 +244,7 @@ final class SeedConnector {
    * Only the first lookup follows an attempt, so that lookups and attempts cannot drive each other.
    */
   private void lookUpOnce(Seed seed) {
-    if (!completedLookups.containsKey(seed.endpoint()) && mayBeShared(seed)) {
+    if (addressesOf(seed).lookups() == 0 && mayBeShared(seed)) {
       lookUp(seed.endpoint());
     }
   }
@@ -248,41 +255,56 @@ final class SeedConnector {
     }
   }
 
-  /**
-   * Calls the addresses of a name at which no live member is known, and drops its former addresses.
-   */
-  void resolved(Endpoint name, List<String> addresses, Now now) {
+  /** Calls the addresses of a name at which no live member is known, as their backoff allows. */
+  void resolved(Endpoint name, List<String> answer, Now now) {
     pendingLookups.remove(name);
     List<State> calls = callsTo(name);
     if (calls.isEmpty() || !isConfigured(calls.getFirst().seed())) {
       return;
     }
     Seed seed = calls.getFirst().seed();
-    Set<String> listed =
-        new LinkedHashSet<>(addresses.size() > 1 && mayBeShared(seed) ? addresses : List.of(""));
-    List<String> reached =
-        calls.stream()
-            .filter(this::leadsToOwnGroup)
-            .map(call -> call.target().address())
-            .filter(listed::contains)
-            .toList();
-    reached.forEach(listed::remove);
-    List<String> chosen = new ArrayList<>(atMost(MAX_CALLS_PER_NAME, List.copyOf(listed)));
-    if (completedLookups.merge(name, 1, Integer::sum) % LOOKUPS_PER_RECHECK == 0) {
-      chosen.addAll(atMost(1, reached));
-    }
+    SeedAddresses addresses = addressesOf(seed);
+    addresses.list(answer.size() > 1 && mayBeShared(seed) ? answer : List.of(""));
+    List<String> reached = new ArrayList<>();
     for (State call : calls) {
       String address = call.target().address();
-      if (!reached.contains(address) && !chosen.contains(address)) {
+      if (addresses.isListed(address) && leadsToOwnGroup(call)) {
+        reached.add(address);
+      } else if (call instanceof State.Done) {
         states.remove(call.target());
       }
     }
-    for (String address : chosen) {
-      State call = states.get(new Target(name, address));
-      if (call == null || call instanceof State.Done) {
-        identify(pinned(seed, address), 1, now);
-      }
+    List<String> chosen =
+        new ArrayList<>(atMost(MAX_CALLS_PER_NAME, idle(seed, addresses.withoutBackOff())));
+    if (addresses.lookups() % LOOKUPS_PER_RECHECK == 0) {
+      chosen.addAll(atMost(1, reached));
+      chosen.addAll(atMost(1, idle(seed, addresses.ofUnservedIpVersion())));
     }
+    chosen.forEach(address -> call(seed, address, 0, now));
+    nextInTurn(seed).forEach(address -> call(seed, address, 0, now));
+  }
+
+  /** Returns as many of the addresses that are waiting for their turn as may be called now. */
+  private List<String> nextInTurn(Seed seed) {
+    SeedAddresses addresses = addressesOf(seed);
+    long busy =
+        callsTo(seed.endpoint()).stream().filter(call -> !(call instanceof State.Done)).count();
+    return Stream.of(addresses.withoutBackOff(), addresses.toRetry())
+        .flatMap(candidates -> idle(seed, candidates).stream())
+        .limit(Math.max(0, MAX_CALLS_PER_NAME - busy))
+        .toList();
+  }
+
+  private List<String> idle(Seed seed, List<String> addresses) {
+    return addresses.stream()
+        .filter(address -> !states.containsKey(new Target(seed.endpoint(), address)))
+        .toList();
+  }
+
+  /** Starts the attempt that follows both the given one and the address's own last failure. */
+  private void call(Seed seed, String address, int previousAttempt, Now now) {
+    int attempt = Math.max(previousAttempt, addressesOf(seed).lastFailure(address)) + 1;
+    identify(pinned(seed, address), attempt, now);
   }
 
   private boolean leadsToOwnGroup(State call) {
@@ -418,6 +440,7 @@ final class SeedConnector {
   private void reached(Seed seed, int attempt, PkiId peer) {
     if (isConfigured(seed)) {
       enter(new State.Done(seed, attempt, peer));
+      addressesOf(seed).reached(seed.endpoint().pinnedAddress());
       node.services().metrics().seedReached(seed.endpoint(), kind(seed), peer);
       lookUpOnce(seed);
     } else {
@@ -463,6 +486,7 @@ final class SeedConnector {
 
   private void fail(Seed seed, int attempt, String cause) {
     if (isConfigured(seed)) {
+      addressesOf(seed).failed(seed.endpoint().pinnedAddress(), attempt);
       boolean many = attempt >= node.settings().maxConnectionAttempts();
       String outcome = many ? cause + "; %s attempts failed".formatted(attempt) : cause;
       if (haveOtherAddressesFailed(seed)) {
@@ -482,6 +506,7 @@ final class SeedConnector {
   private boolean haveOtherAddressesFailed(Seed seed) {
     return callsTo(seed.endpoint()).stream()
         .filter(call -> !call.target().equals(Target.of(seed.endpoint())))
+        .filter(call -> addressesOf(seed).isListed(call.target().address()))
         .allMatch(call ->
             switch (call) {
               case State.Done done -> false;
@@ -498,10 +523,20 @@ final class SeedConnector {
     };
   }
 
-  /** Starts the next attempt when the retry delay has elapsed. */
+  /**
+   * Starts the next attempt when the retry delay has elapsed. If it is another address's turn, that
+   * address continues the backoff, so a name backs off no matter how many addresses it has.
+   */
   void retryDue(DiscoveryTimer.SeedRetryDue due, Now now) {
-    if (states.get(Target.of(due.seed())) instanceof State.Pausing(Seed seed, int attempt)
-        && attempt == due.attempt()) {
+    Target target = Target.of(due.seed());
+    if (!(states.get(target) instanceof State.Pausing(Seed seed, int attempt))
+        || attempt != due.attempt()) {
+      return;
+    }
+    if (names.containsKey(seed.endpoint())) {
+      states.remove(target);
+      nextInTurn(seed).stream().findFirst().ifPresent(next -> call(seed, next, attempt, now));
+    } else {
       identify(seed, attempt + 1, now);
     }
   }
