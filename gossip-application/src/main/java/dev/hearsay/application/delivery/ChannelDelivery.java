@@ -15,6 +15,7 @@ import dev.hearsay.domain.delivery.DeliveryPorts;
 import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.delivery.DeliveryTimer;
 import dev.hearsay.domain.delivery.DeliveryView;
+import dev.hearsay.domain.delivery.OrdererSelector;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
@@ -85,6 +86,7 @@ public final class ChannelDelivery {
   private final Follower ledger;
   private final ChannelGossip gossip;
   private final Supplier<OrderingService> orderers;
+  private final OrdererSelector selector;
   private final LoopScope scope;
   private final FetchedBlockVerifier verifier;
 
@@ -101,6 +103,22 @@ public final class ChannelDelivery {
    */
   public ChannelDelivery(
       Source source, Follower ledger, ChannelGossip gossip, Supplier<OrderingService> orderers) {
+    this(
+        source,
+        ledger,
+        gossip,
+        orderers,
+        new OrdererSelector(source.settings(), ledger.scope().randomness()));
+  }
+
+  /** Creates a delivery that continues with what a selector has learned about the orderers. */
+  ChannelDelivery(
+      Source source,
+      Follower ledger,
+      ChannelGossip gossip,
+      Supplier<OrderingService> orderers,
+      OrdererSelector selector) {
+    this.selector = selector;
     this.source = source;
     this.ledger = ledger;
     this.gossip = gossip;
@@ -183,7 +201,7 @@ public final class ChannelDelivery {
               client,
               () -> ++lastDelivery,
               loop.<DeliveryTimer>timers(timer -> enqueue(to -> to.wake(timer, loop.now()))),
-              loop.randomness());
+              selector);
       BlockStream started =
           new BlockStream(gossip.channel(), source.settings(), isStatic, this, ports, loop.now());
       stream = started;

@@ -10,11 +10,21 @@ import dev.hearsay.domain.block.missing.Arrival;
 import dev.hearsay.domain.channel.BlockSupply;
 import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.config.OrderingService;
+import dev.hearsay.domain.delivery.DeliveryPorts;
+import dev.hearsay.domain.delivery.DeliveryTimer;
+import dev.hearsay.domain.delivery.OrdererSelector;
+import dev.hearsay.domain.delivery.OrdererWatch;
 import dev.hearsay.domain.election.Standby;
 import dev.hearsay.domain.election.StandbyOwner;
 import dev.hearsay.domain.election.StandbyTimer;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.Metric;
+import dev.hearsay.domain.port.OrdererClient;
+import dev.hearsay.domain.port.OrdererListener;
+import dev.hearsay.domain.port.Scheduler;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
@@ -43,7 +53,12 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
   private final Standby standby;
   private final Queue<Runnable> heldBlocks = new ArrayDeque<>();
 
-  /** The lifetime of the current watch or delivery. */
+  /** Shared by all watches and deliveries, so that none of them resets an orderer's backoff. */
+  private final OrdererSelector selector;
+
+  private final OrdererWatch watch;
+
+  /** The lifetime of the current delivery. */
   private LoopScope activity;
 
   /** The other standbys, as of the last inspection. */
@@ -63,6 +78,8 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
     this.leader = leader;
     this.scope = scope;
     this.activity = scope.child();
+    this.selector = new OrdererSelector(source.settings(), scope.randomness());
+    this.watch = new WatchEvents().connect();
     this.standby =
         new Standby(source.settings(), source.gossipsBlocks(), this, scope.timers(this::expired));
     scope.onClose(standby::stop);
@@ -130,24 +147,17 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
 
   @Override
   public void startWatching(long number) {
-    new OrdererWatch(
-            source,
-            gossip,
-            number,
-            activity,
-            (waited, followsOutage) -> standby.exists(waited, followsOutage, scope.now()))
-        .start(orderers.get().orderers());
+    watch.start(number, orderers.get().orderers(), scope.now());
   }
 
   @Override
   public void stopWatching() {
-    activity.close();
-    activity = scope.child();
+    watch.stop();
   }
 
   @Override
   public void startFetching() {
-    ChannelDelivery delivery = new ChannelDelivery(source, ledger, gossip, orderers);
+    ChannelDelivery delivery = new ChannelDelivery(source, ledger, gossip, orderers, selector);
     activity.onClose(delivery::stop);
     delivery.start(/* isStatic= */ false, failedPeers(), this);
   }
@@ -162,7 +172,8 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
   @Override
   public void stopFetching() {
     heldBlocks.clear();
-    stopWatching();
+    activity.close();
+    activity = scope.child();
   }
 
   @Override
@@ -198,5 +209,47 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
   @Override
   public void ended() {
     activity.execute(() -> standby.restart(scope.now()));
+  }
+
+  // ---- What the watch reports
+
+  private final class WatchEvents implements OrdererListener, OrdererWatch.Listener {
+    private long lastDelivery;
+
+    OrdererWatch connect() {
+      OrdererClient client = source.clients().get();
+      scope.onClose(client::close);
+      client.start(this);
+      Scheduler<DeliveryTimer> timers = scope.timers(timer -> watch.wake(timer, scope.now()));
+      return new OrdererWatch(
+          gossip.channel(),
+          new DeliveryPorts(client, () -> ++lastDelivery, timers, selector),
+          this);
+    }
+
+    @Override
+    public void received(long delivery, Bytes header) {
+      receiving(delivery, header.length());
+    }
+
+    @Override
+    public void receiving(long delivery, int bytes) {
+      scope.execute(() -> watch.answered(delivery, scope.now()));
+    }
+
+    @Override
+    public void ended(long delivery, DeliveryEnd cause, String detail) {
+      scope.execute(() -> watch.ended(delivery, cause, scope.now()));
+    }
+
+    @Override
+    public void exists(Duration waited, boolean followsOutage) {
+      standby.exists(waited, followsOutage, scope.now());
+    }
+
+    @Override
+    public void connected(boolean isConnected) {
+      Metric.WATCHING_ORDERER.report(gossip.metrics(), gossip.channel(), isConnected ? 1 : 0);
+    }
   }
 }

@@ -81,7 +81,7 @@ public abstract class ChannelFixture {
                 listeners,
                 new DeliveryClientSettings(
                     leadership, ElectionSettings.defaults(), delivery, List.of(), true),
-                () -> orderer,
+                orderer::newClient,
                 backfillTurns,
                 batchMemory)));
   }

@@ -48,6 +48,37 @@ public final class FakeOrderer implements OrdererClient {
     Objects.requireNonNull(listener).ended(current, cause, "no route");
   }
 
+  /** Returns one of several clients. The test talks to the client that made the last request. */
+  public OrdererClient newClient() {
+    return new OrdererClient() {
+      private @Nullable OrdererListener own;
+
+      @Override
+      public void start(OrdererListener events) {
+        own = events;
+      }
+
+      @Override
+      public void deliver(long delivery, OrderingService.Orderer orderer, DeliverRequest request) {
+        FakeOrderer.this.start(Objects.requireNonNull(own));
+        FakeOrderer.this.deliver(delivery, orderer, request);
+      }
+
+      @Override
+      public void request(long delivery, int blocks) {
+        FakeOrderer.this.request(delivery, blocks);
+      }
+
+      @Override
+      public void cancel(long delivery) {}
+
+      @Override
+      public void close() {
+        isOpen &= !Objects.equals(own, listener);
+      }
+    };
+  }
+
   @Override
   public void start(OrdererListener next) {
     listener = next;

@@ -18,6 +18,7 @@ import dev.hearsay.domain.time.Progress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -183,7 +184,7 @@ public final class BlockStream {
     this.isStatic = isStatic;
     this.owner = owner;
     this.ports = ports;
-    this.selector = new OrdererSelector(settings, ports.randomness());
+    this.selector = ports.selector();
     this.headers = new CensorshipMonitor(channel, owner, ports);
     this.lastBlock = now.wall();
     this.servedNanos = now.elapsedNanos();
@@ -232,7 +233,7 @@ public final class BlockStream {
       stop();
       owner.gaveUp();
     } else {
-      Duration pause = selector.shortestPause(now).orElse(CHECK_INTERVAL);
+      Duration pause = selector.shortestPause(now, List.of()).orElse(CHECK_INTERVAL);
       boolean isWaiting = source == null && pause.compareTo(CHECK_INTERVAL) < 0;
       ports
           .scheduler()

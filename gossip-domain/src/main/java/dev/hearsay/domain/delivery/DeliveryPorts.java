@@ -3,19 +3,19 @@ package dev.hearsay.domain.delivery;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.OrdererClient;
-import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.port.Scheduler;
 import java.util.function.LongSupplier;
 
 /**
- * The dependencies of a {@link BlockStream}.
+ * The dependencies of a {@link BlockStream} or an {@link OrdererWatch}.
  *
- * @param client a started client whose events are passed to the stream
+ * @param client a started client whose events are passed to the stream or the watch
  * @param deliveryNumbers a supplier of delivery numbers that the client has not seen before
+ * @param selector the orderers' failures so far, which may outlive the stream
  */
 @InternalApi
 public record DeliveryPorts(
     OrdererClient client,
     LongSupplier deliveryNumbers,
     Scheduler<? super DeliveryTimer> scheduler,
-    Randomness randomness) {}
+    OrdererSelector selector) {}

@@ -4,7 +4,7 @@ package dev.hearsay.domain.delivery;
 import dev.hearsay.domain.InternalApi;
 
 /**
- * A timer that wakes a {@link BlockStream}.
+ * A timer that wakes a {@link BlockStream} or an {@link OrdererWatch}.
  *
  * @param number the timer's sequence number; only the latest timer has any effect
  */

@@ -12,13 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses which orderer to ask next, preferring those with the fewest failures since they last
  * served this node. After a failure, an orderer is not retried for a period that depends on the
  * cause. As a result, the node switches immediately when another orderer is working, but does not
- * flood the orderers with retries when all of them are failing.
+ * flood the orderers with retries when all of them are failing. The orderer that served last is
+ * chosen again until it fails.
  *
  * <p>A node that is reading old blocks passes through old configurations, whose orderers may no
  * longer exist. While all listed orderers are failing, the selector therefore also offers the
@@ -73,32 +75,43 @@ public final class OrdererSelector {
    * Returns the orderer to ask now, or empty if there are no orderers or all of them are paused.
    */
   public Optional<Orderer> next(Now now) {
-    Orderer former = lastServed;
-    if (former != null
-        && !known.containsKey(former)
-        && haveAllFailed()
-        && formerFailures.pauseLeft(now).isZero()) {
-      return Optional.of(former);
+    return next(now, List.of());
+  }
+
+  /** Like {@link #next(Now)}, but chooses none of the given orderers. */
+  Optional<Orderer> next(Now now, List<Orderer> excluded) {
+    Orderer last = lastServed;
+    if (last != null && !excluded.contains(last) && isStillUsable(last, now)) {
+      return Optional.of(last);
     }
     List<Orderer> ready =
-        known.keySet().stream()
-            .filter(orderer -> failuresOf(orderer).pauseLeft(now).isZero())
-            .toList();
+        except(excluded).filter(orderer -> failuresOf(orderer).pauseLeft(now).isZero()).toList();
     int fewest = ready.stream().mapToInt(orderer -> failuresOf(orderer).count).min().orElse(0);
     return randomness.choose(ready, 1, orderer -> failuresOf(orderer).count == fewest).stream()
         .findFirst();
   }
 
+  private boolean isStillUsable(Orderer last, Now now) {
+    if (known.containsKey(last)) {
+      return failuresOf(last).count == 0;
+    }
+    return haveAllFailed() && formerFailures.pauseLeft(now).isZero();
+  }
+
   /** Returns whether every orderer has failed since it last served this node. */
-  public boolean haveAllFailed() {
+  private boolean haveAllFailed() {
     return !known.isEmpty() && known.values().stream().allMatch(failures -> failures.count > 0);
   }
 
-  /** Returns the time until an orderer can be asked, or empty if there are no orderers. */
-  public Optional<Duration> shortestPause(Now now) {
-    return known.values().stream()
-        .map(failures -> failures.pauseLeft(now))
+  /** Returns the time until an orderer can be asked, or empty if there are no other orderers. */
+  Optional<Duration> shortestPause(Now now, List<Orderer> excluded) {
+    return except(excluded)
+        .map(orderer -> failuresOf(orderer).pauseLeft(now))
         .min(Duration::compareTo);
+  }
+
+  private Stream<Orderer> except(List<Orderer> excluded) {
+    return known.keySet().stream().filter(orderer -> !excluded.contains(orderer));
   }
 
   /**
@@ -115,7 +128,7 @@ public final class OrdererSelector {
   }
 
   /** Returns the time after which a request that has not failed must have reached its orderer. */
-  public Duration untilReached() {
+  Duration untilReached() {
     return settings.connectTimeout().plusSeconds(1);
   }
 

@@ -248,7 +248,7 @@ public final class Standby {
    * new, so it gets more time. After an outage, the leader may still be backing off.
    *
    * @param waited how long the orderer took to answer
-   * @param followsOutage whether all orderers had failed before the request
+   * @param followsOutage whether all orderers had been unreachable before the request
    */
   public void exists(Duration waited, boolean followsOutage, Now now) {
     if (state instanceof Watching(Silence silence)) {

@@ -56,7 +56,10 @@ final class DeliveryFixture implements DeliveryOwner, OrdererClient {
             isStatic,
             this,
             new DeliveryPorts(
-                this, () -> ++deliveries, time.scheduler(this::wake), new TestRandomness(7)),
+                this,
+                () -> ++deliveries,
+                time.scheduler(this::wake),
+                new OrdererSelector(DeliverySettings.defaults(), new TestRandomness(7))),
             time.now());
   }
 

@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.delivery;
+
+import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.DeliveryEnd;
+import dev.hearsay.domain.port.OrdererClient.Content;
+import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
+import dev.hearsay.domain.time.Now;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds out when a channel's next block exists, by waiting for its header at two orderers. An idle
+ * orderer cannot be told from a hung one, so one orderer is not enough.
+ *
+ * <p>Fabric 2.5 sends the whole block instead of the header, so the first bytes count as the
+ * answer. They are not verified: a false answer only starts a delivery, which verifies its blocks.
+ * Failures are not logged, because a follower may have no route to the orderers.
+ *
+ * <p>A request stays open until it is answered, even if the watch has stopped, because orderers
+ * count a canceled request as a failure. Confined to one thread.
+ */
+@InternalApi
+public final class OrdererWatch {
+
+  /** If the block already exists, the first orderer answers within this time, and suffices. */
+  private static final Duration SECOND_REQUEST_DELAY = Duration.ofMillis(500);
+
+  /** The component that waits for the block. */
+  public interface Listener {
+
+    /**
+     * Called when an orderer has the block.
+     *
+     * @param waited how long the orderer took to answer
+     * @param followsOutage whether all orderers had been unreachable before this request
+     */
+    void exists(Duration waited, boolean followsOutage);
+
+    /** Called when the watch has started or stopped waiting at a reachable orderer. */
+    void connected(boolean isConnected);
+  }
+
+  private record Request(Orderer orderer, long askedNanos, boolean followsOutage) {}
+
+  private final ChannelId channel;
+  private final DeliveryPorts ports;
+  private final OrdererSelector selector;
+  private final Listener listener;
+
+  /** The unanswered requests, keyed by delivery number. */
+  private final Map<Long, Request> requests = new LinkedHashMap<>();
+
+  /** The orderers that have not been found unreachable since the watch started. */
+  private final Set<Orderer> reachable = new HashSet<>();
+
+  private long number;
+  private long startedNanos;
+  private long lastTimer;
+  private boolean isWatching;
+  private boolean isConnected;
+
+  /** Creates a watch, which does nothing until {@link #start} is called. */
+  public OrdererWatch(ChannelId channel, DeliveryPorts ports, Listener listener) {
+    this.channel = channel;
+    this.ports = ports;
+    this.selector = ports.selector();
+    this.listener = listener;
+  }
+
+  /**
+   * Starts waiting for a block. Orderers that still have not reported an earlier block are lagging.
+   *
+   * @param next the unsigned number of the block
+   */
+  public void start(long next, List<Orderer> orderers, Now now) {
+    selector.replace(orderers);
+    if (next != number) {
+      requests.forEach((delivery, request) -> {
+        ports.client().cancel(delivery);
+        selector.failed(request.orderer(), DeliveryEnd.LAGGING, now);
+      });
+      requests.clear();
+    }
+    number = next;
+    startedNanos = now.elapsedNanos();
+    isWatching = true;
+    reachable.clear();
+    reachable.addAll(orderers);
+    proceed(now);
+  }
+
+  /** Stops asking orderers and reporting their answers. */
+  public void stop() {
+    isWatching = false;
+    report(false);
+  }
+
+  /** Handles a timer. */
+  public void wake(DeliveryTimer timer, Now now) {
+    if (timer.number() == lastTimer) {
+      proceed(now);
+    }
+  }
+
+  /** Handles a header, or the first bytes of a block. */
+  public void answered(long delivery, Now now) {
+    Request request = requests.remove(delivery);
+    if (request != null) {
+      ports.client().cancel(delivery);
+      selector.served(request.orderer());
+      if (isWatching) {
+        stop();
+        listener.exists(now.since(request.askedNanos()), request.followsOutage());
+      }
+    }
+  }
+
+  /** Handles the end of a request. */
+  public void ended(long delivery, DeliveryEnd cause, Now now) {
+    Request request = requests.remove(delivery);
+    if (request == null) {
+      return;
+    }
+    // Proxies close idle connections, which is not a failure of the orderer.
+    if (cause == DeliveryEnd.CONNECTION_LOST && isReached(request, now)) {
+      selector.served(request.orderer());
+    } else {
+      selector.failed(request.orderer(), cause, now);
+    }
+    if (cause == DeliveryEnd.UNREACHABLE) {
+      reachable.remove(request.orderer());
+    }
+    proceed(now);
+  }
+
+  private void proceed(Now now) {
+    if (!isWatching) {
+      return;
+    }
+    List<Orderer> reached =
+        requests.values().stream()
+            .filter(request -> isReached(request, now))
+            .map(Request::orderer)
+            .toList();
+    reachable.addAll(reached);
+    report(!reached.isEmpty());
+    askMore(now);
+  }
+
+  /** Sends the requests that are due, and sets a timer for the next change. */
+  private void askMore(Now now) {
+    boolean isEarly = !now.hasPassed(SECOND_REQUEST_DELAY, startedNanos);
+    int wanted = isEarly ? 1 : 2;
+    for (int i = requests.size(); i < wanted; i++) {
+      selector.next(now, asked()).ifPresent(orderer -> ask(orderer, now));
+    }
+
+    List<Duration> delays = new ArrayList<>();
+    if (isEarly) {
+      delays.add(SECOND_REQUEST_DELAY.minus(now.since(startedNanos)));
+    }
+    if (requests.size() < wanted) {
+      selector.shortestPause(now, asked()).ifPresent(delays::add);
+    }
+    requests.values().stream()
+        .filter(request -> !isReached(request, now))
+        .forEach(
+            request -> delays.add(selector.untilReached().minus(now.since(request.askedNanos()))));
+    if (!delays.isEmpty()) {
+      ports.scheduler().schedule(Collections.min(delays), new DeliveryTimer(++lastTimer));
+    }
+  }
+
+  private void ask(Orderer orderer, Now now) {
+    long delivery = ports.deliveryNumbers().getAsLong();
+    requests.put(delivery, new Request(orderer, now.elapsedNanos(), reachable.isEmpty()));
+    DeliverRequest header = new DeliverRequest(channel, number, Content.HEADERS);
+    ports.client().deliverThrough(delivery, orderer, header, number);
+    ports.client().request(delivery, 1);
+  }
+
+  private List<Orderer> asked() {
+    return requests.values().stream().map(Request::orderer).toList();
+  }
+
+  private boolean isReached(Request request, Now now) {
+    return now.hasPassed(selector.untilReached(), request.askedNanos());
+  }
+
+  private void report(boolean connected) {
+    if (connected != isConnected) {
+      isConnected = connected;
+      listener.connected(connected);
+    }
+  }
+}
