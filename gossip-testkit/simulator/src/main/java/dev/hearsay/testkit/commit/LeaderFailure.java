@@ -12,7 +12,8 @@ public enum LeaderFailure {
   REFUSED_BY_ORDERERS,
   CUT_OFF,
   HUNG_DISK,
-  NOT_FORWARDING;
+  NOT_FORWARDING,
+  HUNG_ORDERER;
 
   /**
    * Starts the failure, and returns the action that ends it.
@@ -32,6 +33,7 @@ public enum LeaderFailure {
         yield () -> {};
       }
       case NOT_FORWARDING -> at.stopForwarding();
+      case HUNG_ORDERER -> at.hangOrderer();
     };
   }
 }

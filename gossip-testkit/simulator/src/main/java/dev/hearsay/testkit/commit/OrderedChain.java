@@ -70,6 +70,7 @@ public final class OrderedChain {
   private final NavigableMap<Long, ChannelConfig> configurations = new TreeMap<>();
 
   private final Set<Bytes> forgeries = new HashSet<>();
+  private final HungOrderer hungOrderer = new HungOrderer();
   private KeylessConfig config;
   private long lastConfigurationBlock;
   private int largestBlockBytes;
@@ -214,6 +215,11 @@ public final class OrderedChain {
   /** Returns the name of the channel. */
   public ChannelId channel() {
     return channel;
+  }
+
+  /** Returns the fault that all nodes of the channel see at the same orderer. */
+  public HungOrderer hungOrderer() {
+    return hungOrderer;
   }
 
   /** Returns the size of the largest block so far. */

@@ -18,8 +18,10 @@ import dev.hearsay.application.node.Output;
 import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.PeerAddress;
+import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.Ledger;
@@ -205,6 +207,11 @@ public final class SimulatedCommitter {
     return orderers.stop();
   }
 
+  /** Makes this leader's orderer hang for all nodes until the returned action runs. */
+  Runnable hangOrderer() {
+    return leadersOrderer().map(chain.hungOrderer()::hang).orElse(() -> {});
+  }
+
   /** Keeps the node from publishing the blocks that it fetches until the returned action runs. */
   Runnable stopForwarding() {
     forwardingFaults++;
@@ -281,6 +288,18 @@ public final class SimulatedCommitter {
   /** Returns whether the node is running and fetches this channel's blocks as a leader. */
   public boolean isLeader() {
     return node.isRunning() && channel().flatMap(ChannelLifecycle::delivery).isPresent();
+  }
+
+  /** Returns whether the node is a leader whose orderer hangs. */
+  public boolean leadsAtHungOrderer() {
+    return leadersOrderer().filter(chain.hungOrderer()::isAt).isPresent();
+  }
+
+  private Optional<Endpoint> leadersOrderer() {
+    return channel()
+        .flatMap(ChannelLifecycle::delivery)
+        .map(DeliveryView::orderer)
+        .filter(orderer -> !orderer.isNone());
   }
 
   /** Returns whether the orderers would serve this node. */

@@ -110,6 +110,10 @@ final class SimulatedOrderers {
         });
   }
 
+  HungOrderer hung() {
+    return chain.hungOrderer();
+  }
+
   boolean areServing() {
     return outages == 0 && silences == 0 && chain.hasMember(org);
   }

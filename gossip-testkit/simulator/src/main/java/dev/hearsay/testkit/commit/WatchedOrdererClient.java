@@ -3,6 +3,7 @@ package dev.hearsay.testkit.commit;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
@@ -22,9 +23,11 @@ final class WatchedOrdererClient implements OrdererClient {
 
   private static final class Open {
     private final HandedBlocks blocks = new HandedBlocks();
+    private final Endpoint orderer;
     private long next;
 
-    Open(long first) {
+    Open(Endpoint orderer, long first) {
+      this.orderer = orderer;
       this.next = first;
     }
   }
@@ -46,8 +49,13 @@ final class WatchedOrdererClient implements OrdererClient {
         new OrdererListener() {
           @Override
           public void received(long delivery, Bytes block) {
-            orderers.transfer(
-                block.length(), () -> progressed(delivery), () -> arrived(delivery, block));
+            answer(
+                delivery,
+                () ->
+                    orderers.transfer(
+                        block.length(),
+                        () -> progressed(delivery),
+                        () -> arrived(delivery, block)));
           }
 
           private boolean progressed(long delivery) {
@@ -66,15 +74,24 @@ final class WatchedOrdererClient implements OrdererClient {
 
           @Override
           public void ended(long delivery, DeliveryEnd cause, String detail) {
-            deliveries.remove(delivery);
-            listener.ended(delivery, cause, detail);
+            answer(
+                delivery,
+                () -> {
+                  deliveries.remove(delivery);
+                  listener.ended(delivery, cause, detail);
+                });
           }
         });
   }
 
+  private void answer(long delivery, Runnable answer) {
+    Open open = deliveries.get(delivery);
+    orderers.hung().answer(open == null ? Endpoint.NONE : open.orderer, answer);
+  }
+
   @Override
   public void deliver(long delivery, Orderer orderer, DeliverRequest request) {
-    deliveries.put(delivery, new Open(request.first()));
+    deliveries.put(delivery, new Open(orderer.endpoint(), request.first()));
     client.deliver(delivery, orderer, request);
   }
 

@@ -112,7 +112,10 @@ public final class KeylessConfig {
   }
 
   private static List<ConfigElement> orderer(long version, OrgId org) {
-    List<Endpoint> addresses = List.of(Endpoint.of(org.mspId() + ".example", 7050));
+    List<Endpoint> addresses =
+        Stream.of("a", "b", "c")
+            .map(host -> Endpoint.of(host + "." + org.mspId() + ".example", 7050))
+            .toList();
     List<ConfigElement> all = new ArrayList<>(organization(ORDERER, org, addresses));
     all.addAll(parent(ORDERER, version, List.of(org)));
     return all;

@@ -197,7 +197,8 @@ public enum FaultKind {
 
   /**
    * The leader of the node's organization crashes, freezes, loses the orderers, hangs on its disk,
-   * or stops forwarding blocks. Half of the time, its successor fails too.
+   * stops forwarding blocks, or waits at an orderer that hangs for all nodes. Half of the time, its
+   * successor fails too.
    */
   FAILED_LEADER(Reach.ONE);
 

@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * Checks that no failed candidate holds up the other nodes of an organization that elects its
- * leader. Every working node has to store each block within four seconds if one candidate has
- * failed. Each additional failed candidate adds three seconds.
+ * Checks that no failed candidate or hung orderer holds up the other nodes of an organization that
+ * elects its leader. Every working node has to store each block within four seconds after one such
+ * failure. Each additional failure adds three seconds.
  */
 @InternalApi
 public final class FailoverInvariant {
@@ -44,10 +44,13 @@ public final class FailoverInvariant {
   /** Whether the first election is over. No node stands in before that. */
   private boolean isElected;
 
+  private Duration orderersAnswerFrom = Duration.ZERO;
+
   private final class Member {
     private final SimulatedCommitter committer;
     private Duration storesFrom = Duration.ZERO;
     private Duration servesFrom = Duration.ZERO;
+    private Duration unstuckFrom = Duration.ZERO;
 
     Member(SimulatedCommitter committer) {
       this.committer = committer;
@@ -61,6 +64,13 @@ public final class FailoverInvariant {
       if (!committer.isWorking() || !committer.canReachOrderers() || !committer.isForwarding()) {
         servesFrom = recovered;
       }
+      if (committer.leadsAtHungOrderer()) {
+        unstuckFrom = recovered;
+      }
+    }
+
+    boolean canServe() {
+      return hasPassed(servesFrom) && hasPassed(unstuckFrom);
     }
   }
 
@@ -84,9 +94,14 @@ public final class FailoverInvariant {
   /** Checks the rule from now on, until it is first violated. */
   public void watch() {
     members.forEach(Member::observe);
-    long failed = members.stream().filter(member -> !hasPassed(member.servesFrom)).count();
+    if (chain.hungOrderer().exists()) {
+      orderersAnswerFrom = simulation.elapsed().plus(RECOVERY);
+    }
+    long failed =
+        members.stream().filter(member -> !hasPassed(member.servesFrom)).count()
+            + (hasPassed(orderersAnswerFrom) ? 0 : 1);
     isElected |= members.stream().anyMatch(member -> member.committer.isLeader());
-    if (!isElected || failed == members.size() || isExcused.getAsBoolean()) {
+    if (!isElected || members.stream().noneMatch(Member::canServe) || isExcused.getAsBoolean()) {
       ordered.clear();
     }
     ordered.putIfAbsent(chain.completeHeight(), simulation.elapsed());
@@ -100,7 +115,7 @@ public final class FailoverInvariant {
         String name = member.committer.node().name();
         reporter.report(
             BLOCKS_FLOW,
-            "%s lacks block %s after %s s, with %s failed candidates (channel '%s')"
+            "%s lacks block %s after %s s, with %s failures (channel '%s')"
                 .formatted(name, next, limit.toSeconds(), failed, chain.channel()),
             name);
         return;

@@ -148,6 +148,21 @@ final class FailoverTest {
     assertThat(publishers()).isEqualTo(nodes.subList(0, 2));
   }
 
+  /** Each round leaves the standby at different orderers. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3, 4, 5})
+  void oneStandbyGetsPastAHungOrdererInAnIdleChannel(int rounds) {
+    while (nodes.size() > 2) {
+      nodes.removeLast().node().kill();
+    }
+    order(rounds + 1, SMALL, 10_000);
+    requireFlow();
+    inject(LeaderFailure.HUNG_ORDERER, nodes.getFirst());
+    order(3, SMALL, 8_000);
+
+    assertThat(publishers()).contains(nodes.getLast());
+  }
+
   @Test
   void lastCandidateThatReachesAnOrdererServesAll() {
     requireFlow();
