@@ -126,7 +126,7 @@ public final class ChannelCandidate {
         released -> {
           watched = watched.equals(leader) ? PkiId.NONE : watched;
           if (election.isLeaderDead()) {
-            driver.withStandbys(standby::leaderDied);
+            driver.withStandbys(() -> standby.leaderDied(scope.now()));
             scope.after(settings.leaderElectionDuration(), this::confirmDeath);
           }
         },
@@ -139,9 +139,6 @@ public final class ChannelCandidate {
    */
   private void confirmDeath() {
     election.checkLeader();
-    if (election.isDefeated()) {
-      standby.stop(); // The leader is back or has been replaced, so start over.
-    }
     applyOutcome();
   }
 

@@ -93,6 +93,7 @@ public final class ChannelDelivery {
   private final DeliveryLog log;
 
   private volatile DeliveryView view;
+  private @Nullable Attempt attempt;
   private long lastDelivery;
   private boolean wasStopped;
 
@@ -162,6 +163,11 @@ public final class ChannelDelivery {
     scope.close();
   }
 
+  /** Returns whether blocks have arrived that have not been published yet. */
+  boolean isPublishing() {
+    return attempt != null && (attempt.isBusy || attempt.publisher.isBusy());
+  }
+
   /** Returns the current delivery status. Thread-safe. */
   public DeliveryView view() {
     return view;
@@ -193,6 +199,7 @@ public final class ChannelDelivery {
     }
 
     void start(boolean isStatic) {
+      attempt = this;
       OrdererClient client = source.clients().get();
       loop.onClose(client::close);
       client.start(this);

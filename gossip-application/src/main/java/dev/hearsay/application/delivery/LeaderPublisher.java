@@ -107,6 +107,11 @@ final class LeaderPublisher {
     return share - keptBytes;
   }
 
+  /** Returns whether any block is still waiting to be published. */
+  boolean isBusy() {
+    return next != end || inFlight > 0;
+  }
+
   private void resume() {
     if (next != end) {
       proceed();

@@ -3,6 +3,7 @@ package dev.hearsay.application.delivery;
 
 import dev.hearsay.application.ledger.ChannelGossip;
 import dev.hearsay.application.ledger.Follower;
+import dev.hearsay.application.log.RepeatFilter;
 import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Reply;
@@ -18,6 +19,7 @@ import dev.hearsay.domain.election.Standby;
 import dev.hearsay.domain.election.StandbyOwner;
 import dev.hearsay.domain.election.StandbyTimer;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.Metric;
@@ -28,11 +30,13 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,8 +62,11 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
 
   private final OrdererWatch watch;
 
-  /** The lifetime of the current delivery. */
-  private LoopScope activity;
+  /** In a channel with sparse blocks, a node may stand in once per block. */
+  private final RepeatFilter<ChannelId> warnings = new RepeatFilter<>(Duration.ofMinutes(1), 1);
+
+  private boolean hasWarned;
+  private @Nullable ChannelDelivery delivery;
 
   /** The other standbys, as of the last inspection. */
   private List<PkiId> standbys = List.of();
@@ -77,7 +84,6 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
     this.orderers = orderers;
     this.leader = leader;
     this.scope = scope;
-    this.activity = scope.child();
     this.selector = new OrdererSelector(source.settings(), scope.randomness());
     this.watch = new WatchEvents().connect();
     this.standby =
@@ -157,8 +163,7 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
 
   @Override
   public void startFetching() {
-    ChannelDelivery delivery = new ChannelDelivery(source, ledger, gossip, orderers, selector);
-    activity.onClose(delivery::stop);
+    delivery = new ChannelDelivery(source, ledger, gossip, orderers, selector);
     delivery.start(/* isStatic= */ false, failedPeers(), this);
   }
 
@@ -170,20 +175,28 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
   }
 
   @Override
+  public boolean isPublishing() {
+    return delivery != null && delivery.isPublishing();
+  }
+
+  @Override
   public void stopFetching() {
     heldBlocks.clear();
-    activity.close();
-    activity = scope.child();
+    Objects.requireNonNull(delivery).stop();
+    delivery = null;
   }
 
   @Override
   public void standingIn(boolean isStandingIn) {
-    if (isStandingIn) {
+    if (hasWarned) {
+      LOG.info("channel '{}': this node is no longer standing in", gossip.channel());
+    }
+    hasWarned =
+        isStandingIn && warnings.tryPass(gossip.channel(), scope.now().elapsedNanos()).isPresent();
+    if (hasWarned) {
       LOG.warn(
           "channel '{}': the leader's blocks are not arriving, so this node is standing in",
           gossip.channel());
-    } else {
-      LOG.info("channel '{}': this node is no longer standing in", gossip.channel());
     }
     Metric.STANDING_IN.report(gossip.metrics(), gossip.channel(), isStandingIn ? 1 : 0);
   }
@@ -192,7 +205,7 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
 
   @Override
   public void receiving(int bytes) {
-    standby.receiving(bytes);
+    standby.receiving(bytes, scope.now());
   }
 
   @Override
@@ -208,7 +221,12 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
 
   @Override
   public void ended() {
-    activity.execute(() -> standby.restart(scope.now()));
+    ChannelDelivery ended = delivery;
+    scope.execute(() -> {
+      if (Objects.equals(delivery, ended)) {
+        standby.restart(scope.now());
+      }
+    });
   }
 
   // ---- What the watch reports

@@ -68,6 +68,17 @@ class StandbyTest extends ChannelFixture {
   }
 
   @Test
+  void standingInEndsInAnIdleChannel() {
+    start();
+    orderer.answer = CHAIN.block(1);
+    follow(3);
+    orderer.answer = null;
+    follow(10);
+
+    assertThat(gossip.measured).containsEntry(STANDING_IN, 0L).containsEntry(WATCHING_ORDERER, 1L);
+  }
+
+  @Test
   void proxyThatClosesIdleConnectionsDoesNotDelayStandingIn() {
     start();
     follow(60);

@@ -21,8 +21,10 @@ import java.time.Duration;
  *       └───────────────────── the leader has died ───────────────────────────┘
  * </pre>
  *
- * <p>Every state returns to {@code Following} when peers supply blocks. The standbys of an
- * organization take turns in the order of their PKI-IDs, so normally only the first one acts.
+ * <p>Every state returns to {@code Following} when peers supply blocks. A node that has nothing to
+ * fetch returns to {@code Watching}, because its orderer may have hung or the leader may have
+ * recovered. The standbys of an organization take turns in the order of their PKI-IDs, so normally
+ * only the first one acts.
  *
  * <p>This class is not thread-safe.
  */
@@ -46,9 +48,15 @@ public final class Standby {
   /** If a block takes this long to download, the leader may still be downloading it too. */
   private static final Duration SLOW_DOWNLOAD = Duration.ofSeconds(1);
 
+  /**
+   * A fetch that has received nothing for this long ends. The time doubles after each empty fetch,
+   * because a client may not report the progress of a large block.
+   */
+  private static final Duration IDLE_TIMEOUT = TURN.multipliedBy(2);
+
   private static final Duration PROBE_LENGTH = Duration.ofMillis(500);
   private static final Duration FIRST_PROBE_INTERVAL = Duration.ofSeconds(5);
-  private static final int MAX_PROBE_DOUBLINGS = 3;
+  private static final int MAX_DOUBLINGS = 3;
 
   private sealed interface State {}
 
@@ -75,7 +83,7 @@ public final class Standby {
   }
 
   /** No fetched block has been needed yet, so this may be a false alarm. */
-  private record Fetching(Fetch fetch) implements Active {}
+  private record Fetching(Fetch fetch, int emptyFetches) implements Active {}
 
   /** The node supplies its organization, and probes from time to time whether it still has to. */
   private record StandingIn(Fetch fetch, int probes, long nextProbeNanos) implements Active {}
@@ -85,8 +93,9 @@ public final class Standby {
    *
    * @param before what they had supplied when the period began
    * @param turnsWithoutPush for how many earlier periods in a row blocks arrived only by pull
+   * @param emptyFetches how many fetches have received no block during this period
    */
-  private record Silence(long sinceNanos, Supply before, int turnsWithoutPush) {}
+  private record Silence(long sinceNanos, Supply before, int turnsWithoutPush, int emptyFetches) {}
 
   /** The progress of one period of fetching. */
   private static final class Fetch {
@@ -99,10 +108,25 @@ public final class Standby {
     /** How much of the current block has arrived. */
     private long downloadedBytes;
 
-    Fetch(boolean ignoresPeers, long pushed) {
+    /** The last time that the orderer sent anything or, if it has not, when the fetch began. */
+    private long activeNanos;
+
+    Fetch(boolean ignoresPeers, long pushed, Now now) {
+      this.activeNanos = now.elapsedNanos();
       this.ignoresPeers = ignoresPeers;
       this.pushed = pushed;
     }
+  }
+
+  /** What this node has concluded about the leader. It outlasts the states. */
+  private sealed interface Diagnosis {
+    record Working() implements Diagnosis {}
+
+    /** Blocks of this size take so long to download that silence is normal. */
+    record SlowLink(long bytes) implements Diagnosis {}
+
+    /** The leader has died or has missed a block, and no peer has supplied one since. */
+    record Failed() implements Diagnosis {}
   }
 
   private final DeliverySettings settings;
@@ -111,12 +135,10 @@ public final class Standby {
   private final Scheduler<StandbyTimer> scheduler;
 
   private State state = new Stopped();
+  private Diagnosis diagnosis = new Diagnosis.Working();
 
   /** Counts the states, so that late timers and answers can be recognized. */
   private long epoch;
-
-  /** The size from which blocks are slow to download, or 0 unless the latest block was slow. */
-  private long slowBytes;
 
   /**
    * Creates a standby, which does nothing until {@link #start} is called.
@@ -143,13 +165,15 @@ public final class Standby {
 
   /** Stops watching and fetching until the next call to {@link #start}. */
   public void stop() {
+    diagnosis = new Diagnosis.Working();
     enter(new Stopped());
   }
 
   /** Fetches blocks without waiting for a late one, if this node is next in line. */
-  public void leaderDied() {
+  public void leaderDied(Now now) {
     if (!(state instanceof Stopped) && owner.ahead().isEmpty()) {
-      fetch(/* afterDeath= */ true);
+      diagnosis = new Diagnosis.Failed();
+      fetch(/* ignoresPeers= */ true, 0, now);
     }
   }
 
@@ -172,7 +196,10 @@ public final class Standby {
       case Watching watching -> schedule(Kind.CHECK, TURN);
       case Expecting(Silence silence, long deadlineNanos) ->
           inspectAt(deadlineNanos, owner.supply().height() == silence.before().height(), now);
-      case Active active -> checkFetch(active.fetch(), now);
+      case Fetching(Fetch fetch, int empty) ->
+          checkFetch(
+              fetch, IDLE_TIMEOUT.toNanos() << empty, Math.min(empty + 1, MAX_DOUBLINGS), now);
+      case StandingIn standIn -> checkFetch(standIn.fetch(), IDLE_TIMEOUT.toNanos(), 0, now);
       case Stopped stopped -> {}
     }
   }
@@ -185,7 +212,8 @@ public final class Standby {
     switch (state) {
       case Waiting waiting when isArriving -> schedule(Kind.CHECK, GRACE);
       case Following following -> watchInTurn(following.silence(), now);
-      case Expecting expecting -> fetch(/* afterDeath= */ false);
+      case Expecting expecting ->
+          fetch(/* ignoresPeers= */ false, expecting.silence().emptyFetches(), now);
       case Active active -> releaseUnlessRelieved(active.fetch(), isArriving, now);
       case Watching watching -> {}
       case Stopped stopped -> {}
@@ -195,11 +223,12 @@ public final class Standby {
   // ---- Following
 
   private void follow(Now now) {
-    follow(new Silence(now.elapsedNanos(), owner.supply(), 0), now);
+    follow(new Silence(now.elapsedNanos(), owner.supply(), 0, 0), now);
   }
 
   private void follow(Silence silence, Now now) {
-    long timeoutNanos = slowBytes > 0 ? perTurn(settings.lagTimeout()) : TURN.toNanos();
+    long timeoutNanos =
+        diagnosis instanceof Diagnosis.SlowLink ? perTurn(settings.lagTimeout()) : TURN.toNanos();
     long deadlineNanos = silence.sinceNanos() + timeoutNanos;
     enter(new Following(silence, deadlineNanos));
     checkBy(deadlineNanos, now);
@@ -223,11 +252,15 @@ public final class Standby {
     Supply supply = owner.supply();
     long blocks = supply.height() - silence.before().height();
     long intervalNanos = (supply.appendedNanos() - silence.before().appendedNanos()) / blocks;
-    if (intervalNanos < TURN.toNanos() || supply.appendedBytes() < slowBytes) {
-      slowBytes = 0;
+    boolean isStillSlow =
+        diagnosis instanceof Diagnosis.SlowLink(long bytes)
+            && supply.appendedBytes() >= bytes
+            && intervalNanos >= TURN.toNanos();
+    if (!isStillSlow) {
+      diagnosis = new Diagnosis.Working();
     }
     int turnsWithoutPush = lacksPushes(silence, supply) ? silence.turnsWithoutPush() + 1 : 0;
-    follow(new Silence(supply.appendedNanos(), supply, turnsWithoutPush), now);
+    follow(new Silence(supply.appendedNanos(), supply, turnsWithoutPush, 0), now);
   }
 
   // ---- Watching and expecting
@@ -237,50 +270,75 @@ public final class Standby {
     if (now.elapsedNanos() < turnNanos) {
       checkBy(turnNanos, now);
     } else {
-      enter(new Watching(silence));
-      owner.startWatching(owner.supply().height());
-      schedule(Kind.CHECK, TURN);
+      watch(silence);
     }
   }
 
+  private void watch(Silence silence) {
+    enter(new Watching(silence));
+    owner.startWatching(owner.supply().height());
+    schedule(Kind.CHECK, TURN);
+  }
+
   /**
-   * Gives the leader time for a block that exists. A block for which the orderer had to wait is
-   * new, so it gets more time. After an outage, the leader may still be backing off.
+   * Handles an orderer's report that the next block exists.
    *
    * @param waited how long the orderer took to answer
    * @param followsOutage whether all orderers had been unreachable before the request
    */
   public void exists(Duration waited, boolean followsOutage, Now now) {
     if (state instanceof Watching(Silence silence)) {
-      if (waited.compareTo(TURN) > 0) {
-        slowBytes = 0; // The channel was idle.
+      if (diagnosis instanceof Diagnosis.SlowLink && waited.compareTo(TURN) > 0) {
+        diagnosis = new Diagnosis.Working(); // The channel was idle.
       }
-      long graceNanos = Math.clamp(waited.toNanos(), perTurn(GRACE), perTurn(TURN));
-      long backoffNanos = followsOutage ? settings.longestPause().minus(waited).toNanos() : 0;
-      long deadlineNanos = now.elapsedNanos() + graceNanos + Math.max(0, backoffNanos);
+      long deadlineNanos = now.elapsedNanos() + graceNanos(waited, followsOutage);
       enter(new Expecting(silence, deadlineNanos));
       checkBy(deadlineNanos, now);
     }
   }
 
+  /**
+   * Returns how long the leader may take. A block for which the orderer had to wait is new, so it
+   * gets more time. After an outage, the leader may still be backing off.
+   */
+  private long graceNanos(Duration waited, boolean followsOutage) {
+    if (diagnosis instanceof Diagnosis.Failed) {
+      return perTurn(GRACE);
+    }
+    long backoffNanos = followsOutage ? settings.longestPause().minus(waited).toNanos() : 0;
+    return Math.clamp(waited.toNanos(), perTurn(GRACE), perTurn(TURN)) + Math.max(0, backoffNanos);
+  }
+
   // ---- Fetching and standing in
 
-  private void fetch(boolean afterDeath) {
-    enter(new Fetching(new Fetch(afterDeath, owner.supply().pushed())));
+  private void fetch(boolean ignoresPeers, int emptyFetches, Now now) {
+    enter(new Fetching(new Fetch(ignoresPeers, owner.supply().pushed(), now), emptyFetches));
     schedule(Kind.CHECK, TURN);
     owner.startFetching();
   }
 
-  private void checkFetch(Fetch fetch, Now now) {
+  private void checkFetch(Fetch fetch, long idleNanos, int emptyFetchesIfIdle, Now now) {
     if (fetch.ignoresPeers) {
       fetch.ignoresPeers = false;
       fetch.pushed = owner.supply().pushed();
     }
-    if (isRelieved(fetch, /* isArriving= */ false)) {
-      follow(now);
-    } else {
-      schedule(Kind.CHECK, TURN);
+    if (owner.isPublishing()) {
+      fetch.activeNanos = now.elapsedNanos();
     }
+    if (isRelieved(fetch, /* isArriving= */ false)) {
+      standDown(now);
+    } else if (now.elapsedNanos() >= fetch.activeNanos + idleNanos) {
+      watch(new Silence(fetch.activeNanos, owner.supply(), 0, emptyFetchesIfIdle));
+    } else {
+      checkBy(fetch.activeNanos + idleNanos, now);
+    }
+  }
+
+  private void standDown(Now now) {
+    if (diagnosis instanceof Diagnosis.Failed) {
+      diagnosis = new Diagnosis.Working();
+    }
+    follow(now);
   }
 
   /** Pushes do not relieve a node that lacks the blocks before them. */
@@ -292,18 +350,20 @@ public final class Standby {
   }
 
   /** Handles the progress of a large block that is being fetched. */
-  public void receiving(int bytes) {
-    if (state instanceof Fetching(Fetch fetch)) {
-      if (fetch.downloadedBytes == 0 && slowBytes == 0 && !fetch.ignoresPeers) {
+  public void receiving(int bytes, Now now) {
+    if (state instanceof Active active) {
+      Fetch fetch = active.fetch();
+      if (fetch.downloadedBytes == 0 && diagnosis instanceof Diagnosis.Working) {
         schedule(Kind.DOWNLOAD, SLOW_DOWNLOAD);
       }
       fetch.downloadedBytes += bytes;
+      fetch.activeNanos = now.elapsedNanos();
     }
   }
 
   private void leaveSlowLinkToLeader(Now now) {
-    if (state instanceof Fetching(Fetch fetch) && fetch.downloadedBytes > 0) {
-      slowBytes = fetch.downloadedBytes;
+    if (state instanceof Fetching(Fetch fetch, var empty) && fetch.downloadedBytes > 0) {
+      diagnosis = new Diagnosis.SlowLink(fetch.downloadedBytes);
       follow(now);
     }
   }
@@ -314,22 +374,26 @@ public final class Standby {
    * time.
    */
   public void received(Now now) {
-    if (state instanceof Fetching(Fetch fetch)) {
-      fetch.downloadedBytes = 0;
-      schedule(Kind.HOLD, Duration.ZERO);
-    } else if (state instanceof StandingIn(Fetch fetch, int probes, long nextProbeNanos)) {
-      if (now.elapsedNanos() < nextProbeNanos) {
-        releaseUnlessRelieved(fetch, /* isArriving= */ false, now);
-      } else {
-        standIn(fetch, Math.min(probes + 1, MAX_PROBE_DOUBLINGS), now);
+    if (state instanceof Active active) {
+      active.fetch().downloadedBytes = 0;
+      active.fetch().activeNanos = now.elapsedNanos();
+    }
+    switch (state) {
+      case Fetching fetching -> schedule(Kind.HOLD, Duration.ZERO);
+      case StandingIn standIn when now.elapsedNanos() < standIn.nextProbeNanos() ->
+          releaseUnlessRelieved(standIn.fetch(), /* isArriving= */ false, now);
+      case StandingIn standIn -> {
+        standIn(standIn.fetch(), Math.min(standIn.probes() + 1, MAX_DOUBLINGS), now);
         schedule(Kind.HOLD, PROBE_LENGTH);
       }
+      case Waiting waiting -> {}
+      case Stopped stopped -> {}
     }
   }
 
   private void releaseUnlessRelieved(Fetch fetch, boolean isArriving, Now now) {
     if (isRelieved(fetch, isArriving)) {
-      follow(now);
+      standDown(now);
     } else {
       owner.releaseBlocks();
     }
@@ -337,7 +401,8 @@ public final class Standby {
 
   /** Handles a fetched block that is valid, and that no peer had delivered before. */
   public void added(Now now) {
-    if (state instanceof Fetching(Fetch fetch)) {
+    if (state instanceof Fetching(Fetch fetch, var empty)) {
+      diagnosis = new Diagnosis.Failed();
       standIn(fetch, 0, now);
       owner.standingIn(true);
     }

@@ -62,6 +62,9 @@ public interface StandbyOwner {
   /** Lets the fetched blocks be verified, stored and published. */
   void releaseBlocks();
 
+  /** Returns whether any fetched block has not been published yet. */
+  boolean isPublishing();
+
   /** Stops fetching, and discards the blocks that are held. */
   void stopFetching();
 

@@ -25,6 +25,7 @@ final class StandbyFixture implements StandbyOwner {
   int ahead;
   boolean hasGap;
   boolean isArriving;
+  boolean isPublishing;
 
   boolean isWatching;
   boolean isFetching;
@@ -151,6 +152,11 @@ final class StandbyFixture implements StandbyOwner {
   @Override
   public void releaseBlocks() {
     isHolding = false;
+  }
+
+  @Override
+  public boolean isPublishing() {
+    return isPublishing;
   }
 
   @Override

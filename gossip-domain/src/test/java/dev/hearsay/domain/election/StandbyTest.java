@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The decisions of one standby. All times are in milliseconds. */
 final class StandbyTest {
@@ -225,12 +226,79 @@ final class StandbyTest {
     node.standIn();
     standby.stop();
     standby.restart(node.time.now());
-    standby.leaderDied();
+    standby.leaderDied(node.time.now());
     node.pass(60_000);
     assertThat(List.of(node.isWatching, node.isFetching, node.isStandingIn)).containsOnly(false);
 
     standby.start(node.time.now());
     assertThat(node.untilWatching()).isEqualTo(TURN);
+  }
+
+  // ---- Nothing to fetch
+
+  @Test
+  void idleStandInWatchesTheOrderersAgainWhateverItsTurn() {
+    node.ahead = 4;
+    node.standIn();
+    node.pass(1_000);
+    node.receive();
+
+    assertThat(node.untilWatching()).isEqualTo(2 * TURN);
+    assertThat(node.watchedNumber).isEqualTo(3);
+    assertThat(node.isStandingIn).isFalse();
+  }
+
+  @Test
+  void ordererThatSendsNothingIsLeftAfterAGrowingTimeout() {
+    for (long turns : List.of(2, 4, 8, 16, 16)) {
+      node.fetchLateBlock();
+
+      assertThat(node.untilWatching()).isEqualTo(turns * TURN);
+    }
+  }
+
+  @Test
+  void standInThatIsDownloadingOrPublishingIsNotIdle() {
+    node.standIn();
+    for (int i = 0; i < 10; i++) {
+      downloadSlowly();
+    }
+    node.isPublishing = true;
+    node.pass(60_000);
+
+    assertThat(node.isStandingIn).isTrue();
+  }
+
+  @Test
+  void leaderThatMissedTheLastBlockGetsLittleTimeForTheNext() {
+    node.standIn();
+    node.answerAfter(10_000, /* followsOutage= */ true);
+    assertThat(node.untilFetching()).isEqualTo(GRACE);
+
+    downloadSlowly();
+    assertThat(node.isFetching).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 3 * TURN})
+  void leaderThatHasRecoveredGetsTheUsualTime(int idle) {
+    node.standIn();
+    node.pass(idle);
+    node.push(SMALL);
+    node.pass(TURN);
+
+    node.answerAfter(10_000, /* followsOutage= */ false);
+    assertThat(node.untilFetching()).isEqualTo(TURN);
+  }
+
+  @Test
+  void stoppedStandbyForgetsThatTheLeaderFailed() {
+    node.standIn();
+    standby.stop();
+    standby.start(node.time.now());
+
+    node.answerAfter(10_000, /* followsOutage= */ false);
+    assertThat(node.untilFetching()).isEqualTo(TURN);
   }
 
   // ---- A dead leader
@@ -239,14 +307,14 @@ final class StandbyTest {
   @CsvSource({"0, true", "1, false"})
   void onlyTheFirstStandbyReactsToTheLeadersDeath(int ahead, boolean fetches) {
     node.ahead = ahead;
-    standby.leaderDied();
+    standby.leaderDied(node.time.now());
 
     assertThat(node.isFetching).isEqualTo(fetches);
   }
 
   @Test
   void lastBlocksOfADeadLeaderDoNotRelieveItsStandIn() {
-    standby.leaderDied();
+    standby.leaderDied(node.time.now());
     node.push(SMALL);
     node.receive();
     node.pass(TURN);
@@ -260,7 +328,7 @@ final class StandbyTest {
 
   @Test
   void slowLinkIsNotLeftToADeadLeader() {
-    standby.leaderDied();
+    standby.leaderDied(node.time.now());
     downloadSlowly();
 
     assertThat(node.isFetching).isTrue();
@@ -269,9 +337,9 @@ final class StandbyTest {
   // ---- Slow links
 
   private void downloadSlowly() {
-    standby.receiving(LARGE / 2);
+    standby.receiving(LARGE / 2, node.time.now());
     node.pass(500);
-    standby.receiving(LARGE / 2);
+    standby.receiving(LARGE / 2, node.time.now());
     node.pass(500);
   }
 
@@ -305,7 +373,7 @@ final class StandbyTest {
   @Test
   void completedDownloadIsNotSlow() {
     node.fetchLateBlock();
-    standby.receiving(LARGE);
+    standby.receiving(LARGE, node.time.now());
     standby.received(node.time.now());
     node.pass(1_000);
 
