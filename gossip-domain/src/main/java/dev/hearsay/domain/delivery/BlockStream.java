@@ -431,7 +431,7 @@ public final class BlockStream {
       headers.received(delivery, block);
       return;
     }
-    headers.stop();
+    headers.blockArrived();
     isProofNeeded = false;
     long number = from.next;
     from.received(arrival, now);

@@ -47,6 +47,9 @@ final class CensorshipMonitor {
     if (isProved || (isWatching && !now.hasPassed(interval, askedNanos))) {
       return;
     }
+    if (!isWatching) {
+      stop(); // Cancels the requests that were never answered.
+    }
     isWatching = true;
     number = next;
     askedNanos = now.elapsedNanos();
@@ -54,9 +57,8 @@ final class CensorshipMonitor {
       if (!orderer.endpoint().equals(silent.endpoint()) && !asked.containsValue(orderer)) {
         long delivery = ports.deliveryNumbers().getAsLong();
         asked.put(delivery, orderer);
-        ports
-            .client()
-            .deliver(delivery, orderer, new DeliverRequest(channel, number, Content.HEADERS));
+        DeliverRequest header = new DeliverRequest(channel, number, Content.HEADERS);
+        ports.client().deliverThrough(delivery, orderer, header, number);
         ports.client().request(delivery, 1);
       }
     }
@@ -74,10 +76,7 @@ final class CensorshipMonitor {
   void received(long delivery, Bytes header) {
     if (asked.remove(delivery) != null) {
       ports.client().cancel(delivery);
-      if (owner.isHeaderOfNext(number, header)) {
-        stop();
-        isProved = true;
-      }
+      isProved |= isWatching && owner.isHeaderOfNext(number, header);
     }
   }
 
@@ -86,11 +85,19 @@ final class CensorshipMonitor {
     asked.remove(delivery);
   }
 
-  /** Stops watching, because the silent orderer sent a block or was abandoned. */
+  /**
+   * Stops watching, because the silent orderer sent the block. The other orderers are about to
+   * answer, and would count a canceled request as a failure.
+   */
+  void blockArrived() {
+    isWatching = false;
+    isProved = false;
+  }
+
+  /** Stops watching, and cancels the requests. */
   void stop() {
     asked.keySet().forEach(ports.client()::cancel);
     asked.clear();
-    isWatching = false;
-    isProved = false;
+    blockArrived();
   }
 }

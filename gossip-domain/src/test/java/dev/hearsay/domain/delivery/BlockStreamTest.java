@@ -383,11 +383,21 @@ class BlockStreamTest {
         .hasSize(2)
         .allMatch(request -> request.first() == 1)
         .noneMatch(request -> request.orderer().equals(delivery.last().orderer()));
+  }
+
+  @Test
+  void headerRequestsMayFinishUntilTheNextSilence() {
+    DeliveryFixture delivery = byzantine();
+    List<Long> requested = delivery.headerRequests.stream().map(Request::delivery).toList();
 
     delivery.receive(GOOD);
-    assertThat(delivery.cancelled)
-        .containsExactlyElementsOf(
-            delivery.headerRequests.stream().map(Request::delivery).toList());
+    assertThat(delivery.cancelled).isEmpty();
+
+    delivery.header(0, GOOD);
+    delivery.time.advance(Duration.ofMinutes(5));
+    assertThat(delivery.cancelled).containsExactlyElementsOf(requested);
+    assertThat(delivery.headerRequests).extracting(Request::first).containsExactly(1L, 1L, 2L, 2L);
+    assertThat(delivery.requests).hasSize(1);
   }
 
   @Test
