@@ -114,8 +114,11 @@ public final class ChannelCandidate {
   private void receive(LeadershipMessage message) {
     election.receive(message);
     applyOutcome();
-    if (message.pkiId().equals(election.leader()) && !watched.equals(message.pkiId())) {
-      watch(message.pkiId());
+    if (message.pkiId().equals(election.leader())) {
+      driver.withStandbys(() -> {}); // A succession needs the list without delay.
+      if (!watched.equals(message.pkiId())) {
+        watch(message.pkiId());
+      }
     }
   }
 
@@ -195,6 +198,11 @@ public final class ChannelCandidate {
           .map(peer -> peer.member().pkiId())
           .filter(gossip::isLocal)
           .collect(Collectors.toUnmodifiableSet());
+    }
+
+    @Override
+    public Set<PkiId> standbys() {
+      return driver.standbys().stream().filter(alive()::contains).collect(Collectors.toSet());
     }
 
     @Override

@@ -99,6 +99,10 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
     standby.timer(timer, scope.now());
   }
 
+  List<PkiId> standbys() {
+    return standbys;
+  }
+
   /** Updates the list of standbys, and then runs an action. */
   void withStandbys(Runnable action) {
     ask(/* exists= */ false, arrival -> action.run());

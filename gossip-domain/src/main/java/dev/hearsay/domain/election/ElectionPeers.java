@@ -16,6 +16,12 @@ public interface ElectionPeers {
   /** Returns the local organization's live peers in the channel, excluding this node. */
   Set<PkiId> alive();
 
+  /**
+   * Returns the live peers that are known to propose themselves as soon as a leader is gone. Fabric
+   * peers do not.
+   */
+  Set<PkiId> standbys();
+
   /** Sends a message to all other candidates on a best-effort basis. */
   void gossip(LeadershipMessage message);
 }

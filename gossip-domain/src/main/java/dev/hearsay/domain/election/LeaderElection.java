@@ -41,10 +41,13 @@ public final class LeaderElection {
   private static final long RESIGNATION = -1;
 
   /**
-   * The election duration is divided by this number after a resignation, because all candidates
-   * start at the same time. If that is too short, the additional leaders step down again.
+   * The election duration is divided by this number for the standby that no other standby can
+   * outbid. If a peer with a lower PKI-ID takes over too, this node steps down again.
    */
-  private static final int SUCCESSION_FRACTION = 20;
+  private static final int FIRST_SUCCESSOR_FRACTION = 20;
+
+  /** The other standbys wait longer, because the first one's proposal may be delayed. */
+  private static final int LATER_SUCCESSOR_FRACTION = 2;
 
   /** A listener for changes in this node's leadership status. */
   @FunctionalInterface
@@ -151,7 +154,7 @@ public final class LeaderElection {
     }
     boolean precedes = message.pkiId().compareTo(self) < 0;
     if (message.declaration() && message.time().sequence() == RESIGNATION) {
-      seekSuccessor();
+      seekSuccessor(message.pkiId());
     } else if (message.declaration()) {
       leader = message.pkiId();
       declared(precedes);
@@ -173,16 +176,20 @@ public final class LeaderElection {
   /** Treats a dead leader as having resigned. */
   public void checkLeader() {
     if (isLeaderDead()) {
-      seekSuccessor();
+      seekSuccessor(leader);
     }
   }
 
-  private void seekSuccessor() {
+  private void seekSuccessor(PkiId gone) {
     leader = PkiId.NONE;
     if (!leading && !yielding) {
       leaderExists = false;
       outbid = false;
-      propose(settings.leaderElectionDuration().dividedBy(SUCCESSION_FRACTION));
+      boolean isFirst =
+          peers.standbys().stream()
+              .noneMatch(peer -> peer.compareTo(self) < 0 && !peer.equals(gone));
+      int fraction = isFirst ? FIRST_SUCCESSOR_FRACTION : LATER_SUCCESSOR_FRACTION;
+      propose(settings.leaderElectionDuration().dividedBy(fraction));
     }
   }
 

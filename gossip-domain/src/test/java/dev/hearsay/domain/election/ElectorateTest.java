@@ -78,6 +78,11 @@ final class ElectorateTest {
     }
 
     @Override
+    public Set<PkiId> standbys() {
+      return alive();
+    }
+
+    @Override
     public void gossip(LeadershipMessage message) {
       for (Candidate other : candidates) {
         time.after(

@@ -30,6 +30,7 @@ final class LeaderElectionTest {
 
   private final VirtualTime time = new VirtualTime();
   private final Set<PkiId> peers = new HashSet<>(Set.of(SMALLER, GREATER));
+  private final Set<PkiId> standbys = new HashSet<>(peers);
   private final List<LeadershipMessage> sent = new ArrayList<>();
   private final List<Boolean> changes = new ArrayList<>();
 
@@ -45,6 +46,11 @@ final class LeaderElectionTest {
     @Override
     public Set<PkiId> alive() {
       return peers;
+    }
+
+    @Override
+    public Set<PkiId> standbys() {
+      return standbys;
     }
 
     @Override
@@ -365,6 +371,29 @@ final class LeaderElectionTest {
     time.advance(ELECTION);
 
     assertThat(changes).isEmpty();
+  }
+
+  @Test
+  void successionWaitsForTheDelayedProposalOfAnEarlierStandby() {
+    startAndPropose();
+    declare(GREATER);
+    resign(GREATER);
+    time.advance(ELECTION.dividedBy(2).minus(MOMENT));
+    assertThat(changes).isEmpty();
+
+    time.advance(MOMENT);
+    assertThat(changes).containsExactly(true);
+  }
+
+  @Test
+  void successionDoesNotWaitForPeersThatAreNoStandbys() {
+    standbys.remove(SMALLER);
+    startAndPropose();
+    declare(GREATER);
+    resign(GREATER);
+    time.advance(Duration.ofMillis(250));
+
+    assertThat(changes).containsExactly(true);
   }
 
   @Test
