@@ -9,6 +9,8 @@ import dev.hearsay.domain.message.Content.LeadershipMessage;
 import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * This node's candidacy in its organization's leader election for one channel (election and state
@@ -18,6 +20,9 @@ import java.time.Duration;
  * unless it hears from an existing leader or from a candidate with a lower PKI-ID. A leader
  * periodically sends a declaration that it is the leader, and steps down if it hears from a leader
  * with a lower PKI-ID. As a result, peers that can reach each other converge on a single leader.
+ *
+ * <p>A node that has just started must not depose a working leader. It therefore repeats its
+ * proposal for peers that it discovers late, and a leader answers each proposal with a declaration.
  *
  * <p>If the leader {@linkplain #resign resigns} or {@linkplain #checkLeader stays dead}, the
  * Hearsay nodes immediately hold a short election. Fabric peers wait until they miss its
@@ -82,6 +87,9 @@ public final class LeaderElection {
   private long incarnation;
   private long messages;
   private int knownPeers;
+
+  /** How much of the election remains after the current wait. Negative if it has been extended. */
+  private Duration untilDecision = Duration.ZERO;
 
   /**
    * Whether this node is the leader, or has heard from a leader during its current wait as a
@@ -160,6 +168,9 @@ public final class LeaderElection {
       declared(precedes);
     } else {
       outbid |= precedes;
+      if (leading) {
+        gossip(true);
+      }
     }
   }
 
@@ -223,7 +234,7 @@ public final class LeaderElection {
   private void waited(Now now) {
     switch (state) {
       case STARTING -> sampleMembership(now);
-      case PROPOSED -> conclude();
+      case PROPOSED -> continueElection();
       case LEADER, FOLLOWER -> seekLeader();
       case STOPPED -> {}
     }
@@ -251,8 +262,26 @@ public final class LeaderElection {
 
   private void propose(Duration wait) {
     defeated = false;
-
+    untilDecision = wait;
+    knownPeers = peers.alive().size();
     gossip(false);
+    continueElection();
+  }
+
+  /** Samples the membership until the decision, so that new peers have time to object. */
+  private void continueElection() {
+    int before = knownPeers;
+    knownPeers = peers.alive().size();
+    Duration wait = settings.membershipSampleInterval();
+    if (knownPeers > before && untilDecision.plus(settings.startupGracePeriod()).isPositive()) {
+      gossip(false);
+    } else if (untilDecision.isPositive()) {
+      wait = Collections.min(List.of(wait, untilDecision));
+    } else {
+      conclude();
+      return;
+    }
+    untilDecision = untilDecision.minus(wait);
     enter(State.PROPOSED, wait);
   }
 

@@ -239,7 +239,53 @@ final class LeaderElectionTest {
             new LeadershipMessage(SELF, new PeerTime(started, 2), true));
   }
 
+  @Test
+  void proposalIsRepeatedForPeersThatAreDiscoveredLate() {
+    peers.clear();
+    startAndPropose();
+    peers.add(GREATER);
+    time.advance(ELECTION);
+
+    assertThat(declarations()).containsExactly(false, false, true);
+  }
+
+  @Test
+  void leaderThatIsDiscoveredAtTheLastMomentCanStillAnswer() {
+    peers.clear();
+    startAndPropose();
+    time.advance(ELECTION.minus(MOMENT));
+    peers.add(GREATER);
+    time.advance(SAMPLE);
+    declare(GREATER);
+    time.advance(ELECTION);
+
+    assertThat(changes).isEmpty();
+  }
+
+  @Test
+  void growingMembershipExtendsAnElectionByAtMostTheGracePeriod() {
+    startAndPropose();
+    for (int i = 0; i < 5 + 15; i++) {
+      assertThat(changes).isEmpty();
+      peers.add(id("peer" + i));
+      time.advance(SAMPLE);
+    }
+
+    assertThat(changes).containsExactly(true);
+  }
+
   // ---- leader
+
+  @Test
+  void onlyALeaderAnswersAProposal() {
+    startAndPropose();
+    propose(GREATER);
+    time.advance(ELECTION);
+    assertThat(declarations()).containsExactly(false, true);
+
+    propose(SMALLER);
+    assertThat(declarations()).containsExactly(false, true, true);
+  }
 
   @Test
   void leaderDeclaresItselfTwiceInTheAliveThreshold() {

@@ -214,6 +214,24 @@ final class FailoverTest {
     assertThat(copiesOf(10, SMALL, 500)).isLessThan(1.01);
   }
 
+  /** The node starts at different points between two of the leader's declarations. */
+  @ParameterizedTest
+  @ValueSource(ints = {10, 11, 12, 13, 14})
+  void restartedNodeThatFindsItsPeersLateDoesNotDeposeTheLeader(int downSeconds) {
+    SimulatedCommitter restarted = nodes.getFirst();
+    restarted.node().kill();
+    simulation.run(Duration.ofSeconds(downSeconds));
+    nodes
+        .subList(1, nodes.size())
+        .forEach(
+            other -> simulation.network().separate(restarted.node().name(), other.node().name()));
+    simulation.plan(Duration.ofSeconds(2), simulation.network()::rejoinAll);
+    network.start(restarted);
+    simulation.run(Duration.ofSeconds(30));
+
+    assertThat(leaders()).containsExactly(nodes.get(1));
+  }
+
   @Test
   void standInIsNotTheLeaderUntilTheLeaderWithoutOrderersStepsDown() {
     requireFlow();
