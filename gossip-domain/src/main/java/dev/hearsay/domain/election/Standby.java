@@ -54,7 +54,9 @@ public final class Standby {
    */
   private static final Duration IDLE_TIMEOUT = TURN.multipliedBy(2);
 
+  /** How long a stand-in holds back a block to see whether the leader pushes it. */
   private static final Duration PROBE_LENGTH = Duration.ofMillis(500);
+
   private static final Duration FIRST_PROBE_INTERVAL = Duration.ofSeconds(5);
   private static final int MAX_DOUBLINGS = 3;
 
@@ -83,7 +85,7 @@ public final class Standby {
   }
 
   /** No fetched block has been needed yet, so this may be a false alarm. */
-  private record Fetching(Fetch fetch, int emptyFetches) implements Active {}
+  private record Fetching(Fetch fetch) implements Active {}
 
   /** The node supplies its organization, and probes from time to time whether it still has to. */
   private record StandingIn(Fetch fetch, int probes, long nextProbeNanos) implements Active {}
@@ -111,10 +113,14 @@ public final class Standby {
     /** The last time that the orderer sent anything or, if it has not, when the fetch began. */
     private long activeNanos;
 
-    Fetch(boolean ignoresPeers, long pushed, Now now) {
-      this.activeNanos = now.elapsedNanos();
+    /** How many earlier fetches received no block, or 0 once this fetch has added one. */
+    private int emptyFetches;
+
+    Fetch(boolean ignoresPeers, long pushed, int emptyFetches, Now now) {
       this.ignoresPeers = ignoresPeers;
       this.pushed = pushed;
+      this.emptyFetches = emptyFetches;
+      this.activeNanos = now.elapsedNanos();
     }
   }
 
@@ -196,10 +202,7 @@ public final class Standby {
       case Watching watching -> schedule(Kind.CHECK, TURN);
       case Expecting(Silence silence, long deadlineNanos) ->
           inspectAt(deadlineNanos, owner.supply().height() == silence.before().height(), now);
-      case Fetching(Fetch fetch, int empty) ->
-          checkFetch(
-              fetch, IDLE_TIMEOUT.toNanos() << empty, Math.min(empty + 1, MAX_DOUBLINGS), now);
-      case StandingIn standIn -> checkFetch(standIn.fetch(), IDLE_TIMEOUT.toNanos(), 0, now);
+      case Active active -> checkFetch(active.fetch(), now);
       case Stopped stopped -> {}
     }
   }
@@ -289,7 +292,8 @@ public final class Standby {
   public void exists(Duration waited, boolean followsOutage, Now now) {
     if (state instanceof Watching(Silence silence)) {
       if (diagnosis instanceof Diagnosis.SlowLink && waited.compareTo(TURN) > 0) {
-        diagnosis = new Diagnosis.Working(); // The channel was idle.
+        // The channel was idle.
+        diagnosis = new Diagnosis.Working();
       }
       long deadlineNanos = now.elapsedNanos() + graceNanos(waited, followsOutage);
       enter(new Expecting(silence, deadlineNanos));
@@ -312,12 +316,12 @@ public final class Standby {
   // ---- Fetching and standing in
 
   private void fetch(boolean ignoresPeers, int emptyFetches, Now now) {
-    enter(new Fetching(new Fetch(ignoresPeers, owner.supply().pushed(), now), emptyFetches));
+    enter(new Fetching(new Fetch(ignoresPeers, owner.supply().pushed(), emptyFetches, now)));
     schedule(Kind.CHECK, TURN);
     owner.startFetching();
   }
 
-  private void checkFetch(Fetch fetch, long idleNanos, int emptyFetchesIfIdle, Now now) {
+  private void checkFetch(Fetch fetch, Now now) {
     if (fetch.ignoresPeers) {
       fetch.ignoresPeers = false;
       fetch.pushed = owner.supply().pushed();
@@ -325,12 +329,14 @@ public final class Standby {
     if (owner.isPublishing()) {
       fetch.activeNanos = now.elapsedNanos();
     }
+    long idleAtNanos = fetch.activeNanos + (IDLE_TIMEOUT.toNanos() << fetch.emptyFetches);
     if (isRelieved(fetch, /* isArriving= */ false)) {
       standDown(now);
-    } else if (now.elapsedNanos() >= fetch.activeNanos + idleNanos) {
-      watch(new Silence(fetch.activeNanos, owner.supply(), 0, emptyFetchesIfIdle));
+    } else if (now.elapsedNanos() < idleAtNanos) {
+      checkBy(idleAtNanos, now);
     } else {
-      checkBy(fetch.activeNanos + idleNanos, now);
+      int empty = state instanceof Fetching ? Math.min(fetch.emptyFetches + 1, MAX_DOUBLINGS) : 0;
+      watch(new Silence(fetch.activeNanos, owner.supply(), 0, empty));
     }
   }
 
@@ -362,7 +368,7 @@ public final class Standby {
   }
 
   private void leaveSlowLinkToLeader(Now now) {
-    if (state instanceof Fetching(Fetch fetch, var empty) && fetch.downloadedBytes > 0) {
+    if (state instanceof Fetching(Fetch fetch) && fetch.downloadedBytes > 0) {
       diagnosis = new Diagnosis.SlowLink(fetch.downloadedBytes);
       follow(now);
     }
@@ -401,8 +407,9 @@ public final class Standby {
 
   /** Handles a fetched block that is valid, and that no peer had delivered before. */
   public void added(Now now) {
-    if (state instanceof Fetching(Fetch fetch, var empty)) {
+    if (state instanceof Fetching(Fetch fetch)) {
       diagnosis = new Diagnosis.Failed();
+      fetch.emptyFetches = 0;
       standIn(fetch, 0, now);
       owner.standingIn(true);
     }

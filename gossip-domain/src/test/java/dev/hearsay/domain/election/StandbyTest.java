@@ -255,6 +255,11 @@ final class StandbyTest {
 
       assertThat(node.untilWatching()).isEqualTo(turns * TURN);
     }
+
+    node.standIn();
+    assertThat(node.untilWatching()).isEqualTo(2 * TURN);
+    node.fetchLateBlock();
+    assertThat(node.untilWatching()).isEqualTo(2 * TURN);
   }
 
   @Test
