@@ -31,8 +31,15 @@ import org.slf4j.LoggerFactory;
 /**
  * Participates in the {@link LeaderElection} of one channel, and has the channel's blocks fetched
  * while this node is the leader. Once it has lost an election or stepped down, the node is a {@link
- * Standby}. The candidate is idle while the node is not in the channel, and withdraws when its
- * follower stops. Confined to the follower's loop.
+ * Standby}.
+ *
+ * <p>When discovery declares the leader dead, the first standby starts fetching immediately. If the
+ * leader is still dead after {@code leaderElectionDuration}, the candidates elect a successor,
+ * which stops standing in and fetches as the leader. A leader that is frozen or cut off is not
+ * declared dead soon, so the standby notices its missing blocks instead.
+ *
+ * <p>The candidate is idle while the node is not in the channel, and withdraws when its follower
+ * stops. Confined to the follower's loop.
  */
 @InternalApi
 public final class ChannelCandidate {
@@ -122,6 +129,7 @@ public final class ChannelCandidate {
     }
   }
 
+  /** The node answers when it declares the leader dead, or when another leader is watched. */
   private void watch(PkiId leader) {
     watched = leader;
     scope.when(
@@ -129,20 +137,24 @@ public final class ChannelCandidate {
         released -> {
           watched = watched.equals(leader) ? PkiId.NONE : watched;
           if (election.isLeaderDead()) {
-            driver.withStandbys(() -> standby.leaderDied(scope.now()));
-            scope.after(settings.leaderElectionDuration(), this::confirmDeath);
+            leaderDied();
           }
         },
         stopped -> {});
   }
 
   /**
-   * A brief network interruption looks like a crash, but must not give applications a second
-   * leader.
+   * Replaces the leader only after a delay. A brief network interruption looks like a crash, but
+   * must not give applications a second leader.
    */
-  private void confirmDeath() {
-    election.checkLeader();
-    applyOutcome();
+  private void leaderDied() {
+    driver.withStandbys(() -> standby.leaderDied(scope.now()));
+    scope.after(
+        settings.leaderElectionDuration(),
+        () -> {
+          election.checkLeader();
+          applyOutcome();
+        });
   }
 
   private void expired(ElectionTimer timer) {
