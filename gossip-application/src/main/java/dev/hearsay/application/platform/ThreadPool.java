@@ -17,6 +17,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -115,12 +116,17 @@ public final class ThreadPool extends AbstractExecutorService {
     }
   }
 
-  /** Most callers never see the error. The logger is created late, because few commands log. */
+  /** Logs a refused thread, because most callers never see the error. */
   private void warnOnce(OutOfMemoryError noThread) {
     if (!hasWarned && TaskLimit.caused(noThread)) {
       hasWarned = true;
-      LoggerFactory.getLogger("hearsay.node").warn(TaskLimit.MESSAGE);
+      Lazy.LOG.warn("unable to create native thread: {}", TaskLimit.ADVICE);
     }
+  }
+
+  /** Starts the logging library only when it is needed, because few commands log. */
+  private static final class Lazy {
+    static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
   }
 
   private void work() {

@@ -300,7 +300,10 @@ public final class RunningNode extends NodeApi implements GossipService {
     try {
       try {
         if (TaskLimit.caused(bug)) {
-          LOG.error("node {} stopped: {}", node.view().self().pkiId(), TaskLimit.MESSAGE);
+          LOG.error(
+              "node {} stopped: unable to create native thread: {}",
+              node.view().self().pkiId(),
+              TaskLimit.ADVICE);
         } else {
           LOG.error("node {} stopped because of a bug", node.view().self().pkiId(), bug);
         }
