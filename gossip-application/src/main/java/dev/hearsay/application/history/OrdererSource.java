@@ -60,7 +60,11 @@ final class OrdererSource implements BlockSource {
 
   @Override
   public boolean fetch(FetchTarget target, Runnable onSilence, Consumer<BatchResult> done) {
-    selector.replace(orderers.get().orderers());
+    List<Orderer> listed = orderers.get().orderers();
+    if (listed.isEmpty()) {
+      return false; // The selector keeps its backoff until the orderers are used again.
+    }
+    selector.replace(listed);
     Optional<Orderer> chosen = selector.next(ports.now());
     chosen.ifPresent(orderer -> new Fetch(orderer, target, onSilence, done).start());
     return chosen.isPresent();

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -76,7 +77,11 @@ final class PeerSource implements BlockSource {
    * Prefers the peer that supplied the last batch. Needed by {@code BACKFILL_AMONG_SILENT_PEERS}.
    */
   private Optional<NetworkMember> choose(List<NetworkMember> peers) {
-    known.keySet().retainAll(peers.stream().map(NetworkMember::pkiId).collect(Collectors.toSet()));
+    Set<PkiId> offered = peers.stream().map(NetworkMember::pkiId).collect(Collectors.toSet());
+    known
+        .entrySet()
+        .removeIf(peer ->
+            !offered.contains(peer.getKey()) && peer.getValue().pauseLeft(ports.now()).isZero());
     List<NetworkMember> ready =
         peers.stream().filter(peer -> stateOf(peer).pauseLeft(ports.now()).isZero()).toList();
     return ready.stream()

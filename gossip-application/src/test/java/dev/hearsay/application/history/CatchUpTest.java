@@ -145,6 +145,26 @@ class CatchUpTest extends ChannelFixture {
   }
 
   @Test
+  void blockDoesNotResetTheBackoffOfASilentPeer() {
+    gossip.peer("peer", 0, 7, CHAIN::block);
+    gossip.isSilent = true;
+    join(CHAIN, 0);
+    gossip.follower().giveUp(1, 2);
+    loop.advance(600);
+    int before = gossip.lateResponses.size();
+    while (gossip.lateResponses.size() == before) {
+      loop.advance(1);
+    }
+
+    deliver(CHAIN, 1);
+    loop.advance(25);
+    gossip.follower().giveUp(2, 3);
+    loop.advance(10);
+
+    assertThat(gossip.lateResponses).hasSize(before + 1);
+  }
+
+  @Test
   void blockThatArrivesAfterTheTimeoutIsMadeDurableAndReported() {
     gossip.peer("peer", 0, 2, CHAIN::block);
     gossip.isSilent = true;

@@ -134,7 +134,7 @@ public final class StateTransfer {
    * call. Called periodically.
    */
   public void checkGap(Now now) {
-    peers.forgetAllWithout(delivered.height());
+    peers.forgetAllWithout(delivered.height(), now);
     long begin = wantedFrom(delivered.height()).map(BlockRange::from).orElse(-1L);
     active |= begin != -1 && begin == seen;
     seen = begin;

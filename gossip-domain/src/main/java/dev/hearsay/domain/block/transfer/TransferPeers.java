@@ -82,9 +82,13 @@ public final class TransferPeers {
         .findFirst();
   }
 
-  /** Forgets the peers that do not claim to have the given block. */
-  void forgetAllWithout(long number) {
-    known.keySet().retainAll(BlockPeers.idsOf(above(number)));
+  /** Forgets the peers that do not claim to have the given block, unless they are still paused. */
+  void forgetAllWithout(long number, Now now) {
+    Set<PkiId> ahead = BlockPeers.idsOf(above(number));
+    known
+        .entrySet()
+        .removeIf(
+            peer -> !ahead.contains(peer.getKey()) && peer.getValue().pauseLeft(now).isZero());
   }
 
   private Optional<Target> search(BlockRange gap, Now now) {

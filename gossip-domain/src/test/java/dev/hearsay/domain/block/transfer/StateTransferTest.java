@@ -102,6 +102,25 @@ final class StateTransferTest {
   }
 
   @Test
+  void pauseOfASilentPeerOutlastsATimeInWhichItIsNotAhead() {
+    fixture.lost = sent -> true;
+    late.started();
+    reportHeightOf(source);
+    fixture.advance(Duration.ofMinutes(5));
+    int before = requested().size();
+    while (requested().size() == before) {
+      fixture.advance(Duration.ofSeconds(1));
+    }
+    fixture.advance(Duration.ofSeconds(10));
+
+    late.statedHeights.put(source, 0L);
+    fixture.advance(Duration.ofSeconds(5));
+    reportSourceAndWait(10);
+
+    assertThat(requested()).hasSize(before + 1);
+  }
+
+  @Test
   void spanIsHalvedUntilThePeerAnswers() {
     fixture.lost = sent -> sent.content() instanceof DataDigest || isLongerThan(3, sent);
     late.started();
