@@ -7,7 +7,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The addresses of one seed name, and the outcome of the last attempt at each. The outcomes outlive
@@ -24,7 +23,7 @@ final class SeedAddresses {
   /** The number of each address's last failed attempt, or {@link #REACHED}. Oldest first. */
   private final Map<String, Integer> outcomes = BoundedCollections.map(REMEMBERED);
 
-  private Set<String> listed = Set.of("");
+  private Set<String> listed = new LinkedHashSet<>(List.of(""));
   private int lookups;
 
   /** Records the answer to a lookup. */
@@ -63,7 +62,7 @@ final class SeedAddresses {
   /** Returns the listed addresses that are worth retrying, starting with the oldest failure. */
   List<String> toRetry() {
     List<String> failed = new ArrayList<>(failing());
-    failed.removeAll(Set.copyOf(ofUnservedIpVersion()));
+    failed.removeAll(new LinkedHashSet<>(ofUnservedIpVersion()));
     return failed;
   }
 
@@ -72,12 +71,13 @@ final class SeedAddresses {
    * most likely belong to the same nodes, as ::1 does if a node listens only on 127.0.0.1.
    */
   List<String> ofUnservedIpVersion() {
-    Set<Boolean> served =
+    List<Boolean> served =
         withoutBackOff().stream()
             .filter(outcomes::containsKey)
             .map(SeedAddresses::isIpv6)
-            .collect(Collectors.toSet());
-    return failing().stream().filter(address -> served.equals(Set.of(!isIpv6(address)))).toList();
+            .distinct()
+            .toList();
+    return failing().stream().filter(address -> served.equals(List.of(!isIpv6(address)))).toList();
   }
 
   private List<String> failing() {
