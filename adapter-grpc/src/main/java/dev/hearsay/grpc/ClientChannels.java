@@ -34,6 +34,9 @@ record ClientChannels(
   /** The initial window of a shared connection's streams, which usually carry only a header. */
   private static final int SHARED_STREAM_WINDOW = 32 * 1024;
 
+  /** A gRPC channel, and the resolver that knows how far its attempt to connect has come. */
+  record Channel(ManagedChannel grpc, EndpointResolver resolver) {}
+
   /**
    * Creates a gRPC channel without connecting it.
    *
@@ -41,7 +44,7 @@ record ClientChannels(
    * @throws IllegalArgumentException if the endpoint is not dialable or not a valid host name, or
    *     if its proxy address is malformed
    */
-  ManagedChannel newChannel(Endpoint endpoint, @Nullable SslContext tls, DialOrder order) {
+  Channel newChannel(Endpoint endpoint, @Nullable SslContext tls, DialOrder order) {
     return newChannel(endpoint, tls, order, sizes.window(), transports::tune);
   }
 
@@ -49,13 +52,13 @@ record ClientChannels(
    * Creates a gRPC channel for many independent streams. Their windows start small, so a stream
    * that is canceled early wastes few bytes.
    */
-  ManagedChannel newSharedChannel(Endpoint endpoint, @Nullable SslContext tls) {
+  Channel newSharedChannel(Endpoint endpoint, @Nullable SslContext tls) {
     int window = Math.min(sizes.window(), SHARED_STREAM_WINDOW);
     return newChannel(endpoint, tls, DialOrder.AS_RESOLVED, window, transports::tuneShared);
   }
 
   @SuppressWarnings("deprecation") // The replacement API sets a process-wide resolver.
-  private ManagedChannel newChannel(
+  private Channel newChannel(
       Endpoint endpoint,
       @Nullable SslContext tls,
       DialOrder order,
@@ -70,20 +73,22 @@ record ClientChannels(
     } else {
       builder.negotiationType(NegotiationType.TLS).sslContext(tls);
     }
-    return builder
-        .channelFactory(() -> newSocket(resolver, tuning))
-        .eventLoopGroup(transports.eventLoops())
-        .directExecutor()
-        .offloadExecutor(transports.blocking())
-        .proxyDetector(target -> null) // The resolver handles the proxy.
-        .disableServiceConfigLookUp()
-        .disableRetry()
-        .flowControlWindow(window)
-        .maxInboundMessageSize(sizes.receive())
-        .keepAliveTime(keepaliveInterval.toNanos(), TimeUnit.NANOSECONDS)
-        .keepAliveTimeout(keepaliveTimeout.toNanos(), TimeUnit.NANOSECONDS)
-        .keepAliveWithoutCalls(true)
-        .build();
+    ManagedChannel channel =
+        builder
+            .channelFactory(() -> newSocket(resolver, tuning))
+            .eventLoopGroup(transports.eventLoops())
+            .directExecutor()
+            .offloadExecutor(transports.blocking())
+            .proxyDetector(target -> null) // The resolver handles the proxy.
+            .disableServiceConfigLookUp()
+            .disableRetry()
+            .flowControlWindow(window)
+            .maxInboundMessageSize(sizes.receive())
+            .keepAliveTime(keepaliveInterval.toNanos(), TimeUnit.NANOSECONDS)
+            .keepAliveTimeout(keepaliveTimeout.toNanos(), TimeUnit.NANOSECONDS)
+            .keepAliveWithoutCalls(true)
+            .build();
+    return new Channel(channel, resolver);
   }
 
   private static NioSocketChannel newSocket(

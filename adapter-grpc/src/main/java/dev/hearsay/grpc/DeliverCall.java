@@ -222,10 +222,8 @@ final class DeliverCall implements DeliverStream.Reader {
   }
 
   @Override
-  public void onConnectTimeout() {
-    end(
-        DeliveryEnd.UNREACHABLE,
-        "no connection within " + channels.connectTimeout().toMillis() + " ms");
+  public void onConnectTimeout(String reason) {
+    end(DeliveryEnd.UNREACHABLE, reason);
   }
 
   @Override

@@ -45,7 +45,7 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
 
     void onProgress(int bytes);
 
-    void onConnectTimeout();
+    void onConnectTimeout(String reason);
 
     void onClose(Status status, boolean wasEstablished);
   }
@@ -184,7 +184,7 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
       close();
     } else if (!isEstablished && reader != null) {
       connection.retire();
-      reader.onConnectTimeout();
+      reader.onConnectTimeout(connection.explainTimeout());
     }
   }
 

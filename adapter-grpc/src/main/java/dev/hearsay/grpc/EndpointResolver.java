@@ -3,6 +3,7 @@ package dev.hearsay.grpc;
 
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.net.DialOrder;
+import dev.hearsay.net.NameLookups;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.Status;
@@ -11,11 +12,13 @@ import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A name resolver for one endpoint and one gRPC channel. gRPC tries the resolved addresses in turn.
@@ -39,6 +42,8 @@ final class EndpointResolver extends NameResolver {
   private final DialOrder order;
   private final String authority;
   private volatile int addresses = 1;
+  private volatile @Nullable Future<?> lookup;
+  private volatile boolean isLookupSlow;
 
   /**
    * Creates a resolver for one gRPC channel to {@code endpoint}.
@@ -100,9 +105,10 @@ final class EndpointResolver extends NameResolver {
   @Override
   public void start(Listener2 listener) {
     try {
+      CompletableFuture<InetAddress[]> found = lookUp();
+      lookup = found;
       var ignored =
-          transports
-              .lookUp(next.hostToDial())
+          found
               .thenApplyAsync(this::resolved, transports.blocking())
               .exceptionally(this::unresolved)
               .thenApply(
@@ -111,6 +117,33 @@ final class EndpointResolver extends NameResolver {
     } catch (RejectedExecutionException closed) {
       listener.onError(GrpcTransports.CLOSED);
     }
+  }
+
+  /** Looks up the next hop, and settles for its last answer if the lookup is slow. */
+  private CompletableFuture<InetAddress[]> lookUp() {
+    NameLookups lookups = transports.lookups();
+    CompletableFuture<InetAddress[]> found = lookups.lookUp(next.hostToDial()).copy();
+    if (!found.isDone()) {
+      Future<?> timer =
+          transports.schedule(
+              NameLookups.slowAfter(timeout),
+              () -> {
+                isLookupSlow = true;
+                lookups.lastAnswer(next.hostToDial()).ifPresent(found::complete);
+              });
+      var ignored = found.whenComplete((answer, failure) -> timer.cancel(false));
+    }
+    return found;
+  }
+
+  /** Explains why there is no connection at the end of the connect timeout. */
+  String explainTimeout() {
+    Future<?> started = lookup;
+    if (started != null && !started.isDone()) {
+      return NameLookups.unfinished(next.host(), timeout);
+    }
+    String reason = "no connection within " + timeout.toMillis() + " ms";
+    return isLookupSlow ? reason + ", after a slow DNS lookup of " + next.host() : reason;
   }
 
   private StatusOr<List<EquivalentAddressGroup>> resolved(InetAddress[] found) {
@@ -130,7 +163,9 @@ final class EndpointResolver extends NameResolver {
     return new EquivalentAddressGroup(next.equals(endpoint) ? socket : proxy.to(endpoint, socket));
   }
 
-  /** Does nothing. A pending lookup finishes on its own, and gRPC ignores its result. */
+  /**
+   * Does nothing. A pending lookup finishes on its own, and its answer is kept for the next dial.
+   */
   @Override
   public void shutdown() {}
 
@@ -147,12 +182,5 @@ final class EndpointResolver extends NameResolver {
         return "endpoint";
       }
     };
-  }
-
-  /** A lookup service for host names. */
-  interface Hosts {
-
-    /** Returns at least one address for the host. May block. */
-    InetAddress[] lookUp(String host) throws UnknownHostException;
   }
 }

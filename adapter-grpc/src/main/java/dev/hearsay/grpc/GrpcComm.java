@@ -309,8 +309,8 @@ public final class GrpcComm implements Comm, Comm.Resolver, TlsTrust {
     if (listener.isOpen()) {
       long number = lastNumber.incrementAndGet();
       try {
-        ManagedChannel channel = connector.newChannel(endpoint, dialOrder);
-        pings.put(number, channel);
+        ClientChannels.Channel channel = connector.newChannel(endpoint, dialOrder);
+        pings.put(number, channel.grpc());
         connector.connect(channel, status -> onPingEnd(token, number, status));
       } catch (RuntimeException e) {
         onPingEnd(token, number, Status.UNAVAILABLE.withCause(e));

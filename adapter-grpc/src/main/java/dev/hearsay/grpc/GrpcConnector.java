@@ -10,16 +10,13 @@ import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
-import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,25 +53,13 @@ final class GrpcConnector {
    *
    * @throws IllegalArgumentException if the endpoint is not dialable or not a valid host name
    */
-  ManagedChannel newChannel(Endpoint endpoint, DialOrder order) {
+  ClientChannels.Channel newChannel(Endpoint endpoint, DialOrder order) {
     return channels.newChannel(endpoint, tls == null ? null : tls.client(), order);
   }
 
   /** Waits for the addresses of a name. Returns none if the lookup fails or is left to a proxy. */
   List<String> addressesOf(Endpoint name) {
-    if (channels.proxy().isFor(name)) {
-      return List.of();
-    }
-    try {
-      return Stream.of(transports.lookUp(name.host()).toCompletableFuture().get())
-          .map(InetAddress::getHostAddress)
-          .toList();
-    } catch (ExecutionException | RejectedExecutionException unknown) {
-      return List.of();
-    } catch (InterruptedException stopping) {
-      Thread.currentThread().interrupt();
-      return List.of();
-    }
+    return channels.proxy().isFor(name) ? List.of() : transports.lookups().addressesOf(name.host());
   }
 
   /**
@@ -92,7 +77,7 @@ final class GrpcConnector {
    * @param result receives OK if the ping was answered, or the failure status otherwise; called
    *     once, on any thread
    */
-  void connect(ManagedChannel channel, Consumer<Status> result) {
+  void connect(ClientChannels.Channel channel, Consumer<Status> result) {
     transports.dials().submit(this, new Attempt(channel, result));
   }
 
@@ -113,11 +98,13 @@ final class GrpcConnector {
   private final class Attempt implements DialLimiter.Dial {
 
     private final ManagedChannel channel;
+    private final EndpointResolver resolver;
     private final Consumer<Status> result;
     private final AtomicBoolean ended = new AtomicBoolean();
 
-    Attempt(ManagedChannel channel, Consumer<Status> result) {
-      this.channel = channel;
+    Attempt(ClientChannels.Channel channel, Consumer<Status> result) {
+      this.channel = channel.grpc();
+      this.resolver = channel.resolver();
       this.result = result;
     }
 
@@ -141,8 +128,7 @@ final class GrpcConnector {
     }
 
     private void onDialTimeout() {
-      long millis = settings.timeouts().dial().toMillis();
-      end(Status.UNAVAILABLE.withDescription("no connection within " + millis + " ms"));
+      end(Status.UNAVAILABLE.withDescription(resolver.explainTimeout()));
     }
 
     private void awaitConnection(Future<?> timeout) {

@@ -3,6 +3,7 @@ package dev.hearsay.grpc;
 
 import dev.hearsay.application.platform.Threads;
 import dev.hearsay.domain.limit.Require;
+import dev.hearsay.net.NameLookups;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
@@ -15,17 +16,10 @@ import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
 import io.grpc.netty.shaded.io.netty.util.concurrent.FastThreadLocal;
 import io.grpc.netty.shaded.io.netty.util.concurrent.FastThreadLocalThread;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,8 +64,7 @@ public final class GrpcTransports implements AutoCloseable {
   private final EventLoopGroup eventLoops;
   private final ExecutorService blocking = Threads.pool("dial", MAX_DIAL_THREADS);
   private final DialLimiter dials;
-  private final EndpointResolver.Hosts hosts;
-  private final Map<String, CompletableFuture<InetAddress[]>> lookups = new ConcurrentHashMap<>();
+  private final NameLookups lookups;
   private final ReceiveWindowTuner windows;
 
   @SuppressWarnings("unused") // Holding this reference keeps the filter in effect.
@@ -113,10 +106,10 @@ public final class GrpcTransports implements AutoCloseable {
   }
 
   /** Creates the resources with a custom host name lookup and custom receive window limits. */
-  GrpcTransports(int threads, int dials, EndpointResolver.Hosts hosts, ReceiveWindowTuner windows) {
+  GrpcTransports(int threads, int dials, NameLookups.Hosts hosts, ReceiveWindowTuner windows) {
     Require.positive("number of transport threads", threads);
     this.dials = new DialLimiter(dials, MAX_WAITING_DIALS);
-    this.hosts = hosts;
+    this.lookups = new NameLookups(hosts);
     this.windows = windows;
     eventLoops =
         new MultiThreadIoEventLoopGroup(
@@ -127,30 +120,13 @@ public final class GrpcTransports implements AutoCloseable {
     return eventLoops;
   }
 
-  /** Returns the executor for blocking tasks, such as name lookups. */
+  /** Returns the executor for blocking tasks, such as signing a request. */
   Executor blocking() {
     return blocking;
   }
 
-  /**
-   * Looks up a host. Concurrent dials share a lookup, so a name that hangs occupies only one
-   * thread.
-   *
-   * @throws RejectedExecutionException if this object is closed
-   */
-  CompletionStage<InetAddress[]> lookUp(String host) {
-    return lookups.computeIfAbsent(
-        host, name -> CompletableFuture.supplyAsync(() -> resolve(name), blocking));
-  }
-
-  private InetAddress[] resolve(String host) {
-    try {
-      return hosts.lookUp(host);
-    } catch (UnknownHostException unknown) {
-      throw new CompletionException(unknown);
-    } finally {
-      lookups.remove(host);
-    }
+  NameLookups lookups() {
+    return lookups;
   }
 
   DialLimiter dials() {
@@ -209,6 +185,7 @@ public final class GrpcTransports implements AutoCloseable {
   @Override
   public void close() {
     // A blocking task may be opening a call, which needs the event loops.
+    lookups.close();
     blocking.shutdownNow();
     try {
       blocking.awaitTermination(1, TimeUnit.SECONDS);

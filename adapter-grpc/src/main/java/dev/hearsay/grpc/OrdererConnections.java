@@ -121,15 +121,17 @@ final class OrdererConnections {
 
     private final Target target;
     private final ManagedChannel channel;
+    private final EndpointResolver resolver;
     private final boolean isShared;
 
     private int streams = 1;
     private @Nullable Future<?> idle;
     private volatile boolean wasEstablished;
 
-    private Connection(Target target, ManagedChannel channel, boolean isShared) {
+    private Connection(Target target, ClientChannels.Channel channel, boolean isShared) {
       this.target = target;
-      this.channel = channel;
+      this.channel = channel.grpc();
+      this.resolver = channel.resolver();
       this.isShared = isShared;
     }
 
@@ -139,6 +141,10 @@ final class OrdererConnections {
 
     boolean isShared() {
       return isShared;
+    }
+
+    String explainTimeout() {
+      return resolver.explainTimeout();
     }
 
     /** Records that a stream has reached the orderer. */

@@ -5,7 +5,6 @@ import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.LinkInfo;
 import io.grpc.Attributes;
 import io.grpc.ClientCall;
-import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import java.util.function.Function;
@@ -17,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class OutboundLink extends GrpcLink {
 
-  private final ManagedChannel channel;
+  private final ClientChannels.Channel channel;
   private final GrpcConnector connector;
   private final Function<Attributes, LinkInfo> linkInfo;
   private volatile @Nullable ClientCall<StreamMessage, StreamMessage> call;
   private boolean closed;
 
   OutboundLink(
-      ManagedChannel channel,
+      ClientChannels.Channel channel,
       GrpcConnector connector,
       Function<Attributes, LinkInfo> linkInfo,
       LinkEvents events,
@@ -43,7 +42,7 @@ final class OutboundLink extends GrpcLink {
           if (status.isOk()) {
             sends().execute(this::openStream);
           } else {
-            channel.shutdownNow();
+            channel.grpc().shutdownNow();
             events().ended(LinkEnd.DIAL_FAILED, status);
           }
         });
@@ -52,10 +51,12 @@ final class OutboundLink extends GrpcLink {
   private void openStream() {
     if (!closed) {
       ClientCall<StreamMessage, StreamMessage> opened =
-          channel.newCall(
-              GossipMethods.STREAM,
-              ProgressMeter.addTo(connector.callOptions(), events()::receiving)
-                  .withOnReadyThreshold(WRITABLE_BELOW_BYTES));
+          channel
+              .grpc()
+              .newCall(
+                  GossipMethods.STREAM,
+                  ProgressMeter.addTo(connector.callOptions(), events()::receiving)
+                      .withOnReadyThreshold(WRITABLE_BELOW_BYTES));
       call = opened;
       opened.start(new CallListener(opened), new Metadata());
     }
@@ -112,7 +113,7 @@ final class OutboundLink extends GrpcLink {
     if (open != null) {
       open.cancel(StatusText.oneLine(reason), null);
     }
-    channel.shutdownNow();
+    channel.grpc().shutdownNow();
   }
 
   private final class CallListener extends ClientCall.Listener<StreamMessage> {
@@ -141,7 +142,7 @@ final class OutboundLink extends GrpcLink {
 
     @Override
     public void onClose(Status status, Metadata trailers) {
-      channel.shutdownNow();
+      channel.grpc().shutdownNow();
       if (isClosing()) {
         events().down(LinkEnd.CLOSED_HERE, "finished");
       } else {

@@ -19,13 +19,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -173,29 +169,5 @@ class EndpointResolverTest {
       }
       listening.close();
     }
-  }
-
-  @Test
-  @Timeout(300)
-  void nameThatHangsOccupiesOneThreadAndIsLookedUpAgainAfterward() {
-    CompletableFuture<InetAddress[]> answer = new CompletableFuture<>();
-    AtomicInteger calls = new AtomicInteger();
-    EndpointResolver.Hosts hosts =
-        host -> {
-          if (!host.equals("hangs")) {
-            return lookUp(host);
-          }
-          calls.incrementAndGet();
-          return answer.join();
-        };
-    try (var transports = new GrpcTransports(1, 1, hosts, new ReceiveWindowTuner(0, () -> 0))) {
-      var waiting = Stream.generate(() -> transports.lookUp("hangs")).limit(1_000).toList();
-
-      answer.complete(transports.lookUp("peer0_org1").toCompletableFuture().join());
-      waiting.forEach(lookup -> lookup.toCompletableFuture().join());
-      transports.lookUp("hangs").toCompletableFuture().join();
-    }
-
-    assertThat(calls).hasValue(2);
   }
 }

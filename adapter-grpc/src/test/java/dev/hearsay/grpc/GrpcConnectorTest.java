@@ -3,6 +3,8 @@ package dev.hearsay.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.net.DialOrder;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ConnectivityState;
@@ -66,8 +68,16 @@ class GrpcConnectorTest {
     List<Status> results = new ArrayList<>();
     GrpcSettings settings = TestNodes.settings(new TransportSecurity.Plaintext());
     try (GrpcTransports transports = new GrpcTransports(1)) {
-      new GrpcConnector(settings, null, transports, HttpsProxy.at(""))
-          .connect(new ClosedChannel(), results::add);
+      HttpsProxy direct = HttpsProxy.at("");
+      EndpointResolver resolver =
+          new EndpointResolver(
+              Endpoint.of(TestNodes.HOST, 1),
+              direct,
+              transports,
+              settings.timeouts().dial(),
+              DialOrder.AS_RESOLVED);
+      new GrpcConnector(settings, null, transports, direct)
+          .connect(new ClientChannels.Channel(new ClosedChannel(), resolver), results::add);
     }
 
     assertThat(results).extracting(Status::getCode).containsExactly(Status.Code.UNAVAILABLE);

@@ -18,11 +18,17 @@ final class TestOrderers implements AutoCloseable {
   static final String CHANNEL = "contract";
 
   private final TestAuthority authority;
-  private final GrpcTransports transports = new GrpcTransports(2);
+  private final GrpcTransports transports;
   private final List<TestOrderer> started = new ArrayList<>();
   private final List<GrpcOrdererClient> clients = new ArrayList<>();
 
   TestOrderers(TestAuthority authority) {
+    this(authority, new GrpcTransports(2));
+  }
+
+  /** Takes ownership of the transports. */
+  TestOrderers(TestAuthority authority, GrpcTransports transports) {
+    this.transports = transports;
     this.authority = authority;
   }
 

@@ -19,10 +19,7 @@ import dev.hearsay.socket.Frame.Signal;
 import dev.hearsay.socket.StreamTransport.Connection;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +27,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
@@ -151,13 +147,7 @@ public final class StreamComm implements Comm, Comm.Resolver, TlsTrust {
   @InternalApi
   @Override
   public List<String> addressesOf(Endpoint name) {
-    try {
-      return Stream.of(InetAddress.getAllByName(name.host()))
-          .map(InetAddress::getHostAddress)
-          .toList();
-    } catch (UnknownHostException unknown) {
-      return List.of();
-    }
+    return TcpTransport.LOOKUPS.addressesOf(name.host());
   }
 
   @Override
@@ -197,7 +187,7 @@ public final class StreamComm implements Comm, Comm.Resolver, TlsTrust {
     session.beginDial();
     // The value ends with this thread, which serves only one connection.
     TcpTransport.CALLER.set(
-        InetSocketAddress.createUnresolved(host, acceptor == null ? port : port()));
+        new TcpTransport.Caller(host, acceptor == null ? port : port(), settings.openTimeout));
     Connection connection =
         transport.dial(Endpoint.parse(endpoint.text()).pinnedTo(endpoint.pinnedAddress()));
     Socket socket = session.attach(connection);

@@ -3,11 +3,19 @@ package dev.hearsay.socket;
 
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.net.DialOrder;
+import dev.hearsay.net.NameLookups;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** The transport named {@code tcp}. The channel of each connection is a {@link SocketChannel}. */
 public final class TcpTransport implements StreamTransport {
@@ -15,11 +23,30 @@ public final class TcpTransport implements StreamTransport {
   /** How long one address of a host may take to respond before the next address is tried. */
   private static final int FALLBACK_MILLIS = 1_500;
 
+  private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
+
+  /** Shared by all instances, because a transport that wraps this one may create one per dial. */
+  static final NameLookups LOOKUPS = new NameLookups(InetAddress::getAllByName);
+
   /**
-   * The listen address of the node for which the current thread dials. A field cannot hold it,
-   * because several nodes may share this transport, or call it through another transport.
+   * The node for which the current thread dials. A field cannot hold it, because several nodes may
+   * share this transport, or call it through another transport.
    */
-  static final ThreadLocal<InetSocketAddress> CALLER = new ThreadLocal<>();
+  static final ThreadLocal<Caller> CALLER = new ThreadLocal<>();
+
+  /** A node's listen address, and the total time that it allows for a dial. */
+  record Caller(String host, int port, Duration timeout) {}
+
+  private final NameLookups lookups;
+
+  /** Creates a transport that looks up host names with the JDK's resolver. */
+  public TcpTransport() {
+    this(LOOKUPS);
+  }
+
+  TcpTransport(NameLookups lookups) {
+    this.lookups = lookups;
+  }
 
   @Override
   public String name() {
@@ -28,19 +55,19 @@ public final class TcpTransport implements StreamTransport {
 
   @Override
   public Server listen(Endpoint address) throws IOException {
-    return Server.bind(
-        new InetSocketAddress(InetAddress.getByName(address.host()), address.port()));
+    // Waits without a limit, and leaves the last answer that dials use as the node's own address.
+    InetAddress[] own = await(lookups.lookUp(address.host()), FOREVER).orElseThrow();
+    return Server.bind(new InetSocketAddress(own[0], address.port()));
   }
 
   @Override
   public Connection dial(Endpoint address) throws IOException {
-    InetSocketAddress caller = CALLER.get();
+    Caller caller = CALLER.get();
+    Duration timeout = caller == null ? settings().openTimeout : caller.timeout();
+    InetAddress[] found = lookUp(address.hostToDial(), timeout);
     DialOrder order =
-        caller == null
-            ? DialOrder.AS_RESOLVED
-            : new DialOrder(new InetSocketAddress(caller.getHostString(), caller.getPort()));
-    List<InetAddress> hosts =
-        order.of(InetAddress.getAllByName(address.hostToDial()), address.port());
+        caller == null || found.length == 1 ? DialOrder.AS_RESOLVED : orderFor(caller);
+    List<InetAddress> hosts = order.of(found, address.port());
     for (int i = 0; ; i++) {
       boolean last = i == hosts.size() - 1;
       SocketChannel channel = SocketChannel.open();
@@ -56,6 +83,46 @@ public final class TcpTransport implements StreamTransport {
           throw e;
         }
       }
+    }
+  }
+
+  /**
+   * Waits for a lookup, and settles for the last answer if the lookup is slow. Gives up before the
+   * dial's timeout, so that the failure names the lookup.
+   */
+  private InetAddress[] lookUp(String host, Duration timeout) throws IOException {
+    Future<InetAddress[]> lookup = lookups.lookUp(host);
+    Duration slow = NameLookups.slowAfter(timeout);
+    Optional<InetAddress[]> found = await(lookup, slow).or(() -> lookups.lastAnswer(host));
+    if (found.isPresent()) {
+      return found.get();
+    }
+    return await(lookup, slow.multipliedBy(2))
+        .orElseThrow(() -> new IOException(NameLookups.unfinished(host, slow.multipliedBy(3))));
+  }
+
+  /** Does not wait for the name server, because the order is only an optimization. */
+  private DialOrder orderFor(Caller caller) {
+    Future<InetAddress[]> lookup = lookups.lookUp(caller.host());
+    Optional<InetAddress[]> own =
+        lookup.state() == Future.State.SUCCESS
+            ? Optional.of(lookup.resultNow())
+            : lookups.lastAnswer(caller.host());
+    return own.map(found -> new DialOrder(new InetSocketAddress(found[0], caller.port())))
+        .orElse(DialOrder.AS_RESOLVED);
+  }
+
+  private static Optional<InetAddress[]> await(Future<InetAddress[]> lookup, Duration limit)
+      throws IOException {
+    try {
+      return Optional.of(lookup.get(limit.toNanos(), TimeUnit.NANOSECONDS));
+    } catch (TimeoutException slow) {
+      return Optional.empty();
+    } catch (ExecutionException failed) {
+      throw failed.getCause() instanceof IOException cause ? cause : new IOException(failed);
+    } catch (InterruptedException canceled) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted during a DNS lookup");
     }
   }
 }

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.net;
+
+import dev.hearsay.application.platform.Threads;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The DNS lookups of a transport's dials, arranged so that a slow name server delays a connection
+ * but never prevents it.
+ *
+ * <p>A lookup outlives the dial that started it, and its answer is remembered. Every dial asks
+ * again, because peers move. If the new answer takes longer than {@link #slowAfter}, the dial uses
+ * the {@link #lastAnswer}, as in RFC 8767.
+ *
+ * <p>Concurrent dials share a lookup, so a name that hangs occupies only one thread. IP addresses
+ * need no thread. Thread-safe.
+ */
+public final class NameLookups implements AutoCloseable {
+
+  /** The limit on both the pending lookups and the remembered answers. */
+  static final int MAX_NAMES = 4_096;
+
+  private static final int MAX_THREADS = 64;
+  private static final int MAX_REMEMBERED_ADDRESSES = 16;
+
+  private static final Pattern IPV4 =
+      Pattern.compile(
+          "(?:(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)\\.){3}(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)");
+
+  /** A lookup service for host names. */
+  public interface Hosts {
+
+    /** Returns at least one address for the host. May block. */
+    InetAddress[] lookUp(String host) throws UnknownHostException;
+  }
+
+  private final Hosts hosts;
+  private final ExecutorService threads = Threads.pool("lookup", MAX_THREADS);
+
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Map<String, CompletableFuture<InetAddress[]>> pending = new HashMap<>();
+
+  /** The least recently used name comes first. */
+  private final SequencedMap<String, InetAddress[]> answers = new LinkedHashMap<>(16, 0.75f, true);
+
+  /** Creates an instance that starts threads only while it has names to look up. */
+  public NameLookups(Hosts hosts) {
+    this.hosts = hosts;
+  }
+
+  /** Returns how long a dial with the given timeout waits before it uses the last answer. */
+  public static Duration slowAfter(Duration dialTimeout) {
+    return dialTimeout.dividedBy(4);
+  }
+
+  /** Describes a dial that has given up waiting for a lookup. */
+  public static String unfinished(String host, Duration waited) {
+    return "the DNS lookup of " + host + " did not finish within " + waited.toMillis() + " ms";
+  }
+
+  /**
+   * Starts a lookup, or joins the pending one. The result fails with an {@link
+   * UnknownHostException} if the host has no address or too many lookups are pending.
+   *
+   * @throws RejectedExecutionException if this object is closed
+   */
+  public CompletableFuture<InetAddress[]> lookUp(String host) {
+    try {
+      Optional<InetAddress[]> literal = parse(host);
+      if (literal.isPresent()) {
+        return CompletableFuture.completedFuture(literal.get());
+      }
+    } catch (UnknownHostException malformed) {
+      return CompletableFuture.failedFuture(malformed);
+    }
+    return locked(() -> Objects.requireNonNullElseGet(pending.get(host), () -> start(host)));
+  }
+
+  private static Optional<InetAddress[]> parse(String host) throws UnknownHostException {
+    if (host.contains(":")) {
+      // The brackets keep the JDK from treating a malformed address as a name.
+      return Optional.of(InetAddress.getAllByName("[" + host + "]"));
+    }
+    return IPV4.matcher(host).matches()
+        ? Optional.of(InetAddress.getAllByName(host))
+        : Optional.empty();
+  }
+
+  private CompletableFuture<InetAddress[]> start(String host) {
+    if (pending.size() == MAX_NAMES) {
+      return CompletableFuture.failedFuture(
+          new UnknownHostException(host + ": " + MAX_NAMES + " other DNS lookups are pending"));
+    }
+    CompletableFuture<InetAddress[]> result = new CompletableFuture<>();
+    threads.execute(() -> resolve(host, result));
+    pending.put(host, result);
+    return result;
+  }
+
+  private void resolve(String host, CompletableFuture<InetAddress[]> result) {
+    try {
+      InetAddress[] found = hosts.lookUp(host);
+      finish(host, found);
+      result.complete(found);
+    } catch (UnknownHostException | RuntimeException | Error failure) {
+      finish(host);
+      result.completeExceptionally(failure);
+    }
+  }
+
+  private void finish(String host, InetAddress... found) {
+    lock.lock();
+    try {
+      pending.remove(host);
+      if (found.length == 0) {
+        answers.remove(host);
+      } else {
+        answers.put(host, Arrays.copyOf(found, Math.min(found.length, MAX_REMEMBERED_ADDRESSES)));
+      }
+      if (answers.size() > MAX_NAMES) {
+        answers.pollFirstEntry();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Returns the addresses that the host's last completed lookup found, unless it failed. */
+  public Optional<InetAddress[]> lastAnswer(String host) {
+    return locked(() -> Optional.ofNullable(answers.get(host)));
+  }
+
+  /** Waits for a host's current addresses, however long that takes. Returns none on failure. */
+  public List<String> addressesOf(String host) {
+    try {
+      return Stream.of(lookUp(host).get()).map(InetAddress::getHostAddress).toList();
+    } catch (ExecutionException | RejectedExecutionException unknown) {
+      return List.of();
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+      return List.of();
+    }
+  }
+
+  private <T> T locked(Supplier<T> action) {
+    lock.lock();
+    try {
+      return action.get();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Refuses new lookups, and fails the pending ones. The JDK cannot stop their threads. */
+  @Override
+  public void close() {
+    threads.shutdownNow();
+    locked(() -> List.copyOf(pending.values()))
+        .forEach(lookup -> lookup.completeExceptionally(new UnknownHostException("closed")));
+  }
+}
