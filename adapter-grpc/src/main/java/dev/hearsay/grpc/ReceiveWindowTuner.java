@@ -93,8 +93,8 @@ final class ReceiveWindowTuner {
 
   /**
    * Enables window tuning for a new connection on which only the streams' own windows limit the
-   * sender. Otherwise, a stream's unread data would fill the connection's window and stall the
-   * other streams. This node must limit the number of streams.
+   * sender. Otherwise, all streams together could receive only one small window per round trip.
+   * This node must limit the number of streams.
    */
   void watchShared(Channel connection) {
     connection.pipeline().addFirst(new Installer(UNLIMITED));
