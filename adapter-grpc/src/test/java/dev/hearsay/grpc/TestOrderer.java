@@ -52,6 +52,7 @@ import org.hyperledger.fabric.protos.orderer.BroadcastResponse;
 import org.hyperledger.fabric.protos.orderer.DeliverResponse;
 import org.hyperledger.fabric.protos.orderer.SeekInfo;
 import org.hyperledger.fabric.protos.orderer.SeekInfo.SeekContentType;
+import org.hyperledger.fabric.protos.orderer.SeekPosition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -337,8 +338,14 @@ public final class TestOrderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBa
     Delivery(StreamObserver<DeliverResponse> responses, SeekInfo seek) {
       this.responses = responses;
       this.complete = sendsWholeBlocks || seek.getContentType() == SeekContentType.BLOCK;
-      this.last = seek.getStop().getSpecified().getNumber();
-      this.next = seek.getStart().getSpecified().getNumber();
+      this.last = numberAt(seek.getStop());
+      this.next = numberAt(seek.getStart());
+    }
+
+    private long numberAt(SeekPosition position) {
+      return position.hasNewest()
+          ? Math.max(0, blocks.size() - 1)
+          : position.getSpecified().getNumber();
     }
 
     void sendMissing() {

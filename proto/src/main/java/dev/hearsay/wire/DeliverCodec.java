@@ -48,6 +48,9 @@ public final class DeliverCodec {
 
   private static final int NUMBER = 1;
 
+  /** The {@code SeekPosition} field that stands for the newest block. */
+  private static final int NEWEST = 1;
+
   /** The field numbers of {@code DeliverResponse}. */
   private static final int STATUS = 1;
 
@@ -87,7 +90,11 @@ public final class DeliverCodec {
   }
 
   private static ByteString seekInfo(DeliverRequest request, long last) {
-    ByteString range = field(START, position(request.first())).concat(field(STOP, position(last)));
+    ByteString newest = field(NEWEST, ByteString.EMPTY);
+    ByteString range =
+        request.asksForNewest()
+            ? field(START, newest).concat(field(STOP, newest))
+            : field(START, position(request.first())).concat(field(STOP, position(last)));
     return request.content() == Content.HEADERS
         ? range.concat(varint(CONTENT_TYPE, HEADER_WITH_SIG))
         : range;

@@ -53,6 +53,15 @@ class DeliverCodecTest {
   }
 
   @Test
+  void newestBlockIsBothStartAndStop() throws InvalidProtocolBufferException {
+    SeekInfo info = seekInfo(BlockNumbers.HIGHEST, Content.HEADERS);
+
+    assertThat(info.getStart().hasNewest()).isTrue();
+    assertThat(info.getStop()).isEqualTo(info.getStart());
+    assertThat(seekInfo(BlockNumbers.HIGHEST, Content.BLOCKS).getStart().hasSpecified()).isTrue();
+  }
+
+  @Test
   void requestNamesChannelTimeAndSender() throws InvalidProtocolBufferException {
     Payload payload = payload(request(5, Content.BLOCKS));
 

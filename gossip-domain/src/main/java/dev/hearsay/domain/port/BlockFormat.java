@@ -63,6 +63,25 @@ public interface BlockFormat {
     }
   }
 
+  /** An optional capability of a format: reading a block that has no transactions. */
+  @InternalApi
+  interface Headers {
+
+    /**
+     * Returns the unsigned number in the header of a block, with or without its transactions, or
+     * empty if the bytes are not a block. Never throws.
+     */
+    @InternalApi
+    Optional<Long> numberOf(Bytes header);
+
+    /** Returns the format's capability or, if it lacks one, a reader of complete blocks. */
+    static Headers of(BlockFormat format) {
+      return format instanceof Headers headers
+          ? headers
+          : block -> format.summarize(block).map(BlockSummary::number);
+    }
+  }
+
   /**
    * The metadata of a block.
    *

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.port;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.ChannelId;
 
 /**
@@ -60,10 +62,27 @@ public interface OrdererClient extends AutoCloseable {
   /**
    * A request for blocks from an orderer.
    *
+   * <p>A request for the {@link Content#HEADERS} from block 2<sup>64</sup> - 1, which no chain
+   * reaches, asks for the newest block only. A client that does not know this rule reports {@link
+   * DeliveryEnd#NOT_FOUND}, and the node does without the orderer's height.
+   *
    * @param first the number of the first block, unsigned
    * @param content whether to send full blocks or only headers
    */
-  record DeliverRequest(ChannelId channel, long first, Content content) {}
+  record DeliverRequest(ChannelId channel, long first, Content content) {
+
+    /** Returns a request for the header of a channel's newest block. */
+    @InternalApi
+    public static DeliverRequest newest(ChannelId channel) {
+      return new DeliverRequest(channel, BlockNumbers.HIGHEST, Content.HEADERS);
+    }
+
+    /** Returns whether this request asks for the newest block only. */
+    @InternalApi
+    public boolean asksForNewest() {
+      return equals(newest(channel));
+    }
+  }
 
   /** How much of each block an orderer sends. */
   enum Content {

@@ -2,6 +2,7 @@
 package dev.hearsay.wire.config;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.id.Bytes;
@@ -10,12 +11,24 @@ import dev.hearsay.wire.SerializedBlocks;
 import java.util.Optional;
 
 /** The block format adapter for Fabric's protobuf blocks. */
-public final class FabricBlockFormat implements BlockFormat {
+public final class FabricBlockFormat implements BlockFormat, BlockFormat.Headers {
 
   @Override
   public Optional<BlockSummary> summarize(Bytes block) {
     try {
       return SerializedBlocks.summarize(SerializedBlocks.parse(block));
+    } catch (InvalidProtocolBufferException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  @InternalApi
+  @Override
+  public Optional<Long> numberOf(Bytes header) {
+    try {
+      return Optional.of(SerializedBlocks.parse(header))
+          .filter(block -> block.hasHeader())
+          .map(block -> block.getHeader().getNumber());
     } catch (InvalidProtocolBufferException malformed) {
       return Optional.empty();
     }

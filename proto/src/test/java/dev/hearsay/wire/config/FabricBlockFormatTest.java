@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire.config;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import dev.hearsay.domain.id.Bytes;
@@ -29,6 +31,7 @@ import dev.hearsay.wire.common.MetadataSignature;
 import dev.hearsay.wire.common.OrdererBlockMetadata;
 import dev.hearsay.wire.common.Payload;
 import java.util.Collections;
+import org.junit.jupiter.api.Test;
 
 /** The contract, on a genesis block from Fabric's configtxgen. */
 final class FabricBlockFormatTest extends BlockFormatContract {
@@ -44,6 +47,16 @@ final class FabricBlockFormatTest extends BlockFormatContract {
   @Override
   protected BlockFormat format() {
     return new FabricBlockFormat();
+  }
+
+  @Test
+  void numberIsReadFromABlockWithoutTransactions() {
+    Block header = Block.newBuilder().setHeader(BlockHeader.newBuilder().setNumber(600)).build();
+    BlockFormat.Headers headers = BlockFormat.Headers.of(format());
+
+    assertThat(headers.numberOf(Bytes.wrap(header.toByteArray()))).contains(600L);
+    assertThat(headers.numberOf(Bytes.EMPTY)).isEmpty();
+    assertThat(headers.numberOf(Bytes.utf8("no block"))).isEmpty();
   }
 
   @Override

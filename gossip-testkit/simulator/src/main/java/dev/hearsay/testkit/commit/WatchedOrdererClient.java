@@ -11,6 +11,7 @@ import dev.hearsay.domain.port.OrdererListener;
 import dev.hearsay.domain.time.Progress;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Records what the open deliveries of an orderer client have handed to a channel. */
@@ -25,6 +26,8 @@ final class WatchedOrdererClient implements OrdererClient {
     private final HandedBlocks blocks = new HandedBlocks();
     private final Endpoint orderer;
     private long next;
+    private boolean isTransferring;
+    private Runnable afterTransfer = () -> {};
 
     Open(Endpoint orderer, long first) {
       this.orderer = orderer;
@@ -49,6 +52,8 @@ final class WatchedOrdererClient implements OrdererClient {
         new OrdererListener() {
           @Override
           public void received(long delivery, Bytes block) {
+            Optional.ofNullable(deliveries.get(delivery))
+                .ifPresent(open -> open.isTransferring = true);
             answer(
                 delivery,
                 () ->
@@ -70,10 +75,19 @@ final class WatchedOrdererClient implements OrdererClient {
               onBlock.run();
             }
             listener.received(delivery, block);
+            if (open != null) {
+              open.isTransferring = false;
+              open.afterTransfer.run();
+            }
           }
 
           @Override
           public void ended(long delivery, DeliveryEnd cause, String detail) {
+            Open open = deliveries.get(delivery);
+            if (open != null && open.isTransferring && cause == DeliveryEnd.SUCCESS) {
+              open.afterTransfer = () -> ended(delivery, cause, detail);
+              return;
+            }
             answer(
                 delivery,
                 () -> {

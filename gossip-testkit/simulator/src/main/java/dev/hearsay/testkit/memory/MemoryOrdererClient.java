@@ -32,6 +32,7 @@ final class MemoryOrdererClient implements OrdererClient {
     private final MemoryOrderer orderer;
     private final ChannelId channel;
     private final Content content;
+    private final boolean isNewestOnly;
 
     /** The callbacks in flight, in order. */
     private final Queue<Consumer<OrdererListener>> reports = new ArrayDeque<>();
@@ -41,6 +42,7 @@ final class MemoryOrdererClient implements OrdererClient {
 
     private long unreportedBytes;
     private long next;
+    private long end = Long.MAX_VALUE;
     private long permitted;
 
     Served(long number, MemoryOrderer orderer, DeliverRequest request) {
@@ -48,7 +50,12 @@ final class MemoryOrdererClient implements OrdererClient {
       this.orderer = orderer;
       this.channel = request.channel();
       this.content = request.content();
+      this.isNewestOnly = request.asksForNewest();
       this.next = request.first();
+      if (isNewestOnly) {
+        end = orderer.height(channel);
+        next = Math.max(0, end - 1);
+      }
     }
   }
 
@@ -107,7 +114,7 @@ final class MemoryOrdererClient implements OrdererClient {
     served.orderer.fault().ifPresent(cause -> end(served, cause));
     while (deliveries.containsKey(served.number)
         && served.unreportedBytes < WINDOW_BYTES
-        && served.next < served.orderer.height(served.channel)) {
+        && served.next < Math.min(served.end, served.orderer.height(served.channel))) {
       Bytes block = served.orderer.block(served.channel, (int) served.next, served.content);
       served.unreportedBytes += block.length();
       served.next++;
@@ -127,6 +134,9 @@ final class MemoryOrdererClient implements OrdererClient {
       served.permitted--;
       served.unreportedBytes -= block.length();
       to.received(served.number, block);
+      if (served.isNewestOnly) {
+        end(served, DeliveryEnd.SUCCESS);
+      }
     }
     if (wasFull && served.unreportedBytes < WINDOW_BYTES) {
       service.later(() -> send(served));
