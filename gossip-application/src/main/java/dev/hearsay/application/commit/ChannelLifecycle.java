@@ -11,6 +11,7 @@ import dev.hearsay.application.history.BackfillStatus;
 import dev.hearsay.application.history.BatchMemory;
 import dev.hearsay.application.history.CatchUp;
 import dev.hearsay.application.history.HistoryPorts;
+import dev.hearsay.application.history.OrdererHeight;
 import dev.hearsay.application.ledger.ChannelGossip;
 import dev.hearsay.application.ledger.CommitTarget;
 import dev.hearsay.application.ledger.Follower;
@@ -275,6 +276,7 @@ public final class ChannelLifecycle {
     private volatile @Nullable ChannelCandidate candidate;
     private volatile @Nullable ChannelDelivery delivery;
     private volatile @Nullable CatchUp catchUp;
+    private volatile @Nullable OrdererHeight ordererHeight;
     private volatile @Nullable Backfill backfill;
 
     Run(Node by) {
@@ -326,6 +328,19 @@ public final class ChannelLifecycle {
                 catchUp = started;
                 started.start();
               });
+      follower
+          .scope()
+          .keepRunning(
+              "channel '" + start.channel() + "': stopped tracking its height, and will retry",
+              own -> trackHeight(ports(own)));
+    }
+
+    private void trackHeight(HistoryPorts ports) {
+      OrdererHeight orderers =
+          new OrdererHeight(
+              committer, follower, by.ports().format(), ChannelLifecycle.this::delivery, ports);
+      ordererHeight = orderers;
+      orderers.start();
     }
 
     private ChannelDelivery.Source source() {
@@ -490,6 +505,13 @@ public final class ChannelLifecycle {
         .map(current -> current.candidate)
         .filter(candidate -> !candidate.isDefeated())
         .isPresent();
+  }
+
+  /** Returns why a starting node does not count as level with the orderers yet, if it does not. */
+  public Optional<String> ordererLag() {
+    return Optional.ofNullable(run)
+        .map(current -> current.ordererHeight)
+        .flatMap(OrdererHeight::startupProblem);
   }
 
   /** Returns what the channel is waiting for and what to do about it, or an empty string. */

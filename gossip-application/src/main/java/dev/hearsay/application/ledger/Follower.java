@@ -78,6 +78,7 @@ public final class Follower {
   private boolean isWaitingForNode;
   private boolean nodeLacksHeight;
   private boolean isArriving;
+  private boolean hasSeenLargeBlock;
   private int appendedBytes;
   private long maxAdvertised = BlockNumbers.HIGHEST;
 
@@ -115,6 +116,12 @@ public final class Follower {
   /** Records that a large block, which may be the next one, is making progress. */
   public void markArriving() {
     isArriving = true;
+    hasSeenLargeBlock = true;
+  }
+
+  /** Returns whether {@link #markArriving} has ever been called. */
+  public boolean hasSeenLargeBlock() {
+    return hasSeenLargeBlock;
   }
 
   /** Returns whether {@link #markArriving} has been called since the last call to this method. */

@@ -4,6 +4,7 @@ package dev.hearsay.application.startup;
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.application.history.OrdererHeight;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.channel.ChannelView;
@@ -33,7 +34,8 @@ import java.util.Optional;
  * </ul>
  *
  * <p>A node that finds no peers in a channel stops waiting for their heights after {@link
- * #TIMEOUT}. It must still {@linkplain StallDetector#awaitedSources hear from its source}.
+ * #TIMEOUT}. It must still {@linkplain StallDetector#awaitedSources hear from its source} and, if
+ * it may contact orderers, reach the {@link OrdererHeight}.
  *
  * <p>Once the node has been ready, claims and the absence of peers no longer matter. The heights
  * make the node unready only while a ledger has been far below the proven height for {@link
@@ -54,8 +56,7 @@ public final class Readiness {
   /** How long to wait for more claims after the first one, which may come from a lagging peer. */
   static final Duration SETTLING_TIME = Duration.ofSeconds(2);
 
-  /** The number of blocks that a ledger may always lack, because they may be in transit. */
-  static final int TOLERANCE = 5;
+  static final int TOLERANCE = OrdererHeight.TOLERANCE;
 
   private Map<ChannelId, Progress> channels = new LinkedHashMap<>();
   private boolean hasBeenReady;
@@ -153,17 +154,15 @@ public final class Readiness {
     }
 
     Optional<String> startupProblem(Now now) {
-      if (!isCloseTo(heights.proven())) {
-        return behindProven();
+      long claim = believedClaim(now);
+      if (!isCloseTo(higher(claim, heights.proven()))) {
+        // During a catch-up, the proven height is just ahead of the ledger, and is not the target.
+        return isBelow(claim, heights.proven()) ? behindProven() : behind("peers report", claim);
       }
       if (heights.claims().isEmpty()) {
         return now.hasPassed(TIMEOUT, joinedNanos)
             ? Optional.empty()
             : Optional.of("has no peers yet");
-      }
-      long claim = believedClaim(now);
-      if (!isCloseTo(claim)) {
-        return behind("peers report", claim);
       }
       return now.hasPassed(SETTLING_TIME, metPeerNanos)
           ? Optional.empty()

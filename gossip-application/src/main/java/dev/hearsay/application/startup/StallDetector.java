@@ -107,7 +107,10 @@ public final class StallDetector implements GossipMetrics {
     return stalls;
   }
 
-  /** Returns one line for each channel that has not heard from the source of its blocks. */
+  /**
+   * Returns one line for each channel that has not heard from the source of its blocks, or has not
+   * caught up with its orderers since the node started.
+   */
   public List<String> awaitedSources() {
     return awaitedSources;
   }
@@ -209,15 +212,20 @@ public final class StallDetector implements GossipMetrics {
     /**
      * A leader depends on an orderer, and a follower on a peer. A candidate does not know its
      * source yet. An orderer sends nothing on an idle channel, so a connection that has outlasted
-     * the connect timeout is enough.
+     * the connect timeout is enough. Once blocks arrive, the orderers' height decides.
      */
     Optional<String> awaitedSource(NodeView node, Now now) {
       ChannelId name = channel.joinBlock().channel();
-      if (channel.committer().orderers().orderers().isEmpty()
-          || channel.committer().height() != firstHeight) {
+      if (channel.committer().orderers().orderers().isEmpty()) {
         return Optional.empty();
       }
+      // These are read before the lag, so that a first block cannot slip in between.
+      boolean hasGrown = channel.committer().height() != firstHeight;
       DeliveryView delivery = channel.delivery().orElse(null);
+      Optional<String> lag = channel.ordererLag();
+      if (hasGrown || lag.isPresent()) {
+        return lag.map(problem -> "channel '" + name + "' " + problem);
+      }
       if (delivery == null && channel.isCandidate()) {
         return Optional.of("channel '" + name + "' has not elected a leader yet");
       }

@@ -61,6 +61,12 @@ class ReadinessTest {
   }
 
   @Test
+  void reasonNamesTheHighestBelievedHeightThroughoutACatchUp() {
+    assertThat(List.of(observe(heights(10, 10, 610)), observe(heights(12, 90, 610))))
+        .allMatch(problems -> problems.getFirst().endsWith("peers report height 610"));
+  }
+
+  @Test
   void laggingPeerThatAnswersFirstDoesNotMakeTheNodeReady() {
     assertThat(observe(heights(10, 10, 10))).isNotEmpty();
     LongStream.range(0, 10).forEach(ignored -> observe(heights(10, 10, 10, 610)));

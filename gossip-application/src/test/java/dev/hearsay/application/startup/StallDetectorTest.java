@@ -272,10 +272,26 @@ class StallDetectorTest extends ChannelFixture {
     ChannelLifecycle channel = join(CHAIN, 0);
     observe(channel);
 
+    newest.heights = host -> 2L;
     deliver(CHAIN, 1);
+    after(1, channel);
+
+    assertThat(channel.isCandidate()).isTrue();
+    assertThat(detector.awaitedSources()).isEmpty();
+  }
+
+  @Test
+  void leaderThatReceivesBlocksAwaitsTheOrderersHeight() {
+    leadership = Leadership.STATIC;
+    newest.heights = host -> 601L;
+    ChannelLifecycle channel = join(CHAIN, 0);
     observe(channel);
 
-    assertThat(detector.awaitedSources()).isEmpty();
+    deliver(CHAIN, 1);
+    after(60, channel);
+
+    assertThat(detector.awaitedSources())
+        .containsExactly("channel 'trade' is at height 2, but an orderer reports height 601");
   }
 
   @Test

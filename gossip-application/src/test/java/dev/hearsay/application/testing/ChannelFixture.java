@@ -16,6 +16,7 @@ import dev.hearsay.application.loop.ThreadLoop;
 import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.Ledger;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,11 +31,13 @@ public abstract class ChannelFixture {
   protected final MemoryLedger ledger = new MemoryLedger();
   protected final ChainCrypto crypto = new ChainCrypto();
   protected final FakeOrderer orderer = new FakeOrderer();
+  protected final NewestBlocks newest = new NewestBlocks();
   protected final List<Throwable> fatal = new ArrayList<>();
   protected final List<CommitListener> listeners = new ArrayList<>();
   protected final Semaphore backfillTurns = new Semaphore(1);
   protected BatchMemory batchMemory = new BatchMemory(Long.MAX_VALUE);
   protected FakeGossip gossip = newNode();
+  protected BlockFormat format = Chain.FORMAT;
   protected Leadership leadership = Leadership.NONE;
   protected DeliverySettings delivery = DeliverySettings.defaults();
   protected boolean isLedgerOptional = true;
@@ -81,7 +84,7 @@ public abstract class ChannelFixture {
                 listeners,
                 new DeliveryClientSettings(
                     leadership, ElectionSettings.defaults(), delivery, List.of(), true),
-                orderer::newClient,
+                () -> newest.before(orderer.newClient()),
                 backfillTurns,
                 batchMemory)));
   }
@@ -99,7 +102,7 @@ public abstract class ChannelFixture {
   }
 
   private CommitPorts ports() {
-    return new CommitPorts(crypto, Chain.FORMAT, store);
+    return new CommitPorts(crypto, format, store);
   }
 
   @AfterEach
