@@ -2,9 +2,11 @@
 
 package dev.hearsay.ledger;
 
+import dev.hearsay.application.base.WorkMeter;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.ledger.FileNames;
 import dev.hearsay.application.ledger.UnusableBlockLogException;
+import dev.hearsay.application.loop.SystemTime;
 import dev.hearsay.application.platform.DurableFiles;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
@@ -17,6 +19,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import org.slf4j.Logger;
@@ -30,6 +33,11 @@ import org.slf4j.LoggerFactory;
  */
 final class GaplessLedger implements Ledger {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+
+  /** How long a copy may take before its progress is logged. */
+  private static final Duration QUIET_TIME = Duration.ofSeconds(5);
+
+  private static final long COPY_STEP_BYTES = 64 << 20;
 
   private final Path file;
 
@@ -115,8 +123,10 @@ final class GaplessLedger implements Ledger {
     try (FileChannel from = FileChannel.open(file, StandardOpenOption.READ);
         FileChannel to =
             FileChannel.open(unfinished, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      WorkMeter meter = new WorkMeter("MiB", QUIET_TIME);
       for (long at = 0; at < length; ) {
-        long copied = from.transferTo(at, length - at, to);
+        reportCopy(meter, at >> 20, length >> 20);
+        long copied = from.transferTo(at, Math.min(length - at, COPY_STEP_BYTES), to);
         if (copied == 0) {
           throw new EOFException("it was truncated");
         }
@@ -124,6 +134,12 @@ final class GaplessLedger implements Ledger {
       }
     }
     DurableFiles.force(unfinished);
+  }
+
+  private void reportCopy(WorkMeter meter, long done, long total) {
+    meter
+        .update(done, total, new SystemTime().get())
+        .ifPresent(due -> LOG.info("copying the ledger in {}: {}", file, due.describe()));
   }
 
   /** Renames a closed log like {@link BlockLog#move}, but throws an unchecked exception. */
@@ -200,7 +216,9 @@ final class GaplessLedger implements Ledger {
     configuration
         .filter(block -> BlockNumbers.isBelow(numberOf(block), first))
         .ifPresent(block -> target.append(numberOf(block), block, true));
+    WorkMeter meter = new WorkMeter("blocks", QUIET_TIME);
     for (long number = first; BlockNumbers.isBelow(number, log.height()); number++) {
+      reportCopy(meter, number - first, log.height() - first);
       target.appendFrom(log, number, newest.isPresent() && newest.get() == number);
     }
     target.force();

@@ -275,7 +275,32 @@ class GaplessLedgerTest {
         BlockLog log = BlockLog.openLedger(file(), 0, (before, block) -> false)) {
       assertThat(log.size()).isEqualTo(10);
       assertThat(lines.contains("because its index is incomplete", 10)).isTrue();
-      assertThat(lines.contains(": 50%", 1)).isTrue();
+      assertThat(lines.contains(": 50% (35 of 70 MiB)", 1)).isTrue();
     }
+  }
+
+  @Test
+  void interruptedScanResumesNearWhereItStopped() {
+    try (BlockLog log = BlockLog.open(file(), 0)) {
+      for (int number = 0; number < 12; number++) {
+        log.appendLater(number, Bytes.wrap(new byte[number < 10 ? 7 << 20 : 1]));
+      }
+    }
+    BiPredicate<Ledger, Bytes> crash =
+        (before, block) -> {
+          if (before.height() == 11) {
+            throw new IllegalStateException("killed");
+          }
+          return false;
+        };
+    assertThatThrownBy(() -> BlockLog.openLedger(file(), 0, crash)).hasMessage("killed");
+
+    List<Long> scanned = new ArrayList<>();
+    try (BlockLog log =
+        BlockLog.openLedger(file(), 0, (before, block) -> !scanned.add(before.height()))) {
+      assertThat(log.size()).isEqualTo(12);
+    }
+
+    assertThat(scanned).containsExactly(10L, 11L);
   }
 }

@@ -62,6 +62,9 @@ public final class BlockLog implements BlockSink, Ledger {
    */
   private static final long CHECKPOINT_BYTES = 16 << 20;
 
+  /** The number of bytes between the checkpoints of a scan, from which the next scan resumes. */
+  private static final long SCAN_CHECKPOINT_BYTES = 4 * CHECKPOINT_BYTES;
+
   private final Path file;
   private final SharedFile disk;
   private final BlockIndex index;
@@ -202,6 +205,11 @@ public final class BlockLog implements BlockSink, Ledger {
       BlockLogRecord block = next.get();
       boolean isKnownAsInvalid = isLedger && block.isInvalid();
       add(block, block.checksum(), !isKnownAsInvalid && configures.test(this, block.block()));
+      if (isLedger && end - checkpoint > SCAN_CHECKPOINT_BYTES) {
+        disk.force();
+        index.writeCheckpoint();
+        checkpoint = end;
+      }
     }
   }
 

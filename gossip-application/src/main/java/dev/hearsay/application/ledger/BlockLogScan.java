@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.ledger;
 
+import dev.hearsay.application.base.WorkMeter;
+import dev.hearsay.application.loop.SystemTime;
 import dev.hearsay.domain.id.BlockNumbers;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -12,6 +14,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +38,7 @@ final class BlockLogScan {
 
   private static final int BUFFER_BYTES = 1 << 16;
 
-  /** A scan of at least this many bytes logs its progress every 10%. */
+  /** A scan of at least this many bytes logs its progress, at least every 10%. */
   private static final long LARGE_BYTES = 64 << 20;
 
   private static final int STEP_PERCENT = 10;
@@ -55,6 +58,8 @@ final class BlockLogScan {
   private final long start;
   private final long forced;
   private final long size;
+  private final WorkMeter meter = new WorkMeter("MiB", Duration.ZERO);
+  private final SystemTime time = new SystemTime();
   private long position;
   private @Nullable Long last;
   private long reportedPercent;
@@ -108,11 +113,17 @@ final class BlockLogScan {
   }
 
   private void reportProgress() {
-    long all = size - start;
-    long percent = all < LARGE_BYTES ? 0 : 100 * (position - start) / all;
-    if (percent >= reportedPercent + STEP_PERCENT) {
+    if (size - start < LARGE_BYTES) {
+      return;
+    }
+    boolean isDue = meter.update(position >> 20, size >> 20, time.get()).isPresent();
+    long percent = 100 * position / size;
+    if (isDue || percent >= reportedPercent + STEP_PERCENT) {
       reportedPercent = percent - percent % STEP_PERCENT;
-      LOG.info("scanning block log {} because its index is incomplete: {}%", file, reportedPercent);
+      LOG.info(
+          "scanning block log {} because its index is incomplete: {}",
+          file,
+          meter.reading().orElseThrow().describe());
     }
   }
 
