@@ -45,6 +45,16 @@ public final class ChannelsCommand extends StateCommand {
     return isLeader ? "leader" : "";
   }
 
+  private static String activity(String task) {
+    return switch (task) {
+      case "CATCH_UP" -> "is catching up";
+      case "BACKFILL" -> "is being backfilled";
+      case "CONFIGURATION_SEARCH" -> "is searching old blocks for a configuration";
+      case "SIGNATURE_AUDIT" -> "is verifying the signatures of old blocks";
+      default -> "is running " + task;
+    };
+  }
+
   /** Returns a sentence for each value that the node reports about a channel. */
   private static List<String> describe(JsonObject channel) {
     List<String> sentences = new ArrayList<>();
@@ -55,7 +65,14 @@ public final class ChannelsCommand extends StateCommand {
           }
         };
     add.accept("is stored starting at block %s", "firstBlock");
-    if (!channel.text("backfillRemaining").equals("0")) {
+    for (JsonObject task : channel.objects("progress")) {
+      sentences.add(
+          "%s %s: %s"
+              .formatted(channel.text("name"), activity(task.text("task")), task.text("message")));
+    }
+    // Earlier versions report no progress.
+    if (!channel.fields().containsKey("progress")
+        && !channel.text("backfillRemaining").equals("0")) {
       add.accept("is being backfilled: %s to go", "backfillRemaining");
     }
     add.accept("cannot be backfilled right now: %s", "backfillProblem");

@@ -2,10 +2,13 @@
 
 package dev.hearsay.http.report;
 
+import dev.hearsay.application.base.WorkMeter.Reading;
 import dev.hearsay.application.history.BackfillStatus;
+import dev.hearsay.application.history.ChannelProgress.Task;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
+import java.util.Map;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param stopped the reason why the ledger has stopped accepting blocks, or empty if it has not
  * @param waiting the block that the ledger is waiting for and the remedy, or empty if there is none
  * @param backfill the progress of fetching the blocks before the first stored block
+ * @param progress the long work that is in progress
  * @param outside the ledger's state if the node's organization is not a member, or null if it is
  */
 public record ChannelStatus(
@@ -31,6 +35,7 @@ public record ChannelStatus(
     String stopped,
     String waiting,
     BackfillStatus backfill,
+    Map<Task, Reading> progress,
     @Nullable Outside outside) {
 
   /**

@@ -2,6 +2,9 @@
 
 package dev.hearsay.http.report;
 
+import dev.hearsay.application.base.WorkMeter.Reading;
+import dev.hearsay.application.history.ChannelProgress;
+import dev.hearsay.application.history.ChannelProgress.Task;
 import dev.hearsay.application.log.EventLog;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.service.GossipService;
@@ -224,6 +227,19 @@ public final class NodeReport {
     json.put("member", status.outside() == null);
     json.put("backfillRemaining", status.backfill().remaining());
     json.put("backfillProblem", status.backfill().describeProblem());
+    json.put("progress", status.progress().entrySet().stream().map(NodeReport::task).toList());
+  }
+
+  private static Map<String, Object> task(Map.Entry<Task, Reading> entry) {
+    Reading reading = entry.getValue();
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("task", entry.getKey().name());
+    json.put("done", reading.done());
+    json.put("total", reading.total());
+    reading.perSecond().ifPresent(rate -> json.put("blocksPerSecond", rate));
+    reading.secondsLeft().ifPresent(seconds -> json.put("secondsLeft", seconds));
+    json.put("message", ChannelProgress.describe(reading));
+    return json;
   }
 
   private Map<String, Object> channelPeer(ChannelPeer peer) {

@@ -74,6 +74,7 @@ final class ChannelStatuses implements Supplier<List<ChannelStatus>> {
         joined.failure().map(reason -> String.valueOf(reason.getMessage())).orElse(""),
         joined.waiting(),
         joined.backfill(),
+        joined.progress(),
         joined.committer().isMember() ? null : outside(joined.committer()));
   }
 

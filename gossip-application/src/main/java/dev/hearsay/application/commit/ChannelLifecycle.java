@@ -3,6 +3,7 @@
 package dev.hearsay.application.commit;
 
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.base.WorkMeter.Reading;
 import dev.hearsay.application.delivery.ChannelCandidate;
 import dev.hearsay.application.delivery.ChannelDelivery;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
@@ -10,6 +11,8 @@ import dev.hearsay.application.history.Backfill;
 import dev.hearsay.application.history.BackfillStatus;
 import dev.hearsay.application.history.BatchMemory;
 import dev.hearsay.application.history.CatchUp;
+import dev.hearsay.application.history.ChannelProgress;
+import dev.hearsay.application.history.ChannelProgress.Task;
 import dev.hearsay.application.history.HistoryPorts;
 import dev.hearsay.application.history.OrdererHeight;
 import dev.hearsay.application.ledger.ChannelGossip;
@@ -29,6 +32,7 @@ import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.OrdererClient;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -273,6 +277,7 @@ public final class ChannelLifecycle {
     private final ChannelGossip gossip;
     private final Follower follower;
     private final CompletableFuture<Void> joined = new CompletableFuture<>();
+    private final ChannelProgress progress = new ChannelProgress(start.channel());
     private volatile @Nullable ChannelCandidate candidate;
     private volatile @Nullable ChannelDelivery delivery;
     private volatile @Nullable CatchUp catchUp;
@@ -341,6 +346,7 @@ public final class ChannelLifecycle {
               committer, follower, by.ports().format(), ChannelLifecycle.this::delivery, ports);
       ordererHeight = orderers;
       orderers.start();
+      progress.watchCatchUp(committer, orderers, ports);
     }
 
     private ChannelDelivery.Source source() {
@@ -392,7 +398,12 @@ public final class ChannelLifecycle {
     private void startBackfill(BackfillableLedger ledger, LoopScope history) {
       Backfill started =
           new Backfill(
-              ledger, committer, committer.verified(), by.ports().format(), ports(history));
+              ledger,
+              committer,
+              committer.verified(),
+              by.ports().format(),
+              progress,
+              ports(history));
       backfill = started;
       Optional<Semaphore> turns =
           Optional.of(by.backfillTurns()).filter(permits -> by.ports().ledgers().backfills());
@@ -563,7 +574,13 @@ public final class ChannelLifecycle {
     return loop.isCurrentThread() || historyLoop.isCurrentThread();
   }
 
-  /** Returns the progress of backfilling. */
+  /** Returns the long work that is in progress. */
+  public Map<Task, Reading> progress() {
+    Run current = run;
+    return current != null && state instanceof Running ? current.progress.readings() : Map.of();
+  }
+
+  /** Returns the status of backfilling. */
   public BackfillStatus backfill() {
     return Optional.ofNullable(run)
         .map(current -> current.backfill)

@@ -2,10 +2,12 @@
 
 package dev.hearsay.application.history;
 
+import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import static dev.hearsay.domain.id.BlockNumbers.lower;
 
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.history.ChannelProgress.Task;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.id.BlockNumbers;
@@ -17,6 +19,7 @@ import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
+import dev.hearsay.domain.time.Now;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Map;
@@ -66,6 +69,7 @@ public final class Backfill implements FetchTarget {
   private final SignatureAudit audit;
   private final HistoryPorts ports;
   private final BackfillLog log;
+  private final ChannelProgress progress;
 
   /** The supplier of each run of blocks, keyed by the run's highest number. */
   private final TreeMap<Long, String> suppliers = new TreeMap<>(BlockNumbers.ORDER);
@@ -76,6 +80,9 @@ public final class Backfill implements FetchTarget {
 
   /** The number of the ledger's first block, which is also the number of missing blocks. */
   private long first;
+
+  /** The total in progress reports: the ledger's height at the start, or after the last skip. */
+  private long total;
 
   /** The hashes in the first block, or null if they have to be read from the ledger. */
   private @Nullable BlockLink firstLink;
@@ -93,12 +100,14 @@ public final class Backfill implements FetchTarget {
       ChannelLedger state,
       VerifiedBlocks verified,
       BlockFormat format,
+      ChannelProgress progress,
       HistoryPorts ports) {
     this.channel = ports.gossip().channel();
     this.ledger = ledger;
     this.state = state;
     this.verified = verified;
     this.audit = new SignatureAudit(ledger, verified, format, ports);
+    this.progress = progress;
     this.ports = ports;
     this.log = new BackfillLog(channel);
   }
@@ -162,6 +171,7 @@ public final class Backfill implements FetchTarget {
         isAuditing = size > 0;
         bytes += size;
       }
+      audit.save();
     });
     if (isRepairing() && !hadFailed) {
       reportSupplier();
@@ -387,6 +397,23 @@ public final class Backfill implements FetchTarget {
             ? new BackfillStatus(remaining, last.source(), last.problem())
             : new BackfillStatus(remaining, "", diskProblem);
     ports.metrics().backfilling(channel, remaining);
+    reportProgress();
     log.report(status, ports.now());
+  }
+
+  private void reportProgress() {
+    Now now = ports.now();
+    long firstVerified = verified.first();
+    if (!isBelow(higher(first, firstVerified), total)) {
+      total = higher(higher(first, firstVerified), ledger.height());
+    }
+    boolean isFetching = fetcher != null && !isComplete();
+    boolean isVerifying =
+        audit.hasStarted()
+            && (isFetching || (isBelow(first, firstVerified) && (fetcher != null || isAuditing)));
+    progress.report(Task.BACKFILL, isFetching, total - first, total, now);
+    progress.report(
+        Task.CONFIGURATION_SEARCH, audit.isSearching(first), total - audit.searched(), total, now);
+    progress.report(Task.SIGNATURE_AUDIT, isVerifying, total - firstVerified, total, now);
   }
 }

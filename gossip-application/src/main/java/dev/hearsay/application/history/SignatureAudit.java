@@ -47,6 +47,14 @@ final class SignatureAudit {
   private long sequenceLimit;
 
   private @Nullable BlockVerifier verifier;
+
+  /** Whether the search has passed a configuration that did not take effect. */
+  private boolean hasPassedIgnored;
+
+  /** Whether blocks have been verified since the ledger last recorded the position. */
+  private boolean isUnsaved;
+
+  private boolean hasStarted;
   private String failure = "";
   private boolean hasWarned;
 
@@ -69,6 +77,21 @@ final class SignatureAudit {
     return first == verified.first() ? failure : "";
   }
 
+  /** Returns whether the signatures of any block have been checked. */
+  boolean hasStarted() {
+    return hasStarted;
+  }
+
+  /** Returns whether the search has stored blocks left to read. */
+  boolean isSearching(long lowest) {
+    return first == verified.first() && verifier == null && isBelow(lowest, searched);
+  }
+
+  /** Returns the number of the lowest block that the search has read. */
+  long searched() {
+    return searched;
+  }
+
   /**
    * Reads one stored block, either to verify it or to search it for a configuration.
    *
@@ -84,13 +107,14 @@ final class SignatureAudit {
     if (first != verified.first()) {
       startSearch();
     }
-    if (verifier == null && isBelow(lowest, searched)) {
+    if (isSearching(lowest)) {
       return search();
     }
     if (verifier == null && !isComplete) {
       return 0;
     }
     Bytes block = read(next());
+    hasStarted = true;
     failure = problemWith(block).orElse("");
     if (failure.isEmpty()) {
       passed(lowest);
@@ -109,17 +133,19 @@ final class SignatureAudit {
     first = from;
     searched = from - 1;
     verifier = null;
+    hasPassedIgnored = false;
+    isUnsaved = false;
     failure = "";
   }
 
   private int search() {
     Bytes block = read(searched - 1);
     searched--;
-    if (format
-        .configSequence(block)
-        .filter(sequence -> isBelow(sequence, sequenceLimit))
-        .isPresent()) {
+    Optional<Long> sequence = format.configSequence(block);
+    if (sequence.isPresent() && isBelow(sequence.get(), sequenceLimit)) {
       verifier = verifierOf(block);
+    } else {
+      hasPassedIgnored |= sequence.isPresent();
     }
     return block.length();
   }
@@ -170,6 +196,18 @@ final class SignatureAudit {
       ledger.markVerified(number);
     } else {
       first = number;
+      isUnsaved = true;
+    }
+  }
+
+  /**
+   * Has the ledger remember the progress between two configurations. A search that resumes there
+   * takes the nearest configuration, so nothing is recorded if that one did not take effect.
+   */
+  void save() {
+    if (isUnsaved && !hasPassedIgnored && first == verified.first()) {
+      ledger.markVerified(first);
+      isUnsaved = false;
     }
   }
 

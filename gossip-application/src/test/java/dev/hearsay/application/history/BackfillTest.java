@@ -68,6 +68,41 @@ class BackfillTest extends ChannelFixture {
   }
 
   @Test
+  void auditResumesBetweenTwoConfigurations() {
+    Chain chain = Chain.of("C.......C");
+    gossip.peer("liar", 0, 9, number -> number == 2 ? chain.signed(2, 99) : chain.block(number));
+    ChannelLifecycle first = join(chain, 8);
+    loop.advance(10);
+    await(first.detach());
+    assertThat(ledger.firstVerified()).isEqualTo(3);
+
+    gossip = newNode();
+    gossip.peer("honest", 0, 9, chain::block);
+    join(chain, 8);
+    loop.advance(10);
+
+    assertThat(ledger.read(2)).contains(chain.block(2));
+    assertThat(gossip.served()).hasSize(9);
+  }
+
+  @Test
+  void auditDoesNotResumeAboveAConfigurationThatDidNotTakeEffect() {
+    Chain chain = Chain.of("C.......C");
+    Bytes ignored = Bytes.utf8("main 2 C 1 2 0");
+    gossip.peer(
+        "liar",
+        0,
+        9,
+        number -> number == 2 ? ignored : number == 5 ? chain.signed(5, 99) : chain.block(number));
+    join(chain, 8);
+
+    loop.advance(10);
+
+    assertThat(gossip.served()).containsExactly(6L, 7L, 8L);
+    assertThat(ledger.firstVerified()).isEqualTo(8);
+  }
+
+  @Test
   void blockOfAnotherChainIsNotStored() {
     gossip.peer("liar", 0, 7, new Chain("fork", CHAIN.kinds())::block);
     join(CHAIN, 6);

@@ -79,7 +79,10 @@ class NodeBackfillTest extends NodeFixture {
     try (LogCapture log = new LogCapture("hearsay.node");
         NodeProcess ignored = start(latest)) {
       awaitChannels("mychannel cannot be backfilled right now: no peer or orderer can be asked");
-      assertThat(channels()).contains("mychannel is being backfilled: 21 to go");
+      assertThat(channels())
+          .contains("mychannel is being backfilled: 21 to go, 4% (1 of 22 blocks)");
+      assertThat(Cli.run(List.of("channels", "--json", "--admin", admin.text())).out())
+          .contains("BACKFILL", "\"done\"", "\"total\"", "\"message\"");
       assertThat(remaining()).isEqualTo(21);
       assertThat(log.contains("backfilling old blocks, 21 to go", 1)).isTrue();
 
