@@ -42,7 +42,7 @@ public final class GrpcTransports implements AutoCloseable {
   private static final int MAX_DEFAULT_THREADS = 4;
   private static final int DIALS_PER_PROCESSOR = 16;
   private static final int MAX_WAITING_DIALS = 20_000;
-  private static final int MAX_DIAL_THREADS = 256;
+  private static final int MAX_DIAL_THREADS = 32;
   private static final long SHUTDOWN_MILLIS = 2_000;
 
   /**
@@ -109,7 +109,7 @@ public final class GrpcTransports implements AutoCloseable {
   GrpcTransports(int threads, int dials, NameLookups.Hosts hosts, ReceiveWindowTuner windows) {
     Require.positive("number of transport threads", threads);
     this.dials = new DialLimiter(dials, MAX_WAITING_DIALS);
-    this.lookups = new NameLookups(hosts);
+    this.lookups = new NameLookups(hosts, Threads.pool("lookup", NameLookups.MAX_THREADS));
     this.windows = windows;
     eventLoops =
         new MultiThreadIoEventLoopGroup(

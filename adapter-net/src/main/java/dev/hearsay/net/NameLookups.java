@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.net;
 
-import dev.hearsay.application.platform.Threads;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -38,7 +37,9 @@ public final class NameLookups implements AutoCloseable {
   /** The limit on both the pending lookups and the remembered answers. */
   static final int MAX_NAMES = 4_096;
 
-  private static final int MAX_THREADS = 64;
+  /** How many lookups should run at a time. */
+  public static final int MAX_THREADS = 32;
+
   private static final int MAX_REMEMBERED_ADDRESSES = 16;
 
   private static final Pattern IPV4 =
@@ -53,7 +54,7 @@ public final class NameLookups implements AutoCloseable {
   }
 
   private final Hosts hosts;
-  private final ExecutorService threads = Threads.pool("lookup", MAX_THREADS);
+  private final ExecutorService threads;
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<String, CompletableFuture<InetAddress[]>> pending = new HashMap<>();
@@ -61,8 +62,13 @@ public final class NameLookups implements AutoCloseable {
   /** The least recently used name comes first. */
   private final SequencedMap<String, InetAddress[]> answers = new LinkedHashMap<>(16, 0.75f, true);
 
-  /** Creates an instance that starts threads only while it has names to look up. */
-  public NameLookups(Hosts hosts) {
+  /**
+   * Creates an instance without answers.
+   *
+   * @param threads a pool of {@link #MAX_THREADS} that queues its tasks; shut down with this object
+   */
+  public NameLookups(Hosts hosts, ExecutorService threads) {
+    this.threads = threads;
     this.hosts = hosts;
   }
 

@@ -4,6 +4,7 @@ package dev.hearsay.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.application.platform.Threads;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +24,8 @@ class NameLookupsTest {
 
   private final CompletableFuture<InetAddress[]> slowAnswer = new CompletableFuture<>();
   private final AtomicInteger slowCalls = new AtomicInteger();
-  private final NameLookups lookups = new NameLookups(this::lookUp);
+  private final NameLookups lookups =
+      new NameLookups(this::lookUp, Threads.pool("lookup", NameLookups.MAX_THREADS));
   private volatile boolean exists = true;
 
   private InetAddress[] lookUp(String host) throws UnknownHostException {

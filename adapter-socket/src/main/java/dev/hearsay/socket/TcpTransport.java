@@ -14,6 +14,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -26,7 +29,7 @@ public final class TcpTransport implements StreamTransport {
   private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
 
   /** Shared by all instances, because a transport that wraps this one may create one per dial. */
-  static final NameLookups LOOKUPS = new NameLookups(InetAddress::getAllByName);
+  static final NameLookups LOOKUPS = newLookups(InetAddress::getAllByName);
 
   /**
    * The node for which the current thread dials. A field cannot hold it, because several nodes may
@@ -46,6 +49,20 @@ public final class TcpTransport implements StreamTransport {
 
   TcpTransport(NameLookups lookups) {
     this.lookups = lookups;
+  }
+
+  /**
+   * Uses platform threads, because a lookup would pin the carrier of a virtual thread. The pool
+   * starts a thread for each lookup, so idle threads end right away.
+   */
+  static NameLookups newLookups(NameLookups.Hosts hosts) {
+    int max = NameLookups.MAX_THREADS;
+    ThreadFactory factory = Thread.ofPlatform().daemon().name("hearsay-lookup-", 1).factory();
+    ThreadPoolExecutor threads =
+        new ThreadPoolExecutor(
+            max, max, 1, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), factory);
+    threads.allowCoreThreadTimeOut(true);
+    return new NameLookups(hosts, threads);
   }
 
   @Override

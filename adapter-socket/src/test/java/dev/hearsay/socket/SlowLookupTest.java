@@ -37,7 +37,7 @@ class SlowLookupTest {
 
   @Test
   void peerIsReachedWithTheAnswerThatCameTooLate() throws IOException {
-    try (NameLookups lookups = new NameLookups(this::lookUp);
+    try (NameLookups lookups = TcpTransport.newLookups(this::lookUp);
         TestNodes nodes = new TestNodes()) {
       Endpoint named = Endpoint.of(NAME, nodes.start(values -> {}).endpoint().port());
       CommStation client =
