@@ -2,6 +2,7 @@
 package dev.hearsay.testkit.commit;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.DeliveryEnd;
@@ -25,13 +26,18 @@ final class WatchedOrdererClient implements OrdererClient {
   private static final class Open {
     private final HandedBlocks blocks = new HandedBlocks();
     private final Endpoint orderer;
+
+    /** Whether the receiver only waits for a block to exist, and does not keep it. */
+    private final boolean isWatch;
+
     private long next;
     private boolean isTransferring;
     private Runnable afterTransfer = () -> {};
 
-    Open(Endpoint orderer, long first) {
+    Open(Endpoint orderer, DeliverRequest request) {
       this.orderer = orderer;
-      this.next = first;
+      this.next = request.first();
+      this.isWatch = request.content() == Content.HEADERS && next != BlockNumbers.HIGHEST;
     }
   }
 
@@ -70,7 +76,7 @@ final class WatchedOrdererClient implements OrdererClient {
 
           private void arrived(long delivery, Bytes block) {
             Open open = deliveries.get(delivery);
-            if (open != null) {
+            if (open != null && !open.isWatch) {
               open.blocks.add(open.next++, block);
               onBlock.run();
             }
@@ -105,7 +111,7 @@ final class WatchedOrdererClient implements OrdererClient {
 
   @Override
   public void deliver(long delivery, Orderer orderer, DeliverRequest request) {
-    deliveries.put(delivery, new Open(orderer.endpoint(), request.first()));
+    deliveries.put(delivery, new Open(orderer.endpoint(), request));
     client.deliver(delivery, orderer, request);
   }
 
