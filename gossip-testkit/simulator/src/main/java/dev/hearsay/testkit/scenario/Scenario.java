@@ -253,6 +253,7 @@ public final class Scenario {
       channel.watchFailover(() ->
           settings.links().areLossy()
               || settings.links().areLimited()
+              || (settings.nodes().tight() && TightSettings.throttles(settings.blocks().bytes()))
               || !activeFaults.areOnlyOutages());
     }
     simulation.run(active);

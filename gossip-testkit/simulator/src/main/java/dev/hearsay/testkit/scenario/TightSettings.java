@@ -22,6 +22,7 @@ final class TightSettings {
 
   private static final int KIB = 1 << 10;
   private static final int MIB = 1 << 20;
+  private static final int QUEUE_BYTES = 64 * KIB;
   private static final int BLOCKS_PER_MESSAGE = 100;
   private static final int SMALLEST_ORG = 5;
   private static final int SMALLEST_NETWORK = 24;
@@ -34,6 +35,11 @@ final class TightSettings {
     return Math.clamp(bytes, MIB, MemoryNetwork.DEFAULT_LARGEST_MESSAGE);
   }
 
+  /** Returns whether one block fills a queue, so that a burst spreads as if links were slow. */
+  static boolean throttles(int blockBytes) {
+    return blockBytes > QUEUE_BYTES;
+  }
+
   /** Returns the node settings for a network of the given size. */
   static NodeSettings of(ScenarioSettings.Size size) {
     int members = Math.max(SMALLEST_NETWORK, 2 * size.nodes());
@@ -44,11 +50,11 @@ final class TightSettings {
         push(usual.push()),
         trust(usual.trust(), members),
         channels(usual.channels(), members),
-        usual.service().withUnread(new Load(20, 64 * KIB)));
+        usual.service().withUnread(new Load(20, QUEUE_BYTES)));
   }
 
   private static ConnectionSettings connections(ConnectionSettings usual) {
-    return usual.withLanes(new Lanes(20, 64 * KIB, 64 * KIB)).withMaxPendingAcks(16);
+    return usual.withLanes(new Lanes(20, QUEUE_BYTES, QUEUE_BYTES)).withMaxPendingAcks(16);
   }
 
   private static DiscoverySettings discovery(DiscoverySettings usual, int members) {
