@@ -33,10 +33,20 @@ import org.slf4j.LoggerFactory;
  * while this node is the leader. Once it has lost an election or stepped down, the node is a {@link
  * Standby}.
  *
- * <p>When discovery declares the leader dead, the first standby starts fetching immediately. If the
- * leader is still dead after {@code leaderElectionDuration}, the candidates elect a successor,
- * which stops standing in and fetches as the leader. A leader that is frozen or cut off is not
- * declared dead soon, so the standby notices its missing blocks instead.
+ * <p>With the default settings, this is what follows the leader's death:
+ *
+ * <ol>
+ *   <li>Its connections close. Discovery declares it dead as soon as reconnecting fails, normally
+ *       within a second.
+ *   <li>The standby with the lowest PKI-ID immediately fetches and publishes blocks ({@link
+ *       Standby#leaderDied}). Standbys know each other from a flag in their heartbeats.
+ *   <li>If the leader is still dead five seconds later, the candidates propose themselves ({@link
+ *       LeaderElection#replaceLeaderIfDead}).
+ *   <li>After another 250 ms, the same standby becomes the leader, and fetches as such.
+ * </ol>
+ *
+ * <p>A frozen leader closes no connections, so it is declared dead only when its heartbeats expire
+ * after 25 seconds. Long before that, the standby notices the missing blocks.
  *
  * <p>The candidate is idle while the node is not in the channel, and withdraws when its follower
  * stops. Confined to the follower's loop.
@@ -60,8 +70,8 @@ public final class ChannelCandidate {
   /**
    * Creates a candidate that does nothing until {@link #start} is called.
    *
-   * @param lead starts fetching blocks in place of the given peers, and runs its second argument if
-   *     fetching ends on its own
+   * @param lead starts fetching blocks in place of the given peers, for which publishing does not
+   *     wait, and runs its second argument if fetching ends on its own
    * @param resign stops fetching blocks
    */
   public ChannelCandidate(
@@ -122,7 +132,7 @@ public final class ChannelCandidate {
     election.receive(message);
     applyOutcome();
     if (message.pkiId().equals(election.leader())) {
-      driver.withStandbys(() -> {}); // A succession needs the list without delay.
+      driver.refreshStandbys(() -> {}); // A succession needs the list without delay.
       if (!watched.equals(message.pkiId())) {
         watch(message.pkiId());
       }
@@ -148,11 +158,11 @@ public final class ChannelCandidate {
    * must not give applications a second leader.
    */
   private void leaderDied() {
-    driver.withStandbys(() -> standby.leaderDied(scope.now()));
+    driver.refreshStandbys(() -> standby.leaderDied(scope.now()));
     scope.after(
         settings.leaderElectionDuration(),
         () -> {
-          election.checkLeader();
+          election.replaceLeaderIfDead();
           applyOutcome();
         });
   }

@@ -103,9 +103,9 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
     return standbys;
   }
 
-  /** Updates the list of standbys, and then runs an action. */
-  void withStandbys(Runnable action) {
-    ask(/* exists= */ false, arrival -> action.run());
+  /** Asks the node which peers advertise that they stand by, and then runs an action. */
+  void refreshStandbys(Runnable then) {
+    ask(/* exists= */ false, arrival -> then.run());
   }
 
   /** Returns the peers that should have supplied blocks before this node. */

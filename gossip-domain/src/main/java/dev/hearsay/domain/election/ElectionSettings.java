@@ -14,7 +14,7 @@ import java.time.Duration;
  * @param leaderAliveThreshold how long a follower waits for a leadership declaration. The leader
  *     sends two declarations within this time
  * @param leaderElectionDuration how long a candidate waits to hear from others after proposing
- *     itself
+ *     itself. Hearsay nodes also wait this long before they replace a dead leader
  */
 public record ElectionSettings(
     Duration startupGracePeriod,

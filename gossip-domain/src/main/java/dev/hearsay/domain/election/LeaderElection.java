@@ -24,9 +24,9 @@ import java.util.List;
  * <p>A node that has just started must not depose a working leader. It therefore repeats its
  * proposal for peers that it discovers late, and a leader answers each proposal with a declaration.
  *
- * <p>If the leader {@linkplain #resign resigns} or {@linkplain #checkLeader stays dead}, the
- * Hearsay nodes immediately hold a short election. Fabric peers wait until they miss its
- * declarations.
+ * <p>If the leader {@linkplain #resign resigns}, or {@linkplain #replaceLeaderIfDead is still dead}
+ * after a grace period, the Hearsay nodes hold a short election. Fabric peers wait until they miss
+ * its declarations.
  *
  * <p>This class is not thread-safe.
  */
@@ -49,10 +49,10 @@ public final class LeaderElection {
    * The election duration is divided by this number for the standby that no other standby can
    * outbid. If a peer with a lower PKI-ID takes over too, this node steps down again.
    */
-  private static final int FIRST_SUCCESSOR_FRACTION = 20;
+  private static final int FIRST_SUCCESSOR_DIVISOR = 20;
 
   /** The other standbys wait longer, because the first one's proposal may be delayed. */
-  private static final int LATER_SUCCESSOR_FRACTION = 2;
+  private static final int LATER_SUCCESSOR_DIVISOR = 2;
 
   /** A listener for changes in this node's leadership status. */
   @FunctionalInterface
@@ -185,7 +185,7 @@ public final class LeaderElection {
   }
 
   /** Treats a dead leader as having resigned. */
-  public void checkLeader() {
+  public void replaceLeaderIfDead() {
     if (isLeaderDead()) {
       seekSuccessor(leader);
     }
@@ -199,8 +199,8 @@ public final class LeaderElection {
       boolean isFirst =
           peers.standbys().stream()
               .noneMatch(peer -> peer.compareTo(self) < 0 && !peer.equals(gone));
-      int fraction = isFirst ? FIRST_SUCCESSOR_FRACTION : LATER_SUCCESSOR_FRACTION;
-      propose(settings.leaderElectionDuration().dividedBy(fraction));
+      int divisor = isFirst ? FIRST_SUCCESSOR_DIVISOR : LATER_SUCCESSOR_DIVISOR;
+      propose(settings.leaderElectionDuration().dividedBy(divisor));
     }
   }
 

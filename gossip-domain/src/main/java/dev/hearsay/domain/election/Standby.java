@@ -62,7 +62,7 @@ public final class Standby {
 
   private sealed interface State {}
 
-  /** This node is the leader, or has not lost an election yet. */
+  /** This node is the leader, or its first election is still open. */
   private record Stopped() implements State {}
 
   /** A state in which the node gets its blocks from peers only. */
@@ -175,7 +175,10 @@ public final class Standby {
     enter(new Stopped());
   }
 
-  /** Fetches blocks without waiting for a late one, if this node is next in line. */
+  /**
+   * Fetches blocks without waiting for a late one, if this node is next in line. A running fetch
+   * starts over, because its publisher may be waiting for the dead leader.
+   */
   public void leaderDied(Now now) {
     if (!(state instanceof Stopped) && owner.ahead().isEmpty()) {
       diagnosis = new Diagnosis.Failed();

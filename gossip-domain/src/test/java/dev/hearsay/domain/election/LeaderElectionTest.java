@@ -338,7 +338,7 @@ final class LeaderElectionTest {
     declare(SMALLER);
 
     peers.remove(SMALLER);
-    election.checkLeader();
+    election.replaceLeaderIfDead();
     time.advance(Duration.ofMillis(250));
 
     assertThat(changes).containsExactly(true);
@@ -352,7 +352,7 @@ final class LeaderElectionTest {
     sent.clear();
 
     peers.remove(SMALLER);
-    election.checkLeader();
+    election.replaceLeaderIfDead();
 
     assertThat(sent).isEmpty();
   }
