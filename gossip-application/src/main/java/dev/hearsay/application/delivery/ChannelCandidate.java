@@ -46,7 +46,8 @@ import org.slf4j.LoggerFactory;
  * </ol>
  *
  * <p>A frozen leader closes no connections, so it is declared dead only when its heartbeats expire
- * after 25 seconds. Long before that, the standby notices the missing blocks.
+ * after 25 seconds. Long before that, the standby notices the missing blocks, and the candidates
+ * notice the missing declarations.
  *
  * <p>The candidate is idle while the node is not in the channel, and withdraws when its follower
  * stops. Confined to the follower's loop.
@@ -54,6 +55,7 @@ import org.slf4j.LoggerFactory;
 @InternalApi
 public final class ChannelCandidate {
 
+  /** Named after the public class, which users configure. */
   private static final Logger LOG = LoggerFactory.getLogger(ElectedDelivery.class);
 
   private final ChannelGossip gossip;
@@ -65,6 +67,7 @@ public final class ChannelCandidate {
   private final StandbyDriver driver;
   private final Standby standby;
   private PkiId watched = PkiId.NONE;
+  private long deaths;
   private volatile boolean isDefeated;
 
   /**
@@ -158,12 +161,15 @@ public final class ChannelCandidate {
    * must not give applications a second leader.
    */
   private void leaderDied() {
+    long death = ++deaths;
     driver.refreshStandbys(() -> standby.leaderDied(scope.now()));
     scope.after(
         settings.leaderElectionDuration(),
         () -> {
-          election.replaceLeaderIfDead();
-          applyOutcome();
+          if (death == deaths) {
+            election.replaceLeaderIfDead();
+            applyOutcome();
+          }
         });
   }
 

@@ -79,6 +79,23 @@ class StandbyTest extends ChannelFixture {
   }
 
   @Test
+  void eachDeathOfTheLeaderGetsTheFullGracePeriod() {
+    start();
+    gossip.peer("zealous", 0, 1, CHAIN::block);
+    for (int death = 0; death < 2; death++) {
+      gossip.peer("first", 0, 1, CHAIN::block);
+      gossip.candidate.accept(
+          new LeadershipMessage(new PkiId(Bytes.utf8("first")), new PeerTime(1, 1), true));
+      gossip.removePeer("first");
+      loop.advance(4);
+    }
+    assertThat(gossip.sent).isEmpty();
+
+    loop.advance(1);
+    assertThat(gossip.sent).isNotEmpty();
+  }
+
+  @Test
   void proxyThatClosesIdleConnectionsDoesNotDelayStandingIn() {
     start();
     follow(60);
