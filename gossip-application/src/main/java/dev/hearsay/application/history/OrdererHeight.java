@@ -31,8 +31,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A Fabric 2.5 orderer sends the whole block, so the node asks rarely:
  *
  * <ul>
- *   <li>When the first new block arrives. A node that has missed nothing on an idle channel never
- *       asks, and neither does a static follower.
+ *   <li>When the first new block arrives. A static leader that has missed nothing on an idle
+ *       channel never asks, and neither does a static follower.
+ *   <li>At startup if the node is a candidate. A follower cannot tell an idle channel from a leader
+ *       whose first block is still on its way.
  *   <li>At growing intervals while the ledger is behind, or while a leader receives many blocks.
  *   <li>When a starting node reaches a height that is no longer recent.
  * </ul>
@@ -180,12 +182,16 @@ public final class OrdererHeight {
 
   private boolean isDue(Now now) {
     if (!hasAsked) {
-      return height != firstHeight || follower.hasSeenLargeBlock();
+      return hasSeenBlock() || (rounds == 0 && ports.delivery().leadership() == Leadership.ELECTED);
     }
     Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.min(rounds - 1, MAX_DOUBLINGS));
     boolean isBusy = delivery.get().isPresent() && !isBelow(height, askedAt + BLOCKS_PER_REQUEST);
     return (!isSettled && !isBehind())
         || ((isBehind() || isBusy) && now.hasPassed(pause, askedNanos));
+  }
+
+  private boolean hasSeenBlock() {
+    return ledger.height() != firstHeight || follower.hasSeenLargeBlock();
   }
 
   /** Asks each orderer in turn until one answers. A leader begins with the one that it uses. */
@@ -210,7 +216,9 @@ public final class OrdererHeight {
   private void ask(List<Orderer> orderers, int index, int untried) {
     if (untried == 0) {
       request = null;
-      settleIf(!isBehind());
+      // An outage at startup says nothing, so the first block starts over.
+      hasAsked = hasSeenBlock() || reported != 0;
+      settleIf(hasAsked && !isBehind());
       return;
     }
     Orderer orderer = orderers.get(index % orderers.size());

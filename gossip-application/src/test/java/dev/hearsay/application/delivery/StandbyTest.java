@@ -111,9 +111,9 @@ class StandbyTest extends ChannelFixture {
   void forgedBlockCausesNoTakeover() {
     start();
     orderer.answer = CHAIN.signed(1, 99);
-    follow(20);
+    follow(17); // The shortest pause after an invalid block is 15 s.
 
-    assertThat(orderer.requests).hasSizeBetween(2, 3);
+    assertThat(orderer.requests).as("one watch and one fetch").hasSize(2);
     assertThat(gossip.published).isEmpty();
     assertThat(gossip.measured).doesNotContainKey(STANDING_IN);
   }

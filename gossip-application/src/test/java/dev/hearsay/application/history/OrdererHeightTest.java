@@ -51,9 +51,7 @@ class OrdererHeightTest extends ChannelFixture {
     newest.heights = host -> 601L;
     ChannelLifecycle channel = start(role);
 
-    receive(1, 0);
-    assertThat(channel.ordererLag()).contains("is asking an orderer for its height");
-    receive(589, 1);
+    receive(590, 1);
     assertThat(channel.ordererLag())
         .contains("is at height 591, but an orderer reports height 601");
     receive(10, 1);
@@ -96,6 +94,36 @@ class OrdererHeightTest extends ChannelFixture {
 
     assertThat(channel.ordererLag()).isEmpty();
     assertThat(newest.asked).isEmpty();
+  }
+
+  @Test
+  void staticLeaderWaitsFromItsFirstBlock() {
+    ChannelLifecycle channel = start(Leadership.STATIC);
+
+    receive(1, 0);
+
+    assertThat(channel.ordererLag()).contains("is asking an orderer for its height");
+  }
+
+  @Test
+  void candidateAsksBeforeItsLeaderHasSentABlock() {
+    newest.heights = host -> 601L;
+    ChannelLifecycle channel = start(Leadership.ELECTED);
+
+    assertThat(channel.ordererLag()).contains("is at height 1, but an orderer reports height 601");
+  }
+
+  @Test
+  void candidateThatStartsDuringAnOutageAsksAgainAtItsFirstBlock() {
+    ChannelLifecycle channel = start(Leadership.ELECTED);
+    loop.advance(600);
+    assertThat(channel.ordererLag()).isEmpty();
+    assertThat(newest.asked).hasSize(1);
+
+    newest.heights = host -> 601L;
+    receive(2, 1);
+
+    assertThat(channel.ordererLag()).contains("is at height 3, but an orderer reports height 601");
   }
 
   @Test
