@@ -120,7 +120,7 @@ final class DeliverCall implements DeliverStream.Reader {
         context.execute(() -> send(signed));
         return;
       }
-      OrdererConnections.Connection connection = connections.acquire(orderer, request.content());
+      OrdererConnections.Connection connection = connections.acquire(orderer, request);
       context.execute(() -> call(connection, signed));
     } catch (RuntimeException e) {
       String reason = Objects.requireNonNullElse(e.getMessage(), e.toString());

@@ -5,6 +5,7 @@ import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.OrdererClient.Content;
+import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.net.DialOrder;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
@@ -73,14 +74,22 @@ final class OrdererConnections {
    *
    * @throws IllegalArgumentException if the orderer's endpoint or TLS roots cannot be used
    */
-  Connection acquire(Orderer orderer, Content content) {
+  Connection acquire(Orderer orderer, DeliverRequest request) {
     Target target = new Target(orderer.endpoint(), Set.copyOf(orderer.tlsRoots()));
-    if (content == Content.BLOCKS) {
+    if (request.content() == Content.BLOCKS) {
       return new Connection(
           target,
           channels.newChannel(orderer.endpoint(), contextFor(orderer), DialOrder.AS_RESOLVED),
           false);
     }
+    Connection connection = acquireShared(target, orderer);
+    if (!request.asksForNewest()) {
+      connection.outlastsStreams = true;
+    }
+    return connection;
+  }
+
+  private Connection acquireShared(Target target, Orderer orderer) {
     choosing.lock();
     try {
       for (Connection connection : shared) {
@@ -127,6 +136,9 @@ final class OrdererConnections {
     private int streams = 1;
     private @Nullable Future<?> idle;
     private volatile boolean wasEstablished;
+
+    /** Whether more streams are likely. Requests for the newest block are too rare for that. */
+    private volatile boolean outlastsStreams;
 
     private Connection(Target target, ClientChannels.Channel channel, boolean isShared) {
       this.target = target;
@@ -185,7 +197,8 @@ final class OrdererConnections {
     /** Records that a stream has ended. */
     void release() {
       update(() -> {
-        if (--streams == 0 && !(wasEstablished && shared.contains(this) && startIdleTimeout())) {
+        boolean isWorthKeeping = outlastsStreams && wasEstablished && shared.contains(this);
+        if (--streams == 0 && !(isWorthKeeping && startIdleTimeout())) {
           shared.remove(this);
         }
       });

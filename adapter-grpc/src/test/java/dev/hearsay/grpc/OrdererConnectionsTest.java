@@ -88,6 +88,15 @@ class OrdererConnectionsTest {
   }
 
   @Test
+  void requestForTheNewestBlockLeavesNoConnectionOpen()
+      throws InterruptedException, TimeoutException {
+    assertSucceeds(watch(DeliverRequest.newest(CHANNEL).first()));
+
+    assertThat(orderer.awaitCompleted(1)).isTrue();
+    orderer.awaitNoConnections();
+  }
+
+  @Test
   void cancelingOneDeliveryLeavesTheOthersAlone() throws InterruptedException {
     long watch = watch(1);
 
@@ -165,7 +174,7 @@ class OrdererConnectionsTest {
               transports, HttpsProxy.at(""), minute, minute, minute, GrpcLimits.Sizes.DEFAULTS);
       OrdererConnections.Connection connection =
           new OrdererConnections(channels, null, Duration.ZERO)
-              .acquire(orderer.orderer(), Content.HEADERS);
+              .acquire(orderer.orderer(), new DeliverRequest(CHANNEL, 0, Content.HEADERS));
       ManagedChannel channel = connection.channel();
       connection.onEstablished();
       assertThat(channel.getState(false)).isNotEqualTo(ConnectivityState.SHUTDOWN);
