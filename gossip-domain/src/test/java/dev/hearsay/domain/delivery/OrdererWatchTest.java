@@ -252,6 +252,22 @@ final class OrdererWatchTest {
   }
 
   @Test
+  void longLivedConnectionEndsTheBackoff() {
+    faults.put("a", DeliveryEnd.UNREACHABLE);
+    start(5, "a");
+    pass(120_000);
+    faults.clear();
+    pass(60_000);
+    watch.ended(requests.getLast().delivery(), DeliveryEnd.CONNECTION_LOST, time.now());
+    watch.ended(requests.getLast().delivery(), DeliveryEnd.UNREACHABLE, time.now());
+    int before = requests.size();
+
+    pass(100);
+
+    assertThat(requests).hasSize(before + 1);
+  }
+
+  @Test
   void connectionIsReportedOnceARequestHasOutlivedTheConnectTimeout() {
     start(5, "a");
     pass(3_999);

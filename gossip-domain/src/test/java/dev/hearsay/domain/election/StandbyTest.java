@@ -192,8 +192,8 @@ final class StandbyTest {
   void pushRelievesAStandInAtItsNextBlock() {
     node.standIn();
     node.push(SMALL);
-    node.receive();
 
+    assertThat(node.receive()).isZero();
     assertThat(node.isStandingIn).isFalse();
     assertThat(node.untilWatching()).isEqualTo(TURN);
   }
@@ -388,6 +388,9 @@ final class StandbyTest {
   @ParameterizedTest
   @CsvSource({"1, 1000000, 30000", "1, 999999, 2300", "2, 1000000, 30000", "3, 1000000, 2300"})
   void blocksThatAreSmallerOrMoreFrequentAreNotSlow(int blocks, int bytes, long patience) {
+    node.pass(TURN);
+    node.push(SMALL);
+    node.pass(TURN);
     giveUpSlowDownload();
     node.pass(1_000); // Two turns after the previous block.
     for (int i = 0; i < blocks; i++) {
