@@ -105,7 +105,7 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
 
   /** Asks the node which peers advertise that they stand by, and then runs an action. */
   void refreshStandbys(Runnable then) {
-    ask(/* exists= */ false, arrival -> then.run());
+    ask(/* exists= */ false, arrival -> then.run(), /* onFailure= */ () -> {});
   }
 
   /** Returns the peers that should have supplied blocks before this node. */
@@ -138,10 +138,13 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
 
   @Override
   public void inspect(long epoch, boolean exists) {
-    ask(exists, arrival -> standby.inspected(epoch, arrival != Arrival.MISSING, scope.now()));
+    ask(
+        exists,
+        arrival -> standby.inspected(epoch, arrival != Arrival.MISSING, scope.now()),
+        () -> standby.restart(scope.now()));
   }
 
-  private void ask(boolean exists, Consumer<Arrival> action) {
+  private void ask(boolean exists, Consumer<Arrival> action, Runnable onFailure) {
     scope.when(
         gossip.request(new Command.InspectSupply(gossip.channel(), ledger.height(), exists)),
         reply -> {
@@ -152,7 +155,7 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
           standbys = supply.standbys();
           action.accept(supply.arrival());
         },
-        outsideChannel -> standby.restart(scope.now()));
+        outsideChannel -> onFailure.run());
   }
 
   @Override
