@@ -76,6 +76,7 @@ public final class SimulatedNode {
   private InternalSettings internalSettings = InternalSettings.defaults();
   private StrategyProvider strategies;
   private Duration stepTime = Duration.ZERO;
+  private CpuCost cpuCost = CpuCost.NONE;
   private boolean recording;
   private boolean seesProgress = true;
   private @Nullable Running running;
@@ -448,6 +449,12 @@ public final class SimulatedNode {
     stepTime = sum;
   }
 
+  /** Sets the CPU time that each message takes, from now on and across restarts. */
+  @InternalApi
+  public void limitCpu(CpuCost cost) {
+    cpuCost = cost;
+  }
+
   /** Hides the progress of large incoming messages from the node, as a custom transport may. */
   @InternalApi
   public void hideProgress() {
@@ -496,6 +503,9 @@ public final class SimulatedNode {
   private void step(int run, Input input) {
     if (running != null && run == starts) {
       simulation.trace(name, input);
+      if (input instanceof Input.Received message) {
+        running.process().spend(cpuCost.nanosFor(message.bytes()));
+      }
       running.node().step(input, clock.now());
       steps++;
       simulation.listeners().forEach(listener -> listener.stepped(this, input));
@@ -529,6 +539,7 @@ public final class SimulatedNode {
 
     @Override
     public boolean write(LinkId link, Envelope envelope) {
+      running().process().spend(cpuCost.nanosFor(envelope.weight()));
       boolean isDiscarded = false;
       for (Predicate<Envelope> filter : outboundFilters) {
         isDiscarded |= filter.test(envelope);

@@ -80,6 +80,11 @@ final class SimulatedProcess {
     }
   }
 
+  /** Makes the current step take longer. */
+  void spend(long nanos) {
+    busyUntilNanos += nanos;
+  }
+
   boolean isPaused() {
     return pauses > 0;
   }
