@@ -31,6 +31,9 @@ public final class Bytes implements Comparable<Bytes> {
 
   private static final long ODD = 0x9E3779B97F4A7C15L;
 
+  /** The approximate number of bytes that a hash code covers. */
+  private static final int MAX_HASHED_BYTES = 64 * 1024;
+
   private final byte[] array;
   private final int offset;
   private final int length;
@@ -200,13 +203,14 @@ public final class Bytes implements Comparable<Bytes> {
 
   /**
    * Computes the hash code eight bytes at a time. Speed matters because every received message is
-   * hashed.
+   * hashed, so most of a large block is skipped.
    */
   private int computeHash() {
     long sum = length;
     int end = offset + length;
     int at = offset;
-    for (; at + Long.BYTES <= end; at += Long.BYTES) {
+    int stride = Long.BYTES * (1 + length / MAX_HASHED_BYTES);
+    for (; end - at >= stride; at += stride) {
       sum = mix(sum, (long) LONGS.get(array, at));
     }
     for (; at < end; at++) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ReadOnlyBufferException;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +21,16 @@ class BytesTest {
 
     assertThat(window).isEqualTo(copy).hasSameHashCodeAs(copy);
     assertThat(window).isNotEqualTo(Bytes.wrap(ARRAY, 0, 3)).isNotEqualTo("020304");
+  }
+
+  @Test
+  void largeValuesThatDifferInOneByteAreNotEqual() {
+    byte[] changed = new byte[1_000_000];
+    changed[500_001] = 1;
+    Bytes zeros = Bytes.wrap(new byte[1_000_000]);
+
+    assertThat(zeros).hasSameHashCodeAs(Bytes.wrap(new byte[1_000_003], 3, 1_000_000));
+    assertThat(new HashSet<>(List.of(zeros, Bytes.wrap(changed)))).hasSize(2);
   }
 
   @Test
