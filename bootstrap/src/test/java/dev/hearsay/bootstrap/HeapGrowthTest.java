@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.fixtures.process.ChildProcess;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -38,6 +39,12 @@ final class HeapGrowthTest {
         ChildProcess.jvm(Store.class, "-Xms24m", "-Xmx3g", "-XX:NewSize=8m", "-XX:NewRatio=7");
 
     assertThat(store.run().expectSuccess().strip()).asInt().isLessThan(600);
+  }
+
+  @Test
+  void heapGrowsFurtherOnlyWhileCollectionsAreFrequent() {
+    assertThat(HeapGrowth.minGrowthAfter(Duration.ofSeconds(1))).isEqualTo(192 << 20);
+    assertThat(HeapGrowth.minGrowthAfter(Duration.ofSeconds(30))).isEqualTo(64 << 20);
   }
 
   /** Fills most of the heap once, and exits when the threshold is low again. */
