@@ -19,12 +19,14 @@ public final class BlockMemory {
   private final MemoryBudget stored = new MemoryBudget(Long.MAX_VALUE);
   private final PartBudgets parts;
   private final long offers;
+  private final long fetchedAtOnce;
   private int channels;
 
   /** Creates an instance in which only the per-channel limit applies to stored blocks. */
   public BlockMemory(BlockSettings.Checks limits) {
     this.parts = PartBudgets.of(limits.maxBlockBytes(), limits.maxBytes());
     this.offers = forOffers(limits) / OFFER_BYTES;
+    this.fetchedAtOnce = forBlockChecks(limits) / 3;
   }
 
   /** Returns the bytes of blocks under verification that the peers share fairly. */
@@ -49,6 +51,14 @@ public final class BlockMemory {
 
   public PartBudgets parts() {
     return parts;
+  }
+
+  /**
+   * Returns how many bytes of blocks may be fetched at once. They fit in one peer's share of the
+   * verification capacity, so they are not rejected when they arrive. Needed by {@code SLOW_DISKS}.
+   */
+  public long fetchedAtOnce() {
+    return fetchedAtOnce;
   }
 
   public void channelJoined() {

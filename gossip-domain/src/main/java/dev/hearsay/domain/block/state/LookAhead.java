@@ -16,6 +16,9 @@ public final class LookAhead {
   /** The maximum total size of the blocks, in bytes. A single block may exceed it. */
   public static final int MAX_BYTES = 16 * 1024 * 1024;
 
+  /** Enough for a full batch of small blocks. Needed by {@code HUNG_DISK_WITH_SMALL_HEAP}. */
+  private static final int MIN_BYTES = 1024 * 1024;
+
   private final BlockSizeEstimate size = new BlockSizeEstimate();
   private final BlockMemory memory;
   private boolean isOneBlock;
@@ -68,11 +71,13 @@ public final class LookAhead {
   }
 
   /**
-   * Returns how many blocks fit in {@link #MAX_BYTES}, but at least 1 and at most {@code limit}.
+   * Returns how many blocks fit in {@link #MAX_BYTES} and can be verified together, but at least 1
+   * and at most {@code limit}.
    */
   public int blocksUpTo(int limit) {
+    long bytes = Math.clamp(memory.fetchedAtOnce(), MIN_BYTES, MAX_BYTES);
     return isOneBlock || isInterrupted
         ? 1
-        : Math.clamp(MAX_BYTES / Math.max(size.bytes(), 1), 1, limit);
+        : Math.clamp(bytes / Math.max(size.bytes(), 1), 1, limit);
   }
 }
