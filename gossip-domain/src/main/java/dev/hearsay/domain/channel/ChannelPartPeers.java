@@ -49,8 +49,16 @@ final class ChannelPartPeers implements PartPeers {
 
   @Override
   public boolean acceptLargeParts() {
-    return members().stream()
-        .allMatch(member -> node.signals(member.pkiId(), HeartbeatFlags.ACCEPTS_LARGE_PARTS));
+    return allSignal(HeartbeatFlags.ACCEPTS_LARGE_PARTS);
+  }
+
+  @Override
+  public boolean acceptFlowControl() {
+    return allSignal(HeartbeatFlags.ACCEPTS_FLOW_CONTROL);
+  }
+
+  private boolean allSignal(long flag) {
+    return members().stream().allMatch(member -> node.signals(member.pkiId(), flag));
   }
 
   @Override

@@ -21,9 +21,12 @@ public final class HeartbeatFlags {
   /** The node stands in for failed leaders. */
   public static final long STANDS_BY = 8;
 
+  /** The node understands the messages that keep parts away from a member that is far behind. */
+  public static final long ACCEPTS_FLOW_CONTROL = 16;
+
   /** The flags of a node that splits large blocks. */
   public static final long SPLITS_BLOCKS =
-      ACCEPTS_PARTS | ACCEPTS_LARGE_PARTS | ACCEPTS_COMPRESSION;
+      ACCEPTS_PARTS | ACCEPTS_LARGE_PARTS | ACCEPTS_COMPRESSION | ACCEPTS_FLOW_CONTROL;
 
   private HeartbeatFlags() {}
 }

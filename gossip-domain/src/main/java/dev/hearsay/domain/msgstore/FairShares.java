@@ -83,6 +83,12 @@ public final class FairShares<K> {
     }
   }
 
+  /** Returns the total size of an owner's entries in bytes. */
+  public long bytesOf(K owner) {
+    Share share = shares.get(owner);
+    return share == null ? 0 : share.bytes;
+  }
+
   /** Returns the total size of all entries in bytes. */
   public long bytes() {
     return all.bytes;

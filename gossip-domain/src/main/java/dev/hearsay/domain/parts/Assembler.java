@@ -16,6 +16,7 @@ import dev.hearsay.domain.time.Now;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -30,12 +31,15 @@ import org.jspecify.annotations.Nullable;
  * PartialBlock} for each announced block that this node needs.
  *
  * <pre>
- *   announced ─┬→ open ─┬─ all parts arrived ───────────┬→ finished (acknowledged)
+ *   announced ─┬→ open ─┬─ complete, owner has room ────┬→ finished (acknowledged)
  *              │        ├─ block arrived another way ───┤
  *              │        ├─ evicted to free memory ──────┘
  *              │        └─ expired → forgotten
  *              └→ not needed (acknowledged)
  * </pre>
+ *
+ * <p>A complete block stays open while verification or a subscriber is behind, because a rejected
+ * block would have to be sent again. Needed by {@code SLOW_DISKS}.
  *
  * <p>A node relays parts only for blocks that it also assembles. If such a block is never completed
  * or turns out to be invalid, the source's {@link Reputation} suffers. The parts and the
@@ -55,6 +59,7 @@ final class Assembler {
   private final LongPredicate isNeeded;
   private final Reputation reputation;
   private final PartBudgets budgets;
+  private final Forwarder forwarder;
   private final MemoryBudget.Holder parts = this::evictParts;
   private final MemoryBudget.Holder announcements = this::evictAnnouncement;
   private final Map<PkiId, NavigableMap<Long, PartialBlock>> open = new LinkedHashMap<>();
@@ -77,12 +82,14 @@ final class Assembler {
       BlockParts.Owner owner,
       LongPredicate isNeeded,
       Reputation reputation,
-      PartBudgets budgets) {
+      PartBudgets budgets,
+      Forwarder forwarder) {
     this.services = services;
     this.owner = owner;
     this.isNeeded = isNeeded;
     this.reputation = reputation;
     this.budgets = budgets;
+    this.forwarder = forwarder;
   }
 
   /** Returns whether the manifest's signature has already been verified. */
@@ -99,6 +106,10 @@ final class Assembler {
   private NavigableMap<Long, PartialBlock> of(PkiId source) {
     NavigableMap<Long, PartialBlock> known = open.get(source);
     return known != null ? known : new TreeMap<>(BlockNumbers.ORDER);
+  }
+
+  private Stream<PartialBlock> incompleteOf(PkiId source) {
+    return of(source).values().stream().filter(partial -> !partial.isComplete());
   }
 
   // ---- authenticated messages
@@ -140,23 +151,40 @@ final class Assembler {
         && part.isDealt()
         && from.equals(manifest.source())
         && reputation.mayRelayFor(from, now)) {
-      partial.forward(part, now);
+      partial.forward(part, forwarder, now);
     }
     if (partial == null || !partial.add(part, now)) {
       services.rejections().add(Rejection.KNOWN_BLOCK, from, "a part of " + manifest.block());
-      return;
-    }
-    budgets.parts().charge(parts, manifest.source(), part.bytes().length());
-    for (PartialBlock later : of(manifest.source()).tailMap(manifest.number(), false).values()) {
-      later.partOfEarlierBlockArrived(partial, part, now);
-    }
-    if (partial.isComplete()) {
-      complete(partial, now);
+    } else {
+      added(partial, part, now);
     }
     budgets.parts().enforce(now);
   }
 
-  private void complete(PartialBlock partial, Now now) {
+  private void added(PartialBlock partial, Part part, Now now) {
+    Manifest manifest = partial.manifest();
+    budgets.parts().charge(parts, manifest.source(), part.bytes().length());
+    for (PartialBlock later : of(manifest.source()).tailMap(manifest.number(), false).values()) {
+      later.partOfEarlierBlockArrived(part, now);
+    }
+    if (partial.isComplete()) {
+      handOver(manifest.source(), now);
+      if (!partial.isFinished()) {
+        partial.reportHeld(now);
+      }
+    }
+  }
+
+  /** Passes a source's complete blocks to the owner, lowest first, as far as it has room. */
+  private void handOver(PkiId source, Now now) {
+    for (PartialBlock partial : List.copyOf(of(source).values())) {
+      if (partial.isComplete() && owner.hasRoomFor(partial.manifest().number(), source)) {
+        handOver(partial, now);
+      }
+    }
+  }
+
+  private void handOver(PartialBlock partial, Now now) {
     Manifest manifest = partial.manifest();
     Optional<SignedMessage> block = services.codec().block(manifest, partial.whole());
     finish(partial, now);
@@ -179,8 +207,8 @@ final class Assembler {
             .findFirst()
             .orElseThrow();
     reject(Rejection.OVERLOADED, victim.manifest(), "too many bytes of incomplete blocks");
-    finish(victim, now);
     countAgainstSource(victim, now);
+    finish(victim, now);
     owner.abandoned(now);
   }
 
@@ -204,11 +232,15 @@ final class Assembler {
   // ---- deadlines
 
   /**
-   * Requests overdue parts, and stops tracking blocks that have expired or are no longer needed.
+   * Hands over the blocks that were waiting for room, requests overdue parts, and stops tracking
+   * blocks that have expired or are no longer needed.
+   *
+   * @param backlogNanos how long this check has waited behind other input or a pause
    */
-  void check(Now now) {
-    for (PartialBlock partial :
-        open.values().stream().flatMap(all -> all.values().stream()).toList()) {
+  void check(long backlogNanos, Now now) {
+    List.copyOf(open.keySet()).forEach(source -> handOver(source, now));
+    for (PartialBlock partial : open.keySet().stream().flatMap(this::incompleteOf).toList()) {
+      partial.postpone(backlogNanos, now);
       if (!isNeeded.test(partial.manifest().number())) {
         finish(partial, now);
         if (partial.hasForwarded()) {
@@ -217,7 +249,7 @@ final class Assembler {
       } else if (partial.hasExpired(now)) {
         abandon(partial, now);
       } else {
-        partial.check(isInStream(partial.manifest()), now);
+        partial.check(now);
       }
     }
   }
@@ -228,16 +260,12 @@ final class Assembler {
    * announcements. Needed by {@code LEADER_KILLED_DURING_PARTS}.
    */
   void disconnected(PkiId source, Now now) {
-    if (of(source).values().stream().anyMatch(PartialBlock::isPromised)) {
-      of(source).values().forEach(PartialBlock::withdrawPromise);
+    List<PartialBlock> incomplete = incompleteOf(source).toList();
+    if (incomplete.stream().anyMatch(PartialBlock::isPromised)) {
+      incomplete.forEach(PartialBlock::withdrawPromise);
       reputation.leftIncomplete(source, now);
       owner.abandoned(now);
     }
-  }
-
-  private boolean isInStream(Manifest manifest) {
-    Map.Entry<Long, PartialBlock> next = of(manifest.source()).higherEntry(manifest.number());
-    return next != null && next.getValue().hasStarted();
   }
 
   /**
@@ -257,7 +285,7 @@ final class Assembler {
   }
 
   private void countAgainstSource(PartialBlock unfinished, Now now) {
-    if (unfinished.isPromised()) {
+    if (unfinished.isPromised() && !unfinished.isComplete()) {
       reputation.leftIncomplete(unfinished.manifest().source(), now);
     }
   }
@@ -312,7 +340,19 @@ final class Assembler {
   boolean expects(long number) {
     return open.values().stream()
         .map(all -> all.get(number))
-        .anyMatch(each -> each != null && isReliable(each) && !each.isOverdue());
+        .anyMatch(each -> each != null && isExpected(each));
+  }
+
+  /** Returns the lowest block that this node {@linkplain #expects expects}. */
+  Optional<Long> firstExpected() {
+    return open.values().stream()
+        .flatMap(all -> all.values().stream().filter(this::isExpected).findFirst().stream())
+        .map(partial -> partial.manifest().number())
+        .min(BlockNumbers.ORDER);
+  }
+
+  private boolean isExpected(PartialBlock partial) {
+    return isReliable(partial) && !partial.isOverdue();
   }
 
   private boolean isReliable(PartialBlock partial) {

@@ -13,6 +13,7 @@ import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.parts.PartMessage.Announcement;
+import dev.hearsay.domain.parts.PartMessage.Held;
 import dev.hearsay.domain.parts.PartMessage.Part;
 import dev.hearsay.domain.parts.PartMessage.Status;
 import dev.hearsay.domain.port.Scheduler;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -49,6 +51,9 @@ public final class BlockParts {
     /** Returns whether this node already has the block or has skipped it. */
     boolean isPast(long number);
 
+    /** Returns whether an assembled block can be accepted now, or should wait. */
+    boolean hasRoomFor(long number, PkiId source);
+
     /**
      * Called when all parts of a block have arrived. If the owner verifies the block, it reports
      * the result by calling {@link #valid} or {@link #invalid}.
@@ -66,6 +71,7 @@ public final class BlockParts {
   private final Scheduler<Tick> timers;
   private final Reputation reputation = new Reputation();
   private final Assembler assembler;
+  private final Forwarder forwarder;
   private final Dealer dealer;
   private final PartAuthenticator authenticator;
 
@@ -76,6 +82,7 @@ public final class BlockParts {
   private final Set<Long> assembled = BoundedCollections.set(REMEMBERED);
 
   private boolean isTicking;
+  private long tickDueNanos;
 
   /**
    * Creates an instance with no blocks in progress.
@@ -96,13 +103,15 @@ public final class BlockParts {
     this.services =
         new PartServices(channel, peers, codec, compression, node.messenger(), node.metrics());
     this.timers = node.timers();
+    this.forwarder = new Forwarder(services, budgets.parts());
     this.assembler =
         new Assembler(
             services,
             owner,
             number -> !owner.isPast(number) || isQueued(number),
             reputation,
-            budgets);
+            budgets,
+            forwarder);
     this.dealer =
         new Dealer(services, assembler, maxBufferedBytes, budgets.parts(), this::pushWhole);
     this.authenticator =
@@ -156,7 +165,14 @@ public final class BlockParts {
     int weight = received.signed().weight();
     switch (services.codec().decode(received.signed()).orElse(null)) {
       case Announcement announcement -> authenticator.receive(announcement, from, weight, now);
-      case Part part -> authenticator.receive(part, from, weight, now);
+      case Part part -> {
+        authenticator.receive(part, from, weight, now);
+        keepTicking(now);
+      }
+      case Held held -> {
+        dealer.receive(held, from, now);
+        advance(now);
+      }
       case Status status -> {
         dealer.receive(status, from, now);
         advance(now);
@@ -192,14 +208,20 @@ public final class BlockParts {
   /** Handles the timer by checking deadlines and send queues. */
   public void tick(Now now) {
     isTicking = false;
-    assembler.check(now);
+    assembler.check(Math.max(0, now.elapsedNanos() - tickDueNanos), now);
     advance(now);
   }
 
   private void advance(Now now) {
+    forwarder.advance(now);
     dealer.advance(now);
-    if (!isTicking && !(dealer.isIdle() && assembler.isIdle())) {
+    keepTicking(now);
+  }
+
+  private void keepTicking(Now now) {
+    if (!isTicking && !(dealer.isIdle() && assembler.isIdle() && forwarder.isIdle())) {
       isTicking = true;
+      tickDueNanos = now.elapsedNanos() + TICK.toNanos();
       timers.schedule(TICK, new Tick());
     }
   }
@@ -208,6 +230,7 @@ public final class BlockParts {
   public void stop() {
     dealer.stop();
     assembler.stop();
+    forwarder.stop();
     authenticator.stop();
   }
 
@@ -216,6 +239,11 @@ public final class BlockParts {
   /** Returns whether a block is arriving in parts, in which case fetching it would be wasteful. */
   public boolean isInTransit(long number) {
     return assembler.expects(number);
+  }
+
+  /** Returns the lowest block that is {@linkplain #isInTransit in transit}. */
+  public Optional<Long> firstInTransit() {
+    return assembler.firstExpected();
   }
 
   /** Returns whether a block is {@linkplain #isInTransit in transit} and its parts keep coming. */

@@ -17,13 +17,11 @@ import java.time.Duration;
  *   <li>no part arrives for 40% of the baseline, which indicates a dead or malicious relay ({@code
  *       PARTS_WITH_FROZEN_RELAY}); or
  *   <li>they are still incomplete after another 70% of the baseline, which indicates a slow relay
- *       ({@code PARTS_WITH_SLOW_RELAY}). This allowance is doubled during a continuous stream of
- *       blocks, because slower links then fall further behind faster ones, and unnecessary
- *       retransmissions would reduce throughput ({@code PART_STREAM_ON_UNEVEN_LINKS}).
+ *       ({@code PARTS_WITH_SLOW_RELAY}).
  * </ul>
  *
  * <p>Until there is a baseline, parts are considered late after {@link Layout#longestGap} has
- * elapsed.
+ * elapsed. Time in which this node could not read its input {@linkplain #postpone does not count}.
  */
 final class Deadlines {
 
@@ -33,17 +31,10 @@ final class Deadlines {
    */
   private static final long MIN_BASELINE_NANOS = Duration.ofMillis(250).toNanos();
 
-  /**
-   * The minimum baseline during a continuous stream of blocks. The transfers of small blocks
-   * overlap when nodes are short of CPU time, and resending parts would add to the load. Needed by
-   * {@code PART_STREAM_WITH_BUSY_RELAY}.
-   */
-  private static final long MIN_STREAM_BASELINE_NANOS = Duration.ofSeconds(1).toNanos();
-
   private static final int SILENT_PERCENT = 40;
   private static final int SLOW_PERCENT = 70;
-  private static final int BACKOFF_FACTOR = 4;
-  private static final int MAX_SILENT_PERCENT = 10_000;
+  private static final int BACKOFF_FACTOR = 3;
+  private static final int MAX_BACKOFF = 250;
   private static final int GAPS_BEFORE_GIVING_UP = 3;
 
   private final Duration longestGap;
@@ -54,7 +45,10 @@ final class Deadlines {
 
   private long slowSinceNanos;
   private long silentSinceNanos;
-  private int silentPercent = SILENT_PERCENT;
+
+  /** The factor by which earlier requests have extended the allowances. */
+  private int backoff = 1;
+
   private long expirationNanos;
   private long progressNanos;
 
@@ -87,17 +81,11 @@ final class Deadlines {
 
   /**
    * Extends the deadlines, because this block may be queued behind an earlier block from the same
-   * source. However, if the missing parts of the earlier block have already been requested, the
-   * request for this block's parts is not postponed. A failed relay delays all blocks in flight,
-   * and one block's repair should not wait for another's. Needed by {@code
-   * PART_STREAM_ON_UNEVEN_LINKS} and {@code PART_STREAM_WITH_FROZEN_RELAY}.
+   * source. Needed by {@code PART_STREAM_ON_UNEVEN_LINKS}.
    */
-  void partOfEarlierBlockArrived(Deadlines earlier, int bytes, Now now) {
-    postponeGivingUp(bytes, now);
-    if (!earlier.isInRepair() || baselineNanos == 0) {
-      silentSinceNanos = now.elapsedNanos();
-      slowSinceNanos = now.elapsedNanos();
-    }
+  void partOfEarlierBlockArrived(int bytes, Now now) {
+    partArrived(bytes, now);
+    slowSinceNanos = now.elapsedNanos();
   }
 
   /**
@@ -112,34 +100,37 @@ final class Deadlines {
   }
 
   /**
+   * Moves all deadlines by a time in which this node was paused or behind with its input. That
+   * input may contain the missing parts. Needed by {@code OVERLOAD}.
+   */
+  void postpone(long nanos, Now now) {
+    silentSinceNanos = Math.min(silentSinceNanos + nanos, now.elapsedNanos());
+    slowSinceNanos = Math.min(slowSinceNanos + nanos, now.elapsedNanos());
+    progressNanos = Math.min(progressNanos + nanos, now.elapsedNanos());
+    expirationNanos = Math.min(expirationNanos + nanos, latestExpirationNanos(now));
+  }
+
+  /**
    * Records that the missing parts were requested, and backs off before the next request. Needed by
    * {@code PART_STREAM_WITH_FROZEN_RELAY}.
    */
   void requested(Now now) {
     silentSinceNanos = now.elapsedNanos();
+    slowSinceNanos = now.elapsedNanos();
     if (baselineNanos > 0) {
-      silentPercent = Math.min(BACKOFF_FACTOR * silentPercent, MAX_SILENT_PERCENT);
+      backoff = Math.min(BACKOFF_FACTOR * backoff, MAX_BACKOFF);
     }
   }
 
   // ---- queries
 
-  /**
-   * Returns whether it is time to request the missing parts.
-   *
-   * @param isInStream whether parts of a later block are also arriving
-   */
-  boolean isLate(boolean isInStream, Now now) {
-    long baseline = isInStream ? Math.max(baselineNanos, MIN_STREAM_BASELINE_NANOS) : baselineNanos;
-    int slowPercent = isInStream ? 2 * SLOW_PERCENT : SLOW_PERCENT;
-    boolean isSilent = now.elapsedNanos() - silentSinceNanos >= baseline / 100 * silentPercent;
-    boolean isSlow = now.elapsedNanos() - slowSinceNanos >= baseline / 100 * slowPercent;
+  /** Returns whether it is time to request the missing parts. */
+  boolean isLate(Now now) {
+    long onePercent = baselineNanos / 100 * backoff;
+    boolean isSilent = now.elapsedNanos() - silentSinceNanos >= onePercent * SILENT_PERCENT;
+    boolean isSlow = now.elapsedNanos() - slowSinceNanos >= onePercent * SLOW_PERCENT;
     return now.hasPassed(longestGap, silentSinceNanos)
-        || (baselineNanos > 0 && (isSilent || (isSlow && !isInRepair())));
-  }
-
-  private boolean isInRepair() {
-    return silentPercent > SILENT_PERCENT;
+        || (baselineNanos > 0 && (isSilent || isSlow));
   }
 
   /** Returns whether the parts have paused for longer than a slow link can explain. */

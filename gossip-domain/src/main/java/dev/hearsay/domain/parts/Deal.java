@@ -16,6 +16,7 @@ import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -55,7 +56,13 @@ final class Deal {
     /** The parts waiting for room in the member's send queue. */
     private final Deque<Outgoing> outbox = new ArrayDeque<>();
 
-    private final BitSet requested = new BitSet();
+    /** The parts that the member has reported as missing. */
+    private final BitSet reported = new BitSet();
+
+    /** The reported parts that were resent to the member or to another relay. */
+    private final BitSet resent = new BitSet();
+
+    private boolean isDeferred;
     private long requestedNanos;
     private int sentDirectly;
 
@@ -75,11 +82,19 @@ final class Deal {
   private final List<Recipient> relays;
   private final Set<PkiId> acknowledged = new HashSet<>();
 
+  /** The members in {@link #acknowledged} that have no room for the block yet. */
+  private final Set<PkiId> holding = new HashSet<>();
+
+  /** The members that the relays would forward parts to, although they are not recipients. */
+  private final Set<PkiId> leftOut = new LinkedHashSet<>();
+
   /** The number of members in {@link #acknowledged} that disconnected instead of acknowledging. */
   private int gone;
 
-  /** For each part, the number of members that have requested it. */
-  private final int[] requesters;
+  /** For each part, the number of members that have reported it as missing. */
+  private final int[] witnesses;
+
+  private final BitSet dealtAgain = new BitSet();
 
   private int nextSubstitute;
 
@@ -98,8 +113,12 @@ final class Deal {
     this.block = block;
     this.layout = block.announcement().manifest().layout();
     members.forEach(member -> recipients.put(member.pkiId(), new Recipient(member, now)));
+    if (services.peers().acceptFlowControl()) {
+      services.recipientsOf(manifest()).forEach(member -> leftOut.add(member.pkiId()));
+      leftOut.removeAll(recipients.keySet());
+    }
     this.relays = relays.stream().map(r -> requireNonNull(recipients.get(r.pkiId()))).toList();
-    this.requesters = new int[layout.parts()];
+    this.witnesses = new int[layout.parts()];
     for (int index = 0; index < layout.parts(); index++) {
       relayOf(index).outbox.add(new Outgoing(index, true));
     }
@@ -131,11 +150,15 @@ final class Deal {
     return hasSent;
   }
 
+  boolean hasUnsentParts() {
+    return recipients.values().stream().anyMatch(to -> !to.outbox.isEmpty());
+  }
+
   private Part partFor(Outgoing outgoing) {
     int index = outgoing.index();
     Bytes bytes = layout.cut(block.whole(), index);
-    return new Part(
-        block.announcement(), index, bytes, block.tree().proofOf(index), outgoing.isDealt());
+    Bytes proof = block.tree().proofOf(index);
+    return new Part(block.announcement(), index, bytes, proof, outgoing.isDealt(), leftOut);
   }
 
   // ---- acknowledgments
@@ -143,18 +166,30 @@ final class Deal {
   /**
    * Records that a member does not need any more parts, and returns whether this is the member's
    * first acknowledgment.
+   *
+   * @param isHeld whether the member has no room for the block yet
    */
-  boolean acknowledge(PkiId member) {
+  boolean acknowledge(PkiId member, boolean isHeld) {
+    if (isHeld && recipients.containsKey(member)) {
+      holding.add(member);
+    } else {
+      holding.remove(member);
+    }
     return recipients.containsKey(member) && acknowledged.add(member);
   }
 
   /** Excludes a member from the quorum, so that the others set the pace. */
   void disconnected(PkiId member) {
-    gone += acknowledge(member) ? 1 : 0;
+    gone += acknowledge(member, /* isHeld= */ false) ? 1 : 0;
   }
 
-  boolean isAcknowledgedBy(PkiId member) {
-    return acknowledged.contains(member);
+  /** Returns whether a member is a recipient that has not acknowledged the block yet. */
+  boolean awaits(PkiId member) {
+    return recipients.containsKey(member) && !acknowledged.contains(member);
+  }
+
+  boolean isHeldBy(PkiId member) {
+    return holding.contains(member);
   }
 
   boolean hasReachedHalf() {
@@ -162,18 +197,24 @@ final class Deal {
   }
 
   boolean hasReachedAll() {
-    return acknowledged.size() == recipients.size();
+    return acknowledged.size() == recipients.size() && holding.isEmpty();
   }
 
   // ---- repair
 
   /**
-   * Schedules retransmission of the parts that a member is missing, unless this node still has
-   * unsent parts for that member.
+   * Handles a member's request for missing parts, unless this node still has unsent parts for that
+   * member. The request counts against the relays of those parts.
    *
+   * <p>The parts are usually just late, and resending them takes time from later blocks. While
+   * there are later blocks, a member's first request is therefore deferred. Needed by {@code
+   * OVERLOAD}.
+   *
+   * @param isBusy whether this node is also distributing a later block
    * @param onFailedRelay called once for each relay that failed to forward most of its share
    */
-  void repair(PkiId member, BitSet missing, Consumer<PkiId> onFailedRelay, Now now) {
+  void repair(
+      PkiId member, BitSet missing, boolean isBusy, Consumer<PkiId> onFailedRelay, Now now) {
     Recipient requester = recipients.get(member);
     if (requester == null
         || !requester.outbox.isEmpty()
@@ -182,20 +223,48 @@ final class Deal {
     }
     requester.requestedNanos = now.elapsedNanos();
     BitSet wanted = missing.get(0, layout.parts());
-    List<Recipient> substitutes = substitutesFor(wanted);
-    for (int index = wanted.nextSetBit(0); index >= 0; index = wanted.nextSetBit(index + 1)) {
-      if (requester.requested.get(index) || hasReachedHalf()) {
-        sendDirectly(index, requester);
-        continue;
+    boolean isFirstRequest = requester.reported.isEmpty();
+    if (!hasReachedHalf()) {
+      countWitness(requester, wanted, onFailedRelay);
+    }
+    requester.reported.or(wanted);
+    requester.isDeferred = isFirstRequest && isBusy;
+    if (!requester.isDeferred) {
+      resend(wanted, requester);
+    }
+  }
+
+  /**
+   * Answers the deferred requests, unless the parts have since proved to be just late. Needed by
+   * {@code FROZEN_LEADER}.
+   */
+  void resendDeferred() {
+    for (Recipient requester : recipients.values()) {
+      if (requester.isDeferred && awaits(requester.member.pkiId()) && !hasReachedHalf()) {
+        resend(requester.reported, requester);
       }
-      requester.requested.set(index);
-      requesters[index]++;
-      if (requesters[index] == 1) {
-        dealAgain(index, substitutes);
-      } else if (requesters[index] == WITNESSES) {
+      requester.isDeferred = false;
+    }
+  }
+
+  private void countWitness(Recipient witness, BitSet missing, Consumer<PkiId> onFailedRelay) {
+    for (int index = missing.nextSetBit(0); index >= 0; index = missing.nextSetBit(index + 1)) {
+      if (!witness.reported.get(index) && ++witnesses[index] == WITNESSES) {
         blame(relayOf(index), onFailedRelay);
       }
     }
+  }
+
+  private void resend(BitSet wanted, Recipient requester) {
+    List<Recipient> substitutes = substitutesFor(wanted);
+    for (int index = wanted.nextSetBit(0); index >= 0; index = wanted.nextSetBit(index + 1)) {
+      if (requester.resent.get(index) || hasReachedHalf()) {
+        sendDirectly(index, requester);
+      } else if (!dealtAgain.get(index)) {
+        dealAgain(index, substitutes);
+      }
+    }
+    requester.resent.or(wanted);
   }
 
   /**
@@ -212,6 +281,7 @@ final class Deal {
   private void dealAgain(int index, List<Recipient> substitutes) {
     substitutes.get(nextSubstitute % substitutes.size()).outbox.add(new Outgoing(index, true));
     nextSubstitute++;
+    dealtAgain.set(index);
   }
 
   private void blame(Recipient relay, Consumer<PkiId> onFailedRelay) {

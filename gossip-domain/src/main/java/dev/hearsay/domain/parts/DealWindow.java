@@ -2,8 +2,10 @@
 package dev.hearsay.domain.parts;
 
 import dev.hearsay.domain.connection.Reachable;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.parts.PartMessage.Held;
 import dev.hearsay.domain.parts.PartMessage.Status;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.time.SlowLink;
@@ -17,7 +19,8 @@ import java.util.List;
  * <p>A block is in flight until half of the members have acknowledged it, so a minority of slow or
  * dead members does not hold up the others. As in TCP, the acknowledgments of a later block count
  * for the blocks before it, whose own acknowledgments may have been lost. After that, a block is
- * kept for a while so that missing parts can be resent.
+ * kept for a while so that slower members can complete it. A member that is {@linkplain
+ * #isFarBehind far behind} gets no parts of new blocks, and fetches those blocks at its own pace.
  */
 final class DealWindow {
 
@@ -37,7 +40,7 @@ final class DealWindow {
     private final WindowSizer.Start start;
     private boolean isInFlight = true;
 
-    /** The last time that the block was in flight or one of its parts was sent. */
+    /** The last time that the block was in flight, or had parts to send. */
     private long activeNanos;
 
     Started(Deal deal, long turn, WindowSizer.Start start) {
@@ -93,6 +96,10 @@ final class DealWindow {
 
   /** Starts dealing a block to one or more members. */
   void start(Deal.Prepared block, List<Reachable> members, Now now) {
+    services.peers().members().stream()
+        .map(Reachable::pkiId)
+        .filter(member -> backlogOf(member).size() > 1)
+        .forEach(relaySelector::keepSuspended);
     Deal deal = new Deal(services, block, members, relaySelector.next(members), now);
     List<Started> ahead = inFlight();
     long bytes = block.whole().length() + bytesOf(ahead);
@@ -102,18 +109,76 @@ final class DealWindow {
     advance(now);
   }
 
-  void receive(Status status, PkiId member, Now now) {
-    for (Started each : started) {
-      Manifest manifest = each.deal.manifest();
-      if (manifest.number() != status.number() || !manifest.root().equals(status.root())) {
-        continue;
-      }
-      if (!status.missing().isEmpty()) {
-        each.deal.repair(member, status.missing(), relay -> relayFailed(relay, each), now);
-      } else if (each.deal.acknowledge(member)) {
-        progressNanos = now.elapsedNanos();
+  /**
+   * Handles an acknowledgment or a request for missing parts.
+   *
+   * @param isBlockWaiting whether another block is waiting to enter the window
+   */
+  void receive(Status status, PkiId member, boolean isBlockWaiting, Now now) {
+    for (Started each : find(status.number(), status.root())) {
+      if (status.missing().isEmpty()) {
+        acknowledge(each, member, /* isHeld= */ false, now);
+      } else {
+        boolean isBusy = isBlockWaiting || each.turn < newestIncompleteTurn();
+        each.deal.repair(member, status.missing(), isBusy, relay -> relayFailed(relay, each), now);
       }
     }
+    if (!isBlockWaiting) {
+      long newest = newestIncompleteTurn();
+      started.stream()
+          .filter(each -> each.turn >= newest)
+          .forEach(each -> each.deal.resendDeferred());
+    }
+  }
+
+  /** Returns the turn of the newest block in flight that most members still lack, or else 0. */
+  private long newestIncompleteTurn() {
+    return inFlight().stream()
+        .filter(each -> !each.deal.hasReachedHalf())
+        .mapToLong(each -> each.turn)
+        .max()
+        .orElse(0);
+  }
+
+  void receive(Held held, PkiId member, Now now) {
+    find(held.number(), held.root())
+        .forEach(each -> acknowledge(each, member, /* isHeld= */ true, now));
+  }
+
+  private List<Started> find(long number, Bytes root) {
+    return started.stream()
+        .filter(each -> each.deal.manifest().number() == number)
+        .filter(each -> each.deal.manifest().root().equals(root))
+        .toList();
+  }
+
+  /** Records an acknowledgment, which also shows that the member is working through its backlog. */
+  private void acknowledge(Started block, PkiId member, boolean isHeld, Now now) {
+    if (block.deal.acknowledge(member, isHeld)) {
+      progressNanos = now.elapsedNanos();
+    }
+    backlogOf(member).stream()
+        .filter(later -> later.turn > block.turn)
+        .forEach(later -> later.activeNanos = now.elapsedNanos());
+  }
+
+  /** Returns the blocks that a member has no room for, or lacks although they left the window. */
+  private List<Started> backlogOf(PkiId member) {
+    return started.stream()
+        .filter(
+            each -> each.deal.isHeldBy(member) || (!each.isInFlight && each.deal.awaits(member)))
+        .toList();
+  }
+
+  /**
+   * Returns whether a member's backlog fills half of the space for kept blocks. If the member fell
+   * further behind, it would receive blocks that it can never complete. Needed by {@code
+   * SLOW_FOLLOWER} and {@code ONE_SLOW_DISK}.
+   */
+  boolean isFarBehind(PkiId member) {
+    List<Started> backlog = backlogOf(member);
+    return backlog.size() > MAX_BLOCKS / 2
+        || (backlog.size() > 1 && bytesOf(backlog) > maxBytes / 2);
   }
 
   /** Stops waiting for a member's acknowledgments. If it is alive, it fetches what it lacks. */
@@ -139,7 +204,7 @@ final class DealWindow {
             .orElse(0);
     for (Started each : started) {
       boolean hasSent = each.deal.send(now);
-      if (hasSent || each.isInFlight) {
+      if (hasSent || each.isInFlight || each.deal.hasUnsentParts()) {
         each.activeNanos = now.elapsedNanos();
       }
       if (hasSent) {
@@ -173,10 +238,10 @@ final class DealWindow {
     }
   }
 
-  boolean isAcknowledgedBy(PkiId member, long number) {
-    return started.stream()
-        .anyMatch(
-            each -> each.deal.manifest().number() == number && each.deal.isAcknowledgedBy(member));
+  /** Returns whether a block is in flight, and the member has yet to acknowledge it. */
+  boolean awaits(PkiId member, long number) {
+    return inFlight().stream()
+        .anyMatch(each -> each.deal.manifest().number() == number && each.deal.awaits(member));
   }
 
   boolean isInFlight(long number) {

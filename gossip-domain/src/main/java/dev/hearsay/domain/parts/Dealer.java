@@ -11,6 +11,7 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.parts.PartMessage.Announcement;
+import dev.hearsay.domain.parts.PartMessage.Held;
 import dev.hearsay.domain.parts.PartMessage.Status;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
@@ -60,9 +61,10 @@ final class Dealer implements MemoryBudget.Holder {
     private final Block block;
 
     /**
-     * The members that responded to the announcement by saying that they already have the block.
+     * The members that get no parts, because they were far behind when the block was announced, or
+     * because they responded that they already have the block.
      */
-    private final Set<PkiId> acknowledged = new HashSet<>();
+    private final Set<PkiId> leftOut = new HashSet<>();
 
     /** The block with its signed manifest, or null until the block is announced. */
     private Deal.@Nullable Prepared prepared;
@@ -168,9 +170,13 @@ final class Dealer implements MemoryBudget.Holder {
   void receive(Status status, PkiId member, Now now) {
     Queued queued = queue.get(status.number());
     if (queued != null && status.missing().isEmpty()) {
-      queued.acknowledged.add(member);
+      queued.leftOut.add(member);
     }
-    window.receive(status, member, now);
+    window.receive(status, member, !queue.isEmpty(), now);
+  }
+
+  void receive(Held held, PkiId member, Now now) {
+    window.receive(held, member, now);
   }
 
   void disconnected(PkiId member) {
@@ -251,7 +257,11 @@ final class Dealer implements MemoryBudget.Holder {
       queued.prepared = prepared;
       queued.announcedNanos = now.elapsedNanos();
       for (Reachable member : services.recipientsOf(prepared.announcement().manifest())) {
-        services.send(member, prepared.announcement().signed(), now);
+        if (window.isFarBehind(member.pkiId()) && services.peers().acceptFlowControl()) {
+          queued.leftOut.add(member.pkiId());
+        } else {
+          services.send(member, prepared.announcement().signed(), now);
+        }
       }
     }
     advance(now);
@@ -295,7 +305,7 @@ final class Dealer implements MemoryBudget.Holder {
     isContested = false;
     List<Reachable> members =
         services.recipientsOf(prepared.announcement().manifest()).stream()
-            .filter(member -> !queued.acknowledged.contains(member.pkiId()))
+            .filter(member -> !queued.leftOut.contains(member.pkiId()))
             .toList();
     if (!members.isEmpty()) {
       window.start(prepared, members, now);
@@ -319,7 +329,8 @@ final class Dealer implements MemoryBudget.Holder {
 
   /** Returns whether a block is being dealt, and the member has not acknowledged it yet. */
   boolean isDealingTo(PkiId member, long number) {
-    return isDealing(number) && !window.isAcknowledgedBy(member, number);
+    Queued queued = queue.get(number);
+    return queued != null ? !queued.leftOut.contains(member) : window.awaits(member, number);
   }
 
   private long queuedBytes() {

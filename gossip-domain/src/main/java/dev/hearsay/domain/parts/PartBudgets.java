@@ -8,8 +8,9 @@ import dev.hearsay.domain.msgstore.MemoryBudget;
  * The memory that all of a node's channels share for distributing blocks in parts.
  *
  * @param parts the parts of incomplete blocks, charged to their source, and the messages that are
- *     waiting for a signature check, charged to their sender. This budget also covers the blocks
- *     that this node is about to deal, is dealing, or keeps for repairs
+ *     waiting for a signature check, charged to their sender. Parts that are waiting to be
+ *     forwarded are charged to their recipient. This budget also covers the blocks that this node
+ *     is about to deal, is dealing, or keeps for repairs
  * @param announcements the announcements of open and finished blocks, charged to their source
  */
 public record PartBudgets(MemoryBudget parts, MemoryBudget announcements) {

@@ -13,6 +13,7 @@ import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.TagRules;
 import dev.hearsay.domain.parts.PartMessage.Announcement;
+import dev.hearsay.domain.parts.PartMessage.Held;
 import dev.hearsay.domain.parts.PartMessage.Part;
 import dev.hearsay.domain.parts.PartMessage.Status;
 import dev.hearsay.domain.port.BlockMessages;
@@ -20,8 +21,10 @@ import dev.hearsay.domain.port.MessageCodec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Wraps a {@link PartMessage} in a pull message, so that every codec and transport can send it. The
@@ -34,6 +37,7 @@ final class PartCodec {
   private static final long DEALT_PART = 2;
   private static final long PART = 3;
   private static final long STATUS = 4;
+  private static final long HELD = 5;
 
   /** An extra field in the manifest. It makes older nodes reject the parts instead of the block. */
   private static final Bytes COMPRESSED = Bytes.utf8("deflate");
@@ -58,7 +62,7 @@ final class PartCodec {
 
   static boolean isPartMessage(GossipMessage message) {
     return message.nonce() >= ANNOUNCEMENT
-        && message.nonce() <= STATUS
+        && message.nonce() <= HELD
         && message.content() instanceof Content.Pull pull
         && pull.type() == PullType.BLOCK;
   }
@@ -86,8 +90,11 @@ final class PartCodec {
 
   SignedMessage encode(Part part) {
     List<Envelope> fields =
-        List.of(
-            part.announcement().signed().envelope(), Envelope.signed(part.bytes(), part.proof()));
+        new ArrayList<>(
+            List.of(
+                part.announcement().signed().envelope(),
+                Envelope.signed(part.bytes(), part.proof())));
+    part.leftOut().forEach(member -> fields.add(Envelope.unsigned(member.value())));
     Content content = new Content.DataUpdate(part.index(), fields, PullType.BLOCK);
     return encode(message(part.isDealt() ? DEALT_PART : PART, content));
   }
@@ -96,6 +103,12 @@ final class PartCodec {
     List<Bytes> fields = List.of(status.root(), Bytes.wrap(status.missing().toByteArray()));
     return encode(
         message(STATUS, new Content.DataRequest(status.number(), fields, PullType.BLOCK)));
+  }
+
+  SignedMessage encode(Held held) {
+    return encode(
+        message(
+            HELD, new Content.DataRequest(held.number(), List.of(held.root()), PullType.BLOCK)));
   }
 
   private SignedMessage encode(GossipMessage message) {
@@ -115,18 +128,29 @@ final class PartCodec {
       case Content.DataUpdate update when kind == DEALT_PART || kind == PART ->
           part(update, kind == DEALT_PART);
       case Content.DataRequest request when kind == STATUS -> status(request);
+      case Content.DataRequest request when kind == HELD -> held(request);
       default -> announcement(signed.envelope());
     };
   }
 
   private Optional<Part> part(Content.DataUpdate update, boolean isDealt) {
     int index = (int) update.nonce();
-    if (update.data().size() != 2 || index != update.nonce()) {
+    List<Envelope> fields = update.data();
+    if (fields.size() < 2 || index != update.nonce()) {
       return Optional.empty();
     }
-    Envelope body = update.data().getLast();
-    return announcement(update.data().getFirst())
-        .map(announced -> new Part(announced, index, body.payload(), body.signature(), isDealt));
+    Envelope body = fields.get(1);
+    Set<PkiId> leftOut = new LinkedHashSet<>();
+    fields.subList(2, fields.size()).forEach(field -> leftOut.add(new PkiId(field.payload())));
+    return announcement(fields.getFirst())
+        .map(announced ->
+            new Part(announced, index, body.payload(), body.signature(), isDealt, leftOut));
+  }
+
+  private static Optional<Held> held(Content.DataRequest request) {
+    return request.digests().size() == 1
+        ? Optional.of(new Held(request.nonce(), request.digests().getFirst()))
+        : Optional.empty();
   }
 
   private Optional<Status> status(Content.DataRequest request) {

@@ -2,12 +2,15 @@
 package dev.hearsay.domain.parts;
 
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.SignedMessage;
 import java.util.BitSet;
+import java.util.Collections;
+import java.util.Set;
 
 /**
- * The three messages of the protocol that distributes large blocks in parts. {@link PartCodec}
- * defines their wire format.
+ * The messages of the protocol that distributes large blocks in parts. {@link PartCodec} defines
+ * their wire format.
  */
 sealed interface PartMessage {
 
@@ -23,9 +26,21 @@ sealed interface PartMessage {
    *
    * @param proof the proof that the part belongs to the manifest
    * @param isDealt whether the receiver is the relay for this part
+   * @param leftOut the members to which the relay should not forward the part
    */
-  record Part(Announcement announcement, int index, Bytes bytes, Bytes proof, boolean isDealt)
-      implements PartMessage {}
+  record Part(
+      Announcement announcement,
+      int index,
+      Bytes bytes,
+      Bytes proof,
+      boolean isDealt,
+      Set<PkiId> leftOut)
+      implements PartMessage {
+
+    Part(Announcement announcement, int index, Bytes bytes, Bytes proof, boolean isDealt) {
+      this(announcement, index, bytes, proof, isDealt, Collections.emptySet());
+    }
+  }
 
   /**
    * A message in which a member tells the source which parts the member still needs.
@@ -33,4 +48,10 @@ sealed interface PartMessage {
    * @param missing the indexes of the missing parts, or an empty set to acknowledge the block
    */
   record Status(long number, Bytes root, BitSet missing) implements PartMessage {}
+
+  /**
+   * An acknowledgment from a member that has all parts, but no room for the block yet. The member
+   * sends a {@link Status} once it has taken the block.
+   */
+  record Held(long number, Bytes root) implements PartMessage {}
 }

@@ -29,6 +29,9 @@ public interface PartPeers {
   /** Returns whether all {@link #members} accept parts of more than 64 KiB. */
   boolean acceptLargeParts();
 
+  /** Returns whether all {@link #members} understand held blocks and members that are left out. */
+  boolean acceptFlowControl();
+
   /** Returns whether a member accepts compressed blocks. */
   boolean acceptsCompression(PkiId member);
 

@@ -5,8 +5,8 @@ import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.parts.PartMessage.Announcement;
+import dev.hearsay.domain.parts.PartMessage.Held;
 import dev.hearsay.domain.parts.PartMessage.Part;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.time.Progress;
@@ -79,7 +79,7 @@ final class PartialBlock {
             .filter(member -> !member.pkiId().equals(source.pkiId()))
             .toList();
     long fairShare = Math.max(layout.size() / (others.size() + 1), 2 * Layout.MIN_PART_BYTES);
-    this.forwardableBytes = MAX_FORWARDED_COPIES * fairShare;
+    this.forwardableBytes = MAX_FORWARDED_COPIES * fairShare * others.size();
     this.createdNanos = now.elapsedNanos();
     this.deadlines = new Deadlines(layout, now);
   }
@@ -111,26 +111,26 @@ final class PartialBlock {
   /**
    * Forwards a part that the source has dealt to this node. Each part is forwarded at most once.
    */
-  void forward(Part part, Now now) {
-    if (forwarded.get(part.index()) || others.isEmpty()) {
+  void forward(Part part, Forwarder forwarder, Now now) {
+    List<Reachable> recipients =
+        others.stream().filter(member -> !part.leftOut().contains(member.pkiId())).toList();
+    if (forwarded.get(part.index()) || recipients.isEmpty()) {
       return;
     }
-    if (part.bytes().length() > forwardableBytes) {
+    long cost = (long) part.bytes().length() * recipients.size();
+    if (cost > forwardableBytes) {
       String detail = manifest().block() + ": more parts to relay than a fair share";
       services.rejections().add(Rejection.OVERLOADED, source.pkiId(), detail);
       return;
     }
     if (forwarded.isEmpty()) {
       services.reportCopies(
-          manifest().number(), Math.round(others.size() / (float) layout.shares()));
+          manifest().number(), Math.round(recipients.size() / (float) layout.shares()));
     }
     forwarded.set(part.index());
-    forwardableBytes -= part.bytes().length();
-    SignedMessage copy =
-        services
-            .codec()
-            .encode(new Part(announcement, part.index(), part.bytes(), part.proof(), false));
-    others.forEach(member -> services.send(member, copy, now));
+    forwardableBytes -= cost;
+    forwarder.forward(
+        new Part(announcement, part.index(), part.bytes(), part.proof(), false), recipients, now);
   }
 
   /** Stores a part, or returns false if it is not needed. */
@@ -166,6 +166,10 @@ final class PartialBlock {
     return parts.size() == layout.parts();
   }
 
+  boolean isFinished() {
+    return isFinished;
+  }
+
   /** Returns the total size of the stored parts. */
   long bytes() {
     return bytes;
@@ -174,6 +178,16 @@ final class PartialBlock {
   /** Returns the parts, concatenated in order. */
   Bytes whole() {
     return Bytes.concat(parts.values());
+  }
+
+  /** Tells the source that the block is complete, but that this node has no room for it yet. */
+  void reportHeld(Now now) {
+    if (services.peers().acceptFlowControl()) {
+      Held held = new Held(manifest().number(), manifest().root());
+      services.send(source, services.codec().encode(held), now);
+    } else {
+      services.sendStatus(source, manifest(), new BitSet(), now);
+    }
   }
 
   /** Releases the parts, and tells the source that this node does not need any more. */
@@ -187,9 +201,9 @@ final class PartialBlock {
 
   // ---- deadlines
 
-  void partOfEarlierBlockArrived(PartialBlock earlier, Part part, Now now) {
+  void partOfEarlierBlockArrived(Part part, Now now) {
     progressBytes += part.bytes().length();
-    deadlines.partOfEarlierBlockArrived(earlier.deadlines, part.bytes().length(), now);
+    deadlines.partOfEarlierBlockArrived(part.bytes().length(), now);
   }
 
   /**
@@ -200,8 +214,12 @@ final class PartialBlock {
     return isOverdue;
   }
 
+  void postpone(long nanos, Now now) {
+    deadlines.postpone(nanos, now);
+  }
+
   boolean hasStalled(Now now) {
-    return deadlines.hasStalled(now);
+    return !isComplete() && deadlines.hasStalled(now);
   }
 
   /**
@@ -213,14 +231,16 @@ final class PartialBlock {
   }
 
   boolean hasExpired(Now now) {
-    return (isHoldingUp && !isFinished) ? hasStalled(now) : deadlines.hasExpired(now);
+    return (isHoldingUp && !isFinished)
+        ? hasStalled(now)
+        : !isComplete() && deadlines.hasExpired(now);
   }
 
   /** Asks the source for the missing parts if they are late. */
-  void check(boolean isInStream, Now now) {
+  void check(Now now) {
     boolean isSlow = now.hasPassed(SlowLink.timeFor(progressBytes * 2 / 3), createdNanos);
     isOverdue = now.hasPassed(isSlow ? OVERDUE_AFTER : Progress.MAX_WAIT_FOR_PUSH, createdNanos);
-    if (deadlines.isLate(isInStream, now)) {
+    if (deadlines.isLate(now)) {
       deadlines.requested(now);
       BitSet missing = new BitSet();
       missing.set(0, layout.parts());

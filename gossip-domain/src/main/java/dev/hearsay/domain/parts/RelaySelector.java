@@ -13,7 +13,8 @@ import java.util.Map;
 /**
  * Chooses the relays for each block. A relay that fails is suspended for the next two blocks. Each
  * time the relay fails again right after a suspension, the next suspension is four times as long. A
- * suspended relay is not given a share to forward, but still receives all parts.
+ * suspension does not end while the relay is still behind. A suspended relay is not given a share
+ * to forward, but still receives all parts.
  *
  * <p>These lengths apply if two blocks are in flight. With more blocks in flight, a failure delays
  * more blocks, so the suspension and the probation are longer in proportion.
@@ -56,6 +57,17 @@ final class RelaySelector {
     Collections.rotate(
         relays, (int) Long.remainderUnsigned(BlockNumbers.scatter(turn), relays.size()));
     return relays;
+  }
+
+  /**
+   * Extends a relay's suspension to the next block if it is about to end. Called for a relay that
+   * is still behind, and would therefore fail again.
+   */
+  void keepSuspended(PkiId relay) {
+    Suspension suspension = suspensions.get(relay);
+    if (suspension != null && suspension.last() == turn) {
+      suspensions.put(relay, new Suspension(suspension.length(), turn + 1));
+    }
   }
 
   private boolean isSuspended(PkiId relay, long atTurn) {

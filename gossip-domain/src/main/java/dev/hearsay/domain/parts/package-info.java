@@ -14,6 +14,10 @@
  * members. A signed <em>manifest</em> authenticates every part. Members ask the source for parts
  * that are late.
  *
+ * <p>A slow member loses nothing. Parts wait for it at the source and the relays, complete blocks
+ * wait until it has room for them, and the source leaves it out of new blocks while it is far
+ * behind.
+ *
  * <p>Suggested reading order:
  *
  * <ol>
@@ -23,8 +27,9 @@
  *       decide when to send, {@code WindowSizer} how much, and {@code RelaySelector} chooses the
  *       relays.
  *   <li>The receiver: {@code PartialBlock} collects and forwards one block, and {@code Deadlines}
- *       decides when parts are late. {@code Assembler} enforces limits across all blocks, {@code
- *       PartAuthenticator} checks incoming messages, and {@code Reputation} remembers bad sources.
+ *       decides when parts are late. {@code Forwarder} holds the parts for slow members, {@code
+ *       Assembler} enforces limits across all blocks, {@code PartAuthenticator} checks incoming
+ *       messages, and {@code Reputation} remembers bad sources.
  *   <li>Plumbing: {@link dev.hearsay.domain.parts.BlockParts} connects both sides to the channel.
  *       {@code PartPeers} and {@code PartServices} provide what they need from the channel, and
  *       {@code PartCodec} defines the wire format.

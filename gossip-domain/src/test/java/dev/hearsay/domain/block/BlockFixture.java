@@ -454,6 +454,11 @@ public final class BlockFixture {
     }
 
     @Override
+    public boolean acceptFlowControl() {
+      return false;
+    }
+
+    @Override
     public long heightClaimedBy(PkiId member) {
       return 0;
     }

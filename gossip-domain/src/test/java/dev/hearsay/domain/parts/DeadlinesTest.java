@@ -19,31 +19,53 @@ final class DeadlinesTest {
   private final Deadlines block = new Deadlines(LAYOUT, at(0));
 
   @ParameterizedTest
-  @CsvSource({"false, 500, 700", "false, 800, 850", "true, 500, 900", "true, 1800, 1900"})
-  void silentOrSlowSharesAreLateRelativeToTheBaseline(boolean inStream, int lastPart, int late) {
+  @CsvSource({"500, 700", "800, 850"})
+  void silentOrSlowSharesAreLateRelativeToTheBaseline(int lastPart, int late) {
     block.halfOfSharesArrived(at(500));
     block.partArrived(1_000, at(lastPart));
 
-    assertThat(firstTime(now -> block.isLate(inStream, now))).isEqualTo(late);
+    assertThat(firstTime(block::isLate)).isEqualTo(late);
   }
 
   @Test
   void requestsBackOffOnlyOnceThereIsABaseline() {
     block.requested(at(100));
-    assertThat(firstTime(now -> block.isLate(false, now))).isEqualTo(5_100);
+    assertThat(firstTime(block::isLate)).isEqualTo(5_100);
 
     block.halfOfSharesArrived(at(500));
     block.requested(at(700));
-    assertThat(firstTime(now -> block.isLate(false, now))).isEqualTo(1_500);
+    assertThat(firstTime(block::isLate)).as("silent").isEqualTo(1_300);
+
+    block.partArrived(1_000, at(1_200));
+    assertThat(firstTime(block::isLate)).as("slow").isEqualTo(1_750);
   }
 
   @Test
   void partOfAnEarlierBlockPostponesTheRequestAndTheExpiration() {
     block.halfOfSharesArrived(at(500));
-    block.partOfEarlierBlockArrived(new Deadlines(LAYOUT, at(0)), 1_000, at(600));
+    block.partOfEarlierBlockArrived(1_000, at(800));
 
-    assertThat(firstTime(now -> block.isLate(false, now))).isEqualTo(800);
+    assertThat(firstTime(block::isLate)).isEqualTo(1_000);
     assertThat(firstTime(block::hasExpired)).isEqualTo(15_008);
+  }
+
+  @Test
+  void backlogPostponesEveryDeadline() {
+    block.halfOfSharesArrived(at(500));
+    block.partArrived(0, at(500));
+    block.postpone(at(400).elapsedNanos(), at(1_000));
+
+    assertThat(firstTime(block::isLate)).isEqualTo(1_100);
+    assertThat(firstTime(block::hasStalled)).isEqualTo(5_900);
+    assertThat(firstTime(block::hasExpired)).isEqualTo(15_400);
+  }
+
+  @Test
+  void backlogFromBeforeTheBlockWasAnnouncedDoesNotCount() {
+    block.postpone(at(3_000).elapsedNanos(), at(100));
+
+    assertThat(firstTime(block::isLate)).isEqualTo(5_100);
+    assertThat(firstTime(block::hasExpired)).isEqualTo(15_100);
   }
 
   private static int firstTime(Predicate<Now> holds) {

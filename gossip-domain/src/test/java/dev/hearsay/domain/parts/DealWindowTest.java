@@ -43,7 +43,10 @@ final class DealWindowTest {
 
   private void acknowledge(long number, Bytes root) {
     window.receive(
-        new Status(number, root, new BitSet()), members.getFirst().self(), fixture.time.now());
+        new Status(number, root, new BitSet()),
+        members.getFirst().self(),
+        /* isBlockWaiting= */ false,
+        fixture.time.now());
     window.advance(fixture.time.now());
   }
 

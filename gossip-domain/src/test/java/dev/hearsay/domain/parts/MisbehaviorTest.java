@@ -372,6 +372,7 @@ final class MisbehaviorTest {
             message(4, new Content.DataRequest(1, List.of(Bytes.EMPTY), PullType.BLOCK)),
             message(
                 4, new Content.DataRequest(1, List.of(Bytes.EMPTY, part.bytes()), PullType.BLOCK)),
+            message(5, new Content.DataRequest(1, List.of(), PullType.BLOCK)),
             otherChannel.draft(manifest),
             fixture.codec.draft(new Manifest(1, liar.self(), manifest.root(), tooLarge, false)),
             fixture.codec.draft(

@@ -149,6 +149,8 @@ final class PartsFixture {
     long claimedHeight;
     boolean canSign = true;
     boolean acceptsLargeParts = true;
+    boolean acceptsFlowControl = true;
+    boolean hasRoomForAssembled = true;
     boolean acceptsCompression;
     int compressionJobs;
     private final CompressionQueue compression =
@@ -241,6 +243,11 @@ final class PartsFixture {
     }
 
     @Override
+    public boolean acceptFlowControl() {
+      return nodes.stream().allMatch(node -> node.acceptsFlowControl);
+    }
+
+    @Override
     public boolean acceptsCompression(PkiId member) {
       return find(member).acceptsCompression;
     }
@@ -282,6 +289,11 @@ final class PartsFixture {
     @Override
     public boolean isPast(long number) {
       return held.contains(number);
+    }
+
+    @Override
+    public boolean hasRoomFor(long number, PkiId source) {
+      return hasRoomForAssembled;
     }
 
     @Override

@@ -207,6 +207,17 @@ final class SpreadingTest {
   }
 
   @Test
+  void secondRequestIsAnsweredEvenIfLaterBlocksAreWaiting() {
+    fixture.lost = sent -> sent.from().equals(a) && sent.isPart();
+    LongStream.rangeClosed(1, 3).forEach(number -> source.publish(fixture.block(number, 900_000)));
+
+    fixture.advanceMillis(550);
+    assertThat(b.delivered).isEmpty();
+    fixture.advanceMillis(100);
+    assertThat(b.delivered).contains(1L, 2L);
+  }
+
+  @Test
   void lostRepairIsRequestedAgain() {
     fixture.lost =
         sent -> sent.to().equals(b) && sent.message() instanceof Part part && part.index() == 0;

@@ -584,6 +584,11 @@ public final class ChannelBlocks {
     }
 
     @Override
+    public boolean hasRoomFor(long number, PkiId source) {
+      return (delivered.isPast(number) || gate.wants(number)) && !pending.isBusyWith(source);
+    }
+
+    @Override
     public void assembled(SignedMessage block, PkiId source, Now now) {
       Copy copy = copyOf(block, source, BlockRoute.PUSHED, true);
       fetcher.assembled(copy.number(), source, now);

@@ -99,6 +99,11 @@ public final class PendingBlocks {
         .anyMatch(copy -> !copy.isPushed() || copy.isAssembled());
   }
 
+  /** Returns whether a peer has pushed enough blocks to keep verification busy for a while. */
+  public boolean isBusyWith(PkiId peer) {
+    return shares.bytesOf(peer) > limits.maxBytes() / 8;
+  }
+
   /** Returns the lowest pending block number above the given number. */
   public Optional<Long> firstAbove(long number) {
     return byNumber.keySet().stream()

@@ -89,7 +89,7 @@ final class MessageText {
             instanceof Content.DataDigest announcement) {
           fields.with("block", Long.toUnsignedString(announcement.nonce()));
         }
-        int bytes = update.data().getLast().payload().length();
+        int bytes = update.data().get(1).payload().length();
         yield fields.with("part", update.nonce()).with("bytes", bytes);
       }
       default -> new Fields("DataRequest: these are the parts that I still need");
