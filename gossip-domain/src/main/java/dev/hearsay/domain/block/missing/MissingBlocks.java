@@ -215,9 +215,18 @@ public final class MissingBlocks {
    */
   public boolean isInTransit(long number, Now now) {
     return pending.containsExpected(number)
-        || parts.isInTransit(number)
+        || isBehindParts(number)
         || requests.timeLeft(number, now).isPositive()
         || awaitsPush(number, now);
+  }
+
+  /**
+   * Returns whether this block or an earlier one is arriving in parts. Blocks are pushed in order,
+   * so a node that is still reading an earlier block may not have seen this block's announcement
+   * yet. Needed by {@code SLOW_FOLLOWER}.
+   */
+  private boolean isBehindParts(long number) {
+    return parts.firstInTransit().filter(first -> !isBelow(number, first)).isPresent();
   }
 
   // ---- blocks to fetch
@@ -264,14 +273,14 @@ public final class MissingBlocks {
   }
 
   /**
-   * Returns the lowest number that is not delivered, being verified, or arriving in parts. The
-   * search stops at {@code bound}.
+   * Returns the lowest number that is not delivered, being verified, or behind parts. The search
+   * stops at {@code bound}.
    */
   private long firstMissingFrom(long from, long bound) {
     long number = delivered.firstMissingFrom(from);
-    while (isBelow(number, bound) && (pending.contains(number) || parts.isInTransit(number))) {
+    while (isBelow(number, bound) && pending.contains(number)) {
       number = delivered.firstMissingFrom(number + 1);
     }
-    return number;
+    return isBehindParts(number) ? bound : number;
   }
 }
