@@ -32,6 +32,10 @@ final class CommittingNetwork {
 
   final Simulation simulation;
   final OrderedChain chain;
+
+  /** The disk speed of the nodes that are added from now on. */
+  Duration writeKibibyte = Duration.ZERO;
+
   private final CommitObserver observer;
   private final Map<String, SimulatedCommitter> committers = new LinkedHashMap<>();
 
@@ -80,7 +84,7 @@ final class CommittingNetwork {
         new SimulatedHost(
             simulation.add(name, org),
             new HeapLimits(1L << 40),
-            new SimulatedHost.Speed(Duration.ZERO, Duration.ZERO, Duration.ZERO));
+            new SimulatedHost.Speed(Duration.ZERO, writeKibibyte, Duration.ZERO));
     SimulatedCommitter committer =
         new SimulatedCommitter(simulation, host, chain, leadership, observer);
     committers.put(name, committer);

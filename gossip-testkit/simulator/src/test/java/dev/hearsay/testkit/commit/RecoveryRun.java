@@ -11,20 +11,26 @@ import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
+import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.testkit.condition.Loss;
 import dev.hearsay.testkit.condition.Probability;
 import dev.hearsay.testkit.memory.Traffic;
 import dev.hearsay.testkit.simulation.BlockContent;
+import dev.hearsay.testkit.simulation.CpuCost;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
+import dev.hearsay.testkit.simulation.SimulationListener;
 import dev.hearsay.testkit.simulation.SimulationSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +52,7 @@ final class RecoveryRun implements CommitObserver {
   private final Map<Long, Duration> orderedAt = new HashMap<>();
   private final Map<SimulatedCommitter, Duration> readyAt = new HashMap<>();
   private final List<Duration> delays = new ArrayList<>();
+  private final Map<Rejection, Integer> rejections = new EnumMap<>(Rejection.class);
   private Consumer<SimulatedNode> setup = node -> {};
   private long unmeasuredBytes;
 
@@ -53,6 +60,15 @@ final class RecoveryRun implements CommitObserver {
     network = new CommittingNetwork(false, settings, this);
     simulation = network.simulation;
     simulation.keepNoHistory();
+    simulation.listen(
+        new SimulationListener() {
+          @Override
+          public void emitted(SimulatedNode node, GossipEvent event) {
+            if (event instanceof GossipEvent.Rejected rejected) {
+              rejections.merge(rejected.reason(), 1, Integer::sum);
+            }
+          }
+        });
   }
 
   // ---- nodes
@@ -130,8 +146,12 @@ final class RecoveryRun implements CommitObserver {
   }
 
   RecoveryRun smallHeap() {
+    return heap(8);
+  }
+
+  RecoveryRun heap(int mebibytes) {
     return everywhere(
-        node -> node.configure(new HeapLimits(8 << 20).applyTo(NodeSettings.defaults())));
+        node -> node.configure(new HeapLimits(mebibytes << 20).applyTo(NodeSettings.defaults())));
   }
 
   RecoveryRun megabits(int rate) {
@@ -140,6 +160,44 @@ final class RecoveryRun implements CommitObserver {
 
   RecoveryRun megabitsAt(int index, int rate) {
     simulation.limitUplink(node(index).node(), (long) rate * BYTES_PER_MEGABIT);
+    return this;
+  }
+
+  /** Limits all nodes to a rate at which they can receive and send, in megabytes per second. */
+  RecoveryRun cpuMegabytes(int rate) {
+    return everywhere(node -> node.limitCpu(cpuFor(rate)));
+  }
+
+  RecoveryRun cpuMegabytesAt(int index, int rate) {
+    node(index).node().limitCpu(cpuFor(rate));
+    return this;
+  }
+
+  /** A message costs as much as 20 KB, which is about the ratio in a real node. */
+  private static CpuCost cpuFor(int megabytesPerSecond) {
+    Duration perMegabyte = Duration.ofSeconds(1).dividedBy(megabytesPerSecond);
+    return new CpuCost(perMegabyte.dividedBy(50), perMegabyte);
+  }
+
+  /** Pauses each node about once per second for up to 200 ms, as a garbage collector does. */
+  RecoveryRun collectingGarbage() {
+    Randomness randomness = simulation.randomness("pauses");
+    nodes.forEach(each -> planPause(each.node(), randomness));
+    return this;
+  }
+
+  private void planPause(SimulatedNode node, Randomness randomness) {
+    simulation.plan(
+        Duration.ofMillis(500 + randomness.nextInt(1_500)),
+        () -> {
+          simulation.plan(Duration.ofMillis(50 + randomness.nextInt(150)), node.pause());
+          planPause(node, randomness);
+        });
+  }
+
+  /** Sets the write rate, in megabytes per second, of the nodes that start from now on. */
+  RecoveryRun diskMegabytes(int rate) {
+    network.writeKibibyte = Duration.ofSeconds(1).dividedBy(rate * 1_000_000L / 1_024);
     return this;
   }
 
@@ -219,6 +277,7 @@ final class RecoveryRun implements CommitObserver {
   private RecoveryRun settle() {
     finish().seconds(10);
     delays.clear();
+    rejections.clear();
     unmeasuredBytes += bytesSent();
     return this;
   }
@@ -248,6 +307,11 @@ final class RecoveryRun implements CommitObserver {
 
   List<Duration> delays() {
     return delays;
+  }
+
+  /** Returns how often the nodes rejected or dropped something, by reason. */
+  Map<Rejection, Integer> rejections() {
+    return rejections;
   }
 
   long bytesSent() {

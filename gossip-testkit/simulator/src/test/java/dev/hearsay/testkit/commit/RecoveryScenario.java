@@ -134,6 +134,38 @@ enum RecoveryScenario {
               .megabits(5)
               .blocks(6, 500_000, 6_000)),
 
+  // ---- overload
+
+  /** The blocks arrive at 2.5 times the rate that the nodes can sustain. */
+  OVERLOAD(
+      Latency.LAN,
+      run -> run.nodes(3).cpuMegabytes(20).collectingGarbage().blocks(60, 3_000_000, 100)),
+  OVERLOAD_OF_MANY_NODES(
+      Latency.LAN,
+      run -> run.nodes(8).cpuMegabytes(10).collectingGarbage().blocks(60, 500_000, 60)),
+  OVERLOAD_WITH_SMALL_BLOCKS(
+      Latency.LAN,
+      run -> run.nodes(6).cpuMegabytes(10).collectingGarbage().blocks(1_500, 20_000, 4)),
+  /** The nodes get faster as the JIT compiler works. */
+  SLOW_START(
+      Latency.LAN,
+      run -> {
+        run.nodes(3).collectingGarbage();
+        IntStream.of(6, 10, 20, 40)
+            .forEach(rate -> run.cpuMegabytes(rate).blocks(6, 3_000_000, 480));
+      }),
+  /** One follower falls behind by far more than the source keeps for it. */
+  SLOW_FOLLOWER(
+      Latency.LAN, run -> run.heap(128).nodes(5).cpuMegabytesAt(2, 4).blocks(300, 500_000, 50)),
+  SLOW_DISKS(
+      Latency.LAN,
+      run ->
+          run.heap(128).nodes(1).diskMegabytes(4).join(2).history(0, 0).blocks(300, 500_000, 50)),
+  ONE_SLOW_DISK(
+      Latency.LAN,
+      run ->
+          run.heap(128).nodes(3).diskMegabytes(4).join(1).history(0, 0).blocks(300, 500_000, 50)),
+
   // ---- late nodes
   FAR_BEHIND(Latency.WAN, run -> run.history(1_000, 100).nodes(3).join(1)),
   EQUALLY_FAR_BEHIND(
