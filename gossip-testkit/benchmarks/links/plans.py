@@ -15,6 +15,7 @@ class Scenario:
     seconds: float = 20
     late: bool = False
     faults = ()
+    is_overload = False
     orderer_host = 0  # The orderer shares the first node's namespace.
 
     def copy_seconds(self, size):
@@ -27,7 +28,19 @@ class Scenario:
         return self.singles + sum(self.stream_blocks(size, load) for load in self.load)
 
 
-MEASURES = {"A": Scenario(), "B": Scenario(nodes=4, rate=1000, singles=1, load=(0.016,) * 3)}
+@dataclass(frozen=True)
+class OverloadScenario(Scenario):
+    """Warms the nodes up, and then offers more than they can carry. The blocks hold random bytes, because Fabric would
+    otherwise be limited by validating transactions, which Hearsay does not do."""
+    nodes: int = 3
+    rate: float = 1000
+    singles: int = 0
+    load: tuple = (0.05, 0.05, 0.6)
+    seconds: float = 6
+    is_overload = True
+
+
+MEASURES = {"A": Scenario(), "B": Scenario(nodes=4, rate=1000, singles=1, load=(0.016,) * 3), "C": OverloadScenario()}
 
 # The default duration of each fault, in seconds. Faults run in this order, because a killed leader does not return.
 FAULTS = {"none": 30, "loss": 30, "freeze": 30, "cut": 30, "offline": 30, "throttle": 30,
@@ -61,11 +74,12 @@ class Contender:
     title: str
     checkout: Path | None = None  # None if all nodes are Fabric peers
     settings: dict | None = None  # the `hearsay` section of core.yaml
-    direct: bool = False  # Every node fetches from the orderer, and only node 0 can be a Hearsay node.
+    direct: bool = False  # Every node fetches from the orderer.
+    among_fabric: bool = False  # Only node 0 is a Hearsay node.
     hearsay_gossips: bool = True
 
     def is_fabric(self, node):
-        return self.checkout is None or self.direct and node > 0
+        return self.checkout is None or self.among_fabric and node > 0
 
     def gossips(self, node):
         return not self.direct if self.is_fabric(node) else self.hearsay_gossips
@@ -73,11 +87,12 @@ class Contender:
 
 def contenders(baseline=None, settings=None):
     return {
-        "hearsay": Contender("Hearsay", CHECKOUT, settings),
+        "hearsay": Contender("Hearsay, gossip", CHECKOUT, settings),
+        "hearsay-direct": Contender("Hearsay, direct", CHECKOUT, settings, direct=True, hearsay_gossips=False),
         "baseline": Contender("Hearsay, baseline", baseline),
         "fabric": Contender("Fabric, gossip"),
         "fabric-direct": Contender("Fabric, direct", direct=True),
-        "among-direct": Contender("Hearsay among direct peers", CHECKOUT, settings, direct=True),
+        "among-direct": Contender("Hearsay among direct peers", CHECKOUT, settings, direct=True, among_fabric=True),
         "among-direct-quiet": Contender("Hearsay among direct peers, no block gossip", CHECKOUT, settings,
-                                        direct=True, hearsay_gossips=False),
+                                        direct=True, among_fabric=True, hearsay_gossips=False),
     }

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Formats results as a Markdown table. Each figure is the median over the rounds, except for leader counts."""
+"""Formats results as a Markdown table. Each figure is the median over the rounds, followed by their range."""
 from operator import sub
 from statistics import median
 
@@ -12,6 +12,14 @@ def _fault_rows(scenario, faults):
                (healthy["ordererBytes"], healthy["ordererCopies"]))
 
 
+def _overload_rows(scenario, result):
+    stream = result["streams"][-1]
+    yield (f"Throughput with {scenario.load[-1] * scenario.rate / 8:g} MB/s offered", "{:.1f} MB/s",
+           (stream["carried"] * scenario.rate / 8,))
+    yield "Copies sent, all uplinks together", "{:.2f}", (sum(stream["copiesOfEachUplink"]),)
+    yield "Peak memory of a node under overload", "{:.0f} MB", (max(result["peakMB"]),)
+
+
 def _leader_counts(fault, results):
     """Lists every round, because a median would hide a single failed election."""
     rounds = [result["faults"][fault]["leadersAfter"] for result in results]
@@ -22,6 +30,9 @@ def rows(measure, scenario, result):
     """Yields the label, format, and values of each row for one trial. Measures A and B omit some rows."""
     if scenario.faults:
         yield from _fault_rows(scenario, result["faults"])
+        return
+    if scenario.is_overload:
+        yield from _overload_rows(scenario, result)
         return
     singles, streams, late = result["singles"], result["streams"], result["late"]
     if singles and measure != "B":
@@ -54,7 +65,8 @@ def _column(measure, scenario, results):
     cells = {}
     for same_row in zip(*(rows(measure, scenario, result) for result in results)):
         labels, forms, values = zip(*same_row)
-        cells[labels[0]] = forms[0].format(*map(median, zip(*values)))
+        middle, least, most = (forms[0].format(*map(pick, zip(*values))) for pick in (median, min, max))
+        cells[labels[0]] = middle if least == most else f"{middle} [{least} to {most}]"
     if results:
         cells |= {f"Leaders after `{fault}`, each round": _leader_counts(fault, results) for fault in scenario.faults}
     return cells

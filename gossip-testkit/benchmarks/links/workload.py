@@ -17,6 +17,7 @@ class Workload:
     block_bytes: float
     warmup_file: Path
     warmup_blocks: int
+    content: str
 
 
 def prepare(channel, blocks, size, random):
@@ -27,9 +28,10 @@ def prepare(channel, blocks, size, random):
         return channel.home / name
 
     if random:
-        file, warmup = sign("transactions", blocks, size), 30
-        return Workload(file, 1, file.stat().st_size / blocks, sign("warmup", warmup, 20_000), warmup)
+        file, warmup = sign("random", blocks, size), 30
+        return Workload(file, 1, file.stat().st_size / blocks, sign("warmup", warmup, 20_000), warmup, "random bytes")
     # The orderer cuts blocks by counting transactions, so the warm-up blocks have the full size.
     per_block, warmup = max(1, round(size / TRANSACTION_BYTES)), 2
     file = sign("transactions", (warmup + blocks) * per_block, 0)
-    return Workload(file, per_block, file.stat().st_size / (warmup + blocks), file, warmup)
+    return Workload(file, per_block, file.stat().st_size / (warmup + blocks), file, warmup,
+                    f"{per_block} transactions (clients: {len(channel.clients)}, endorsers: 2)")
