@@ -171,14 +171,22 @@ final class DealWindow {
   }
 
   /**
-   * Returns whether a member's backlog fills half of the space for kept blocks. If the member fell
-   * further behind, it would receive blocks that it can never complete. Needed by {@code
+   * Returns whether a member would have to drop blocks if it fell further behind. That is the case
+   * if its backlog fills half of this node's space for kept blocks. Held blocks have a lower limit,
+   * because they take the member's memory, which may be much smaller. Needed by {@code
    * SLOW_FOLLOWER} and {@code ONE_SLOW_DISK}.
    */
   boolean isFarBehind(PkiId member) {
     List<Started> backlog = backlogOf(member);
+    List<Started> held = backlog.stream().filter(each -> each.deal.isHeldBy(member)).toList();
     return backlog.size() > MAX_BLOCKS / 2
-        || (backlog.size() > 1 && bytesOf(backlog) > maxBytes / 2);
+        || exceed(backlog, maxBytes / 2)
+        || exceed(held, maxBytes / 8);
+  }
+
+  /** A single block exceeds no limit, however large it is. */
+  private static boolean exceed(List<Started> blocks, long bytes) {
+    return blocks.size() > 1 && bytesOf(blocks) > bytes;
   }
 
   /** Stops waiting for a member's acknowledgments. If it is alive, it fetches what it lacks. */

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** A member that cannot keep up gets each part at most once, and delays no other member. */
 final class SlowMembersTest {
 
-  /** A member is far behind if it lacks three such blocks. */
+  /** A member is far behind if it lacks three such blocks, or holds two. */
   private static final int BLOCK_BYTES = PartsFixture.MAX_BYTES / 5;
 
   private final PartsFixture fixture = new PartsFixture();
@@ -164,7 +164,7 @@ final class SlowMembersTest {
     fixture.advanceMillis(50);
     publish(6, 6);
 
-    assertThat(blocksSentTo(slow)).containsExactly(1L, 2L, 3L, 6L);
+    assertThat(blocksSentTo(slow)).containsExactly(1L, 2L, 6L);
     assertThat(b.delivered).containsExactly(1L, 2L, 3L, 4L, 5L, 6L);
     assertThat(fixture.nodes).allMatch(node -> node.events.rejections().isEmpty());
   }

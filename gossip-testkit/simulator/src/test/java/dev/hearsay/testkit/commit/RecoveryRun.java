@@ -102,6 +102,14 @@ final class RecoveryRun implements CommitObserver {
     return this;
   }
 
+  /** Starts a follower with a heap of 128 MiB. */
+  RecoveryRun smallPod() {
+    SimulatedCommitter small = network.add(nextName(), ORG1);
+    small.node().configure(new HeapLimits(128 << 20).applyTo(NodeSettings.defaults()));
+    start(small);
+    return this;
+  }
+
   /** Starts a follower with the latest configuration block, and waits for its backfill. */
   RecoveryRun backfill() {
     SimulatedCommitter late = network.add(nextName(), ORG1);

@@ -161,10 +161,13 @@ enum RecoveryScenario {
       Latency.LAN,
       run ->
           run.heap(128).nodes(1).diskMegabytes(4).join(2).history(0, 0).blocks(300, 500_000, 50)),
+  /** The slow follower also has much less memory than the source. */
   ONE_SLOW_DISK(
       Latency.LAN,
-      run ->
-          run.heap(128).nodes(3).diskMegabytes(4).join(1).history(0, 0).blocks(300, 500_000, 50)),
+      run -> {
+        run.nodes(3).diskMegabytes(4).smallPod().history(0, 0);
+        run.blocks(300, 500_000, 50);
+      }),
 
   // ---- late nodes
   FAR_BEHIND(Latency.WAN, run -> run.history(1_000, 100).nodes(3).join(1)),
