@@ -13,8 +13,8 @@ class ReadmeTest {
   private static final HowToPage README = HowToPage.of("../../README.md");
   private static final HowToPage MEASUREMENTS = HowToPage.of("../measurements.md");
 
-  /** The last three cells of a row: Hearsay's figure and those of Fabric's two modes. */
-  private static final Pattern FIGURES = Pattern.compile("(?m)(?:\\| \\d[^|\\n]*){3}\\|$");
+  /** The cells at the end of a row, which hold one figure for each contender. */
+  private static final Pattern FIGURES = Pattern.compile("(?m)(?:\\| \\d[^|\\n]*){3,}\\|$");
 
   @Test
   void allFiguresAreThoseOfTheMeasurements() {
