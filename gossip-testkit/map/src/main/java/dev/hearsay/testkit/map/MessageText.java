@@ -92,7 +92,7 @@ final class MessageText {
         int bytes = update.data().get(1).payload().length();
         yield fields.with("part", update.nonce()).with("bytes", bytes);
       }
-      default -> new Fields("DataRequest: these are the parts that I still need");
+      default -> new Fields("DataRequest: these are the parts that I still need, if any");
     };
   }
 

@@ -181,7 +181,7 @@ final class RecoveryRun implements CommitObserver {
     return this;
   }
 
-  /** A message costs as much as 20 KB, which is about the ratio in a real node. */
+  /** Assumes that handling a message costs as much as 20 KB of payload. */
   private static CpuCost cpuFor(int megabytesPerSecond) {
     Duration perMegabyte = Duration.ofSeconds(1).dividedBy(megabytesPerSecond);
     return new CpuCost(perMegabyte.dividedBy(50), perMegabyte);
