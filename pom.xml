@@ -20,24 +20,29 @@
   </licenses>
 
   <modules>
+    <!-- The gossip service, its adapters, and the executable -->
     <module>gossip-domain</module>
-    <module>pki</module>
-    <module>proto</module>
-    <module>adapter-net</module>
     <module>gossip-application</module>
-    <module>adapter-crypto-bc</module>
-    <module>adapter-socket</module>
     <module>adapter-grpc</module>
-    <module>adapter-websocket</module>
-    <module>adapter-ledger</module>
+    <module>adapter-crypto-bc</module>
     <module>adapter-metrics</module>
-    <module>adapter-mvstore</module>
-    <module>adapter-pkcs11</module>
-    <module>adapter-embed</module>
-    <module>adapter-http</module>
-    <module>adapter-cli</module>
-    <module>gossip-testkit</module>
+    <module>proto</module>
     <module>bootstrap</module>
+
+    <module>peer/adapter-ledger</module>
+    <module>peer/adapter-mvstore</module>
+    <module>peer/adapter-http</module>
+    <module>peer/adapter-cli</module>
+    <module>peer/adapter-embed</module>
+
+    <module>extensions/adapter-socket</module>
+    <module>extensions/adapter-websocket</module>
+    <module>extensions/adapter-pkcs11</module>
+
+    <module>libraries/pki</module>
+    <module>libraries/net</module>
+
+    <module>gossip-testkit</module>
     <module>gossip-testkit/system-tests</module>
     <module>.ci</module>
     <module>dist/bom</module>

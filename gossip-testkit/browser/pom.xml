@@ -128,7 +128,7 @@
                 <argument>dev.hearsay.testkit.browser.page.PageAssembler</argument>
                 <argument>${project.build.directory}/hearsay.html</argument>
                 <argument>${project.basedir}/src/main/page</argument>
-                <argument>${project.basedir}/../../adapter-http/src/main/resources/dev/hearsay/http/map</argument>
+                <argument>${project.basedir}/../../peer/adapter-http/src/main/resources/dev/hearsay/http/map</argument>
                 <argument>${project.build.directory}/nodes</argument>
               </arguments>
             </configuration>

@@ -55,7 +55,7 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>../../adapter-websocket/target/plugin</directory>
+      <directory>../../extensions/adapter-websocket/target/plugin</directory>
       <outputDirectory>optional/websocket</outputDirectory>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

@@ -154,7 +154,8 @@ final class CodingRulesTest {
     List<String> sources =
         SourceTree.ofTheRepository().production().stream()
             .map(SourceTree::unixPath)
-            .filter(file -> file.startsWith("adapter-") && !file.endsWith("package-info.java"))
+            .filter(file -> file.matches("(adapter-|peer/|extensions/|libraries/).*"))
+            .filter(file -> !file.endsWith("package-info.java"))
             .map(file ->
                 file.substring(file.indexOf("dev/hearsay/"), file.lastIndexOf('.'))
                     .replace('/', '.'))

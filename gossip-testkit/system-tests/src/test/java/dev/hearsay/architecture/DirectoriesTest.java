@@ -32,7 +32,7 @@ class DirectoriesTest {
   void noDirectoryDependsOnItselfThroughAnother() throws Exception {
     Map<String, Set<String>> dependencies = dependenciesByDirectory();
 
-    assertThat(dependencies.get("gossip-testkit")).contains("adapter-embed", "adapter-cli");
+    assertThat(dependencies.get("gossip-testkit")).contains("peer", "extensions");
     assertThat(inOrAboveACycle(dependencies)).isEmpty();
   }
 

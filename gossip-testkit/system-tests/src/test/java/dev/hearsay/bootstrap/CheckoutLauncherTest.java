@@ -63,8 +63,11 @@ class CheckoutLauncherTest {
     assertThat(run("hearsay")).isEqualTo(STARTED);
   }
 
-  @Test
-  void changedSourceIsBuilt() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"proto", "peer/a", "extensions/a", "libraries/a", "gossip-testkit/a"})
+  void changedSourceIsBuilt(String module) throws Exception {
+    source = write(module + "/src/main/Main.java", "class Main {}");
+    makeNewerThanTheJar(jar);
     assertThat(run("hearsay")).isEqualTo(STARTED);
 
     Files.writeString(source, "class Main { int changed; }");

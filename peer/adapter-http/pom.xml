@@ -9,17 +9,15 @@
     <groupId>dev.hearsay</groupId>
     <artifactId>hearsay-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>adapter-ledger</artifactId>
-  <name>Hearsay :: adapter-ledger</name>
-  <description>File-based storage for ledgers and configuration blocks</description>
+  <artifactId>adapter-http</artifactId>
+  <name>Hearsay :: adapter-http</name>
+  <description>A node's HTTP endpoints: operations, admin API, and live map</description>
 
   <properties>
-    <module.name>adapter.ledger</module.name>
-    <!-- Tests capture the output of shared loggers. -->
-    <test.parallel>false</test.parallel>
-    <test.options>-Dlogback.configurationFile=src/test/logback.xml</test.options>
+    <module.name>adapter.http</module.name>
   </properties>
 
   <dependencies>
@@ -40,9 +38,12 @@
       <artifactId>gossip-pki</artifactId>
     </dependency>
     <dependency>
-      <!-- Needed only by ChannelFile, whose public API includes BlockHeadline. -->
       <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-crypto-bc</artifactId>
+      <artifactId>adapter-net</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.jr</groupId>
+      <artifactId>jackson-jr-objects</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -54,34 +55,27 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-crypto-bc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-ledger</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Shared test fixtures -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-ledger</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <!-- Shares the test fixtures with other modules. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>fixtures</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>dev/hearsay/fixtures/**</include>
-              </includes>
-              <!-- The reactor needs this jar even when tests are skipped. -->
-              <skip>false</skip>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

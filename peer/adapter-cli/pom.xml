@@ -9,14 +9,15 @@
     <groupId>dev.hearsay</groupId>
     <artifactId>hearsay-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>adapter-http</artifactId>
-  <name>Hearsay :: adapter-http</name>
-  <description>A node's HTTP endpoints: operations, admin API, and live map</description>
+  <artifactId>adapter-cli</artifactId>
+  <name>Hearsay :: adapter-cli</name>
+  <description>The commands of the hearsay CLI</description>
 
   <properties>
-    <module.name>adapter.http</module.name>
+    <module.name>adapter.cli</module.name>
   </properties>
 
   <dependencies>
@@ -33,12 +34,21 @@
       <artifactId>gossip-proto</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-pki</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-net</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.jr</groupId>
@@ -49,29 +59,24 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-testkit-contracts</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-crypto-bc</artifactId>
+      <artifactId>gossip-testkit-contracts</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-ledger</artifactId>
+      <artifactId>gossip-testkit-simulator</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Shared test fixtures -->
+      <!-- The test CA -->
       <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-ledger</artifactId>
+      <artifactId>gossip-pki</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -9,14 +9,15 @@
     <groupId>dev.hearsay</groupId>
     <artifactId>hearsay-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>gossip-pki</artifactId>
-  <name>Hearsay :: gossip-pki</name>
-  <description>Certificates, keys, and TLS files, using only the JDK</description>
+  <artifactId>adapter-pkcs11</artifactId>
+  <name>Hearsay :: adapter-pkcs11</name>
+  <description>Support for private keys stored in an HSM</description>
 
   <properties>
-    <module.name>gossip.pki</module.name>
+    <module.name>adapter.pkcs11</module.name>
   </properties>
 
   <dependencies>
@@ -25,14 +26,33 @@
       <artifactId>gossip-domain</artifactId>
     </dependency>
     <dependency>
-      <!-- Issues the certificates for tests. -->
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
-      <scope>test</scope>
+      <!-- Only for the platform package. -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-application</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-proto</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-pki</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.java.dev.jna</groupId>
+      <artifactId>jna</artifactId>
     </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- The child process fixture -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-pki</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -40,22 +60,20 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Shares the test CA and the child process fixture with other modules. -->
+        <!-- Shares the HSM fixture with other modules. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>fixtures</id>
+            <id>softhsm</id>
             <goals>
               <goal>test-jar</goal>
             </goals>
             <configuration>
               <includes>
-                <include>**/TestAuthority*</include>
-                <include>**/KeyType*</include>
-                <include>dev/hearsay/fixtures/**</include>
+                <include>**/*SoftHsm*</include>
               </includes>
-              <!-- The reactor needs this jar even when tests are skipped. -->
+              <!-- The reactor needs this JAR even when tests are skipped, in which case it is empty. -->
               <skip>false</skip>
             </configuration>
           </execution>

@@ -9,6 +9,7 @@
     <groupId>dev.hearsay</groupId>
     <artifactId>hearsay-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>adapter-websocket</artifactId>

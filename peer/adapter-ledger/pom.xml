@@ -9,14 +9,18 @@
     <groupId>dev.hearsay</groupId>
     <artifactId>hearsay-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>adapter-pkcs11</artifactId>
-  <name>Hearsay :: adapter-pkcs11</name>
-  <description>Support for private keys stored in an HSM</description>
+  <artifactId>adapter-ledger</artifactId>
+  <name>Hearsay :: adapter-ledger</name>
+  <description>File-based storage for ledgers and configuration blocks</description>
 
   <properties>
-    <module.name>adapter.pkcs11</module.name>
+    <module.name>adapter.ledger</module.name>
+    <!-- Tests capture the output of shared loggers. -->
+    <test.parallel>false</test.parallel>
+    <test.options>-Dlogback.configurationFile=src/test/logback.xml</test.options>
   </properties>
 
   <dependencies>
@@ -25,7 +29,6 @@
       <artifactId>gossip-domain</artifactId>
     </dependency>
     <dependency>
-      <!-- Only for the platform package. -->
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-application</artifactId>
     </dependency>
@@ -38,20 +41,22 @@
       <artifactId>gossip-pki</artifactId>
     </dependency>
     <dependency>
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
+      <!-- Needed only by ChannelFile, whose public API includes BlockHeadline. -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-crypto-bc</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-testkit-contracts</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- The child process fixture -->
-      <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-pki</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -59,20 +64,20 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Shares the HSM fixture with other modules. -->
+        <!-- Shares the test fixtures with other modules. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>softhsm</id>
+            <id>fixtures</id>
             <goals>
               <goal>test-jar</goal>
             </goals>
             <configuration>
               <includes>
-                <include>**/*SoftHsm*</include>
+                <include>dev/hearsay/fixtures/**</include>
               </includes>
-              <!-- The reactor needs this JAR even when tests are skipped, in which case it is empty. -->
+              <!-- The reactor needs this jar even when tests are skipped. -->
               <skip>false</skip>
             </configuration>
           </execution>
