@@ -51,11 +51,6 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>adapter-socket</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
       <artifactId>gossip-testkit-contracts</artifactId>
       <scope>test</scope>
     </dependency>
@@ -71,7 +66,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- The test CA -->
+      <!-- The test CA and the network fixtures -->
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-pki</artifactId>
       <version>${project.version}</version>

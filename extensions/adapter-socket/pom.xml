@@ -40,5 +40,13 @@
       <artifactId>gossip-testkit-contracts</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- The network fixtures -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-pki</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -41,7 +41,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Shares the test CA and the child process fixture with other modules. -->
+        <!-- Shares the test CA and the process and network fixtures with other modules. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

@@ -8,6 +8,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.LinkEnd;
+import dev.hearsay.fixtures.network.CapturedLog;
 import dev.hearsay.testkit.contracts.CommRecorder;
 import dev.hearsay.testkit.contracts.CommReport;
 import dev.hearsay.testkit.contracts.CommStation;
