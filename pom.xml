@@ -41,6 +41,7 @@
 
     <module>libraries/pki</module>
     <module>libraries/net</module>
+    <module>libraries/platform</module>
 
     <module>gossip-testkit</module>
     <module>gossip-testkit/system-tests</module>
@@ -179,8 +180,9 @@
     <test.jvm>${test.options} -Xmx1g -XX:+UseSerialGC ${test.compiler} --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</test.jvm>
 
     <!-- The table of allowed dependencies. Each row lists, for one artifact ID, the direct dependencies that the
-         module may have outside of its tests. Every module may also use JSpecify and gossip-domain. -->
+         module may have outside of its tests. Every module may also use JSpecify, gossip-domain and gossip-platform. -->
     <allowed.gossip-domain>none</allowed.gossip-domain>
+    <allowed.gossip-platform>org.slf4j:slf4j-api</allowed.gossip-platform>
     <allowed.gossip-pki>none</allowed.gossip-pki>
     <!-- The versions must match those of the code generators. -->
     <allowed.gossip-proto>
@@ -735,7 +737,7 @@
                     <exclude>*:*:*:*:runtime</exclude>
                     <exclude>*:*:*:*:provided</exclude>
                   </excludes>
-                  <includes>org.jspecify:jspecify, dev.hearsay:gossip-domain, ${allowedDependencies}</includes>
+                  <includes>org.jspecify:jspecify, dev.hearsay:gossip-domain, dev.hearsay:gossip-platform, ${allowedDependencies}</includes>
                 </bannedDependencies>
               </rules>
             </configuration>

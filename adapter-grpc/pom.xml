@@ -25,9 +25,8 @@
       <artifactId>gossip-domain</artifactId>
     </dependency>
     <dependency>
-      <!-- Only for the platform package. -->
       <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-application</artifactId>
+      <artifactId>gossip-platform</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>

@@ -29,6 +29,10 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-platform</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
       <artifactId>gossip-pki</artifactId>
     </dependency>
     <dependency>

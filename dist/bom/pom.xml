@@ -39,6 +39,11 @@
       </dependency>
       <dependency>
         <groupId>dev.hearsay</groupId>
+        <artifactId>gossip-platform</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
         <artifactId>gossip-proto</artifactId>
         <version>${project.version}</version>
       </dependency>

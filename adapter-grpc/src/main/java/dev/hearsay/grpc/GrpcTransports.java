@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
-import dev.hearsay.application.platform.Threads;
 import dev.hearsay.domain.limit.Require;
 import dev.hearsay.net.NameLookups;
+import dev.hearsay.platform.Threads;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
 import io.grpc.netty.shaded.io.netty.channel.Channel;

@@ -2,9 +2,9 @@
 
 package dev.hearsay.bootstrap;
 
-import dev.hearsay.application.platform.Threads;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.TemporaryDirectory;
+import dev.hearsay.platform.Threads;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

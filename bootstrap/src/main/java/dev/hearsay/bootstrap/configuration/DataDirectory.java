@@ -3,11 +3,11 @@
 package dev.hearsay.bootstrap.configuration;
 
 import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.application.platform.DurableFiles;
 import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.ledger.BlockLogDirectory;
 import dev.hearsay.ledger.NumberedFile;
+import dev.hearsay.platform.DurableFiles;
 import dev.hearsay.wire.der.PemFile;
 import java.io.IOException;
 import java.io.InputStream;

@@ -11,7 +11,7 @@ import ch.qos.logback.classic.spi.ConfiguratorRank;
 import ch.qos.logback.classic.turbo.DynamicThresholdFilter;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.ContextAwareBase;
-import dev.hearsay.application.platform.Threads;
+import dev.hearsay.platform.Threads;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -2,8 +2,8 @@
 
 package dev.hearsay.bootstrap.node;
 
-import dev.hearsay.application.platform.Threads;
 import dev.hearsay.bootstrap.node.CredentialRenewal.Loader;
+import dev.hearsay.platform.Threads;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;

@@ -2,11 +2,11 @@
 
 package dev.hearsay.bootstrap.node;
 
-import dev.hearsay.application.platform.Threads;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.SigningException;
+import dev.hearsay.platform.Threads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;

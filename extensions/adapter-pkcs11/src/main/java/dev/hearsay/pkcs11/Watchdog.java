@@ -3,7 +3,7 @@ package dev.hearsay.pkcs11;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import dev.hearsay.application.platform.Threads;
+import dev.hearsay.platform.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

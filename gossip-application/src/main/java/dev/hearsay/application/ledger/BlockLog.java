@@ -2,10 +2,10 @@
 package dev.hearsay.application.ledger;
 
 import dev.hearsay.application.ledger.BlockIndex.Entry;
-import dev.hearsay.application.platform.DurableFiles;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.platform.DurableFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;

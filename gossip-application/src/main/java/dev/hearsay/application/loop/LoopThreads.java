@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.loop;
 
-import dev.hearsay.application.platform.ThreadPool;
-import dev.hearsay.application.platform.Threads;
+import dev.hearsay.platform.ThreadPool;
+import dev.hearsay.platform.Threads;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;

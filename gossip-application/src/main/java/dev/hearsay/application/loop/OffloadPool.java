@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.loop;
 
-import dev.hearsay.application.platform.ThreadPool;
-import dev.hearsay.application.platform.Threads;
 import dev.hearsay.domain.port.Offload;
+import dev.hearsay.platform.ThreadPool;
+import dev.hearsay.platform.Threads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;

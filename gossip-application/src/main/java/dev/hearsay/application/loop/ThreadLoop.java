@@ -2,9 +2,9 @@
 
 package dev.hearsay.application.loop;
 
-import dev.hearsay.application.platform.Threads;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
+import dev.hearsay.platform.Threads;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.privatedata;
 
-import dev.hearsay.application.platform.ThreadConfined;
-import dev.hearsay.application.platform.ThreadPool;
-import dev.hearsay.application.platform.Threads;
 import dev.hearsay.application.privatedata.WaitingBlocks.WaitingBlock;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.HeapLimits;
@@ -35,6 +32,9 @@ import dev.hearsay.domain.port.TransientStore.Lifetime;
 import dev.hearsay.domain.port.TransientStore.Outcome;
 import dev.hearsay.domain.port.TransientStore.Purge;
 import dev.hearsay.domain.privatedata.UsageTracking;
+import dev.hearsay.platform.ThreadConfined;
+import dev.hearsay.platform.ThreadPool;
+import dev.hearsay.platform.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

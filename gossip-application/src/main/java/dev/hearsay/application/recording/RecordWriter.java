@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.recording;
 
-import dev.hearsay.application.platform.Threads;
+import dev.hearsay.platform.Threads;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.BlockingQueue;

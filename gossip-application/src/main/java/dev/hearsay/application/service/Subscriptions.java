@@ -2,8 +2,8 @@
 package dev.hearsay.application.service;
 
 import dev.hearsay.application.loop.LoopScope;
-import dev.hearsay.application.platform.Threads;
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.platform.Threads;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;

@@ -4,8 +4,8 @@ package dev.hearsay.application.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hearsay.application.platform.DurableFiles;
 import dev.hearsay.fixtures.process.ChildProcess;
+import dev.hearsay.platform.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

@@ -4,8 +4,8 @@ package dev.hearsay.application.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hearsay.application.platform.ThreadPool;
-import dev.hearsay.application.platform.Threads;
+import dev.hearsay.platform.ThreadPool;
+import dev.hearsay.platform.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;

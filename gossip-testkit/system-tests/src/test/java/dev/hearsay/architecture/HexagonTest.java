@@ -18,6 +18,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.hearsay.platform.DurableFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -42,13 +43,14 @@ import java.util.stream.Stream;
 final class HexagonTest {
   private static final String DOMAIN = "*.hearsay.domain..";
   private static final String APPLICATION = "*.hearsay.application..";
+  private static final String PLATFORM = "*.hearsay.platform..";
   private static final String TEST_KIT = "*.hearsay.testkit..";
   private static final String BOOTSTRAP = "*.hearsay.bootstrap..";
 
   /** Every other top-level package is an adapter, so a new adapter needs no new rule. */
   private static final DescribedPredicate<JavaClass> ADAPTERS =
       in("*..")
-          .and(resideOutsideOfPackages(DOMAIN, APPLICATION, TEST_KIT, BOOTSTRAP))
+          .and(resideOutsideOfPackages(DOMAIN, PLATFORM, APPLICATION, TEST_KIT, BOOTSTRAP))
           .as("adapters");
 
   private static final DescribedPredicate<JavaClass> DRIVING = in("cli..", "http..");
@@ -82,6 +84,8 @@ final class HexagonTest {
           .definedBy(ADAPTERS)
           .layer("application")
           .definedBy(APPLICATION)
+          .layer("platform")
+          .definedBy(PLATFORM)
           .layer("domain")
           .definedBy(DOMAIN)
           .whereLayer("bootstrap")
@@ -92,6 +96,8 @@ final class HexagonTest {
           .mayOnlyBeAccessedByLayers("test kit", "bootstrap")
           .whereLayer("application")
           .mayOnlyBeAccessedByLayers("adapters", "test kit", "bootstrap")
+          .whereLayer("platform")
+          .mayOnlyBeAccessedByLayers("application", "adapters", "test kit", "bootstrap")
           // Exception: container tests embed a node, as any application does. The package is in
           // adapter-embed, and keeps its name because it is public API.
           .ignoreDependency(in("testkit.containers.."), in("bootstrap.embed.."));
@@ -140,8 +146,7 @@ final class HexagonTest {
           // Exception: it implements LedgerStore, a port of the application, with BlockLog.
           .and(not(in("ledger..")))
           .should()
-          // Exception: all modules create threads and force files in the same way.
-          .dependOnClassesThat(resideInAPackage(APPLICATION).and(not(in("application.platform"))))
+          .dependOnClassesThat(resideInAPackage(APPLICATION))
           .because("their ports are in the domain");
 
   @ArchTest
@@ -151,7 +156,8 @@ final class HexagonTest {
           .resideInAPackage(APPLICATION)
           .should()
           .onlyDependOnClassesThat()
-          .resideInAnyPackage(APPLICATION, DOMAIN, "java..", "org.jspecify..", "org.slf4j..")
+          .resideInAnyPackage(
+              APPLICATION, PLATFORM, DOMAIN, "java..", "org.jspecify..", "org.slf4j..")
           .because("every technology stays behind a port");
 
   @ArchTest
@@ -165,13 +171,12 @@ final class HexagonTest {
               not(
                   named(
                       "application.ledger.(BlockLog|BlockLogRecord|BlockLogScan|BlockIndex|SharedFile)")))
-          .and(not(named("application.platform.DurableFiles")))
           // Exception: likewise for Recorder and Replay, whose files this class reads and writes.
           .and(not(named("application.recording.RecordingFile")))
           .should()
           .dependOnClassesThat(
               resideInAnyPackage("java.net..", "java.nio.channels..")
-                  .or(belongToAnyOf(Files.class))
+                  .or(belongToAnyOf(Files.class, DurableFiles.class))
                   .or(
                       describe(
                           "open files",

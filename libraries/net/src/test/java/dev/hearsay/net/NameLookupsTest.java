@@ -4,7 +4,7 @@ package dev.hearsay.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hearsay.application.platform.Threads;
+import dev.hearsay.platform.Threads;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.concurrent.CompletableFuture;

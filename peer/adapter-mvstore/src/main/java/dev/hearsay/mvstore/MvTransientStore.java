@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.mvstore;
 
-import dev.hearsay.application.platform.ThreadConfined;
-import dev.hearsay.application.platform.ThreadPool;
-import dev.hearsay.application.platform.Threads;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.port.TransientStore;
 import dev.hearsay.domain.privatedata.UsageTracking;
+import dev.hearsay.platform.ThreadConfined;
+import dev.hearsay.platform.ThreadPool;
+import dev.hearsay.platform.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.mvstore;
 
-import dev.hearsay.application.platform.DurableFiles;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.TransientStore.Purge;
 import dev.hearsay.domain.port.TransientStore.WriteSets;
 import dev.hearsay.domain.privatedata.Table;
 import dev.hearsay.domain.privatedata.TransientData;
 import dev.hearsay.domain.privatedata.TransientEntry;
+import dev.hearsay.platform.DurableFiles;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

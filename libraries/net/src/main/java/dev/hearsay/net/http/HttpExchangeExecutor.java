@@ -3,8 +3,8 @@
 package dev.hearsay.net.http;
 
 import com.sun.net.httpserver.HttpExchange;
-import dev.hearsay.application.platform.ThreadPool;
-import dev.hearsay.application.platform.Threads;
+import dev.hearsay.platform.ThreadPool;
+import dev.hearsay.platform.Threads;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.time.Duration;

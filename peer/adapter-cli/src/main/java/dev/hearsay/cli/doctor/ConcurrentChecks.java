@@ -2,8 +2,8 @@
 
 package dev.hearsay.cli.doctor;
 
-import dev.hearsay.application.platform.Threads;
 import dev.hearsay.cli.node.NodePreview;
+import dev.hearsay.platform.Threads;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

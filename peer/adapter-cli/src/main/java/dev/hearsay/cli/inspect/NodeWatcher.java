@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.cli.inspect;
 
-import dev.hearsay.application.platform.Threads;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminException;
+import dev.hearsay.platform.Threads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

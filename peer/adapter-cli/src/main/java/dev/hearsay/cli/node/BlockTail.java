@@ -3,8 +3,6 @@
 package dev.hearsay.cli.node;
 
 import dev.hearsay.application.commit.CommitListener;
-import dev.hearsay.application.platform.ThreadPool;
-import dev.hearsay.application.platform.Threads;
 import dev.hearsay.cli.support.Quantity;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockDelivered;
@@ -14,6 +12,8 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.platform.ThreadPool;
+import dev.hearsay.platform.Threads;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Locale;

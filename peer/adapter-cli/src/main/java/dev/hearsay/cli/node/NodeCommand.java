@@ -3,14 +3,14 @@
 package dev.hearsay.cli.node;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.application.platform.TaskLimit;
-import dev.hearsay.application.platform.Threads;
 import dev.hearsay.cli.node.NodeLauncher.Launched;
 import dev.hearsay.cli.support.BaseCommand;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.LostOutputException;
 import dev.hearsay.cli.support.OneLineErrors;
 import dev.hearsay.cli.support.Termination;
+import dev.hearsay.platform.TaskLimit;
+import dev.hearsay.platform.Threads;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

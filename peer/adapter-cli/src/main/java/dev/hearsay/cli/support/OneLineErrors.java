@@ -3,9 +3,9 @@
 package dev.hearsay.cli.support;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.application.platform.TaskLimit;
 import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.domain.port.CommException;
+import dev.hearsay.platform.TaskLimit;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;

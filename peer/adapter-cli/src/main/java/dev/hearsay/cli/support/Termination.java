@@ -2,8 +2,8 @@
 
 package dev.hearsay.cli.support;
 
-import dev.hearsay.application.platform.TaskLimit;
-import dev.hearsay.application.platform.Threads;
+import dev.hearsay.platform.TaskLimit;
+import dev.hearsay.platform.Threads;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

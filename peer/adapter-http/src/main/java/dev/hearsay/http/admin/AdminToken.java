@@ -7,9 +7,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
-import dev.hearsay.application.platform.DurableFiles;
 import dev.hearsay.http.operations.JsonResponse;
 import dev.hearsay.net.http.AdminProof;
+import dev.hearsay.platform.DurableFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

@@ -3,11 +3,11 @@
 package dev.hearsay.http.operations;
 
 import dev.hearsay.application.loop.SystemTime;
-import dev.hearsay.application.platform.Threads;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.startup.Readiness;
 import dev.hearsay.application.startup.StallDetector;
 import dev.hearsay.domain.delivery.Stall;
+import dev.hearsay.platform.Threads;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;

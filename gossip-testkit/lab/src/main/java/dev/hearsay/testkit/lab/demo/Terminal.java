@@ -2,7 +2,7 @@
 
 package dev.hearsay.testkit.lab.demo;
 
-import dev.hearsay.application.platform.Threads;
+import dev.hearsay.platform.Threads;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.InputStreamReader;

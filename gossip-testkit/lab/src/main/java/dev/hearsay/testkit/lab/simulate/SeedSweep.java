@@ -5,7 +5,7 @@ package dev.hearsay.testkit.lab.simulate;
 import static dev.hearsay.testkit.lab.simulate.ReportFormat.count;
 import static dev.hearsay.testkit.lab.simulate.ReportFormat.time;
 
-import dev.hearsay.application.platform.Threads;
+import dev.hearsay.platform.Threads;
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.scenario.RandomScenarios;
 import dev.hearsay.testkit.scenario.Scenario;

@@ -2,11 +2,11 @@
 
 /**
  * The two services of the operating system that all modules must use in the same way: threads and
- * durable files. This is the only package of the application that every driven adapter may use.
+ * durable files.
  */
 @InternalApi
 @NullMarked
-package dev.hearsay.application.platform;
+package dev.hearsay.platform;
 
 import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;
