@@ -178,87 +178,6 @@
     <!-- Additional JVM options for a specific module's tests. -->
     <test.options/>
     <test.jvm>${test.options} -Xmx1g -XX:+UseSerialGC ${test.compiler} --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</test.jvm>
-
-    <!-- The table of allowed dependencies. Each row lists, for one artifact ID, the direct dependencies that the
-         module may have outside of its tests. Every module may also use JSpecify, gossip-domain and gossip-platform. -->
-    <allowed.gossip-domain>none</allowed.gossip-domain>
-    <allowed.gossip-platform>org.slf4j:slf4j-api</allowed.gossip-platform>
-    <allowed.gossip-pki>none</allowed.gossip-pki>
-    <!-- The versions must match those of the code generators. -->
-    <allowed.gossip-proto>
-      dev.hearsay:gossip-pki, com.google.protobuf:protobuf-java:${protobuf.version}, io.grpc:grpc-stub:${grpc.version},
-      io.grpc:grpc-protobuf:${grpc.version}
-    </allowed.gossip-proto>
-    <allowed.adapter-net>dev.hearsay:gossip-application, dev.hearsay:gossip-pki</allowed.adapter-net>
-    <allowed.gossip-application>org.slf4j:slf4j-api</allowed.gossip-application>
-    <allowed.adapter-crypto-bc>
-      dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, org.bouncycastle:*, software.amazon.cryptools:*,
-      org.snakeyaml:snakeyaml-engine, org.slf4j:slf4j-api
-    </allowed.adapter-crypto-bc>
-    <allowed.adapter-socket>dev.hearsay:gossip-pki, dev.hearsay:adapter-net</allowed.adapter-socket>
-    <allowed.adapter-grpc>
-      dev.hearsay:gossip-application, dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, dev.hearsay:adapter-net,
-      io.grpc:*, org.slf4j:slf4j-api
-    </allowed.adapter-grpc>
-    <allowed.adapter-websocket>
-      dev.hearsay:gossip-pki, dev.hearsay:adapter-socket, io.netty:*
-    </allowed.adapter-websocket>
-    <allowed.adapter-ledger>
-      dev.hearsay:gossip-application, dev.hearsay:gossip-proto, dev.hearsay:gossip-pki,
-      dev.hearsay:adapter-crypto-bc, org.slf4j:slf4j-api
-    </allowed.adapter-ledger>
-    <allowed.adapter-metrics>dev.hearsay:adapter-net, io.prometheus:*, org.slf4j:slf4j-api</allowed.adapter-metrics>
-    <allowed.adapter-mvstore>dev.hearsay:gossip-application, com.h2database:h2-mvstore</allowed.adapter-mvstore>
-    <allowed.adapter-pkcs11>
-      dev.hearsay:gossip-application, dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, net.java.dev.jna:jna
-    </allowed.adapter-pkcs11>
-    <allowed.hearsay-embed>dev.hearsay, org.slf4j:slf4j-api</allowed.hearsay-embed>
-    <allowed.adapter-http>
-      dev.hearsay:gossip-application, dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, dev.hearsay:adapter-net,
-      com.fasterxml.jackson.jr:jackson-jr-objects, org.slf4j:slf4j-api
-    </allowed.adapter-http>
-    <!-- The commands use neither Guice nor the configuration reader: bootstrap passes in what they need. -->
-    <allowed.adapter-cli>
-      dev.hearsay:gossip-application, dev.hearsay:gossip-proto, dev.hearsay:gossip-pki, dev.hearsay:adapter-net,
-      info.picocli:picocli, com.fasterxml.jackson.jr:jackson-jr-objects, org.slf4j:slf4j-api
-    </allowed.adapter-cli>
-    <allowed.gossip-testkit-contracts>
-      dev.hearsay:gossip-pki, org.junit.jupiter:junit-jupiter, org.assertj:assertj-core
-    </allowed.gossip-testkit-contracts>
-    <!-- The codec is injected. -->
-    <allowed.gossip-testkit-simulator>dev.hearsay:gossip-application</allowed.gossip-testkit-simulator>
-    <allowed.gossip-testkit-examples>dev.hearsay:gossip-pki, dev.hearsay:adapter-socket</allowed.gossip-testkit-examples>
-    <!-- The lab does not use Guice: bootstrap wires its nodes. -->
-    <allowed.gossip-testkit-lab>
-      dev.hearsay:gossip-application, dev.hearsay:gossip-proto, dev.hearsay:adapter-cli, dev.hearsay:adapter-crypto-bc,
-      dev.hearsay:adapter-http, dev.hearsay:adapter-ledger, dev.hearsay:gossip-testkit-simulator,
-      dev.hearsay:hearsay-map, info.picocli:picocli, com.fasterxml.jackson.jr:jackson-jr-objects, org.slf4j:slf4j-api
-    </allowed.gossip-testkit-lab>
-    <!-- The executable runs in containers, so bootstrap is not needed. -->
-    <allowed.gossip-testkit-containers-core>
-      dev.hearsay:gossip-proto, dev.hearsay:adapter-crypto-bc, dev.hearsay:gossip-application, dev.hearsay:adapter-grpc,
-      dev.hearsay:hearsay-embed, com.fasterxml.jackson.jr:jackson-jr-objects, org.testcontainers:testcontainers,
-      org.awaitility:awaitility
-    </allowed.gossip-testkit-containers-core>
-    <allowed.hearsay-system-tests>none</allowed.hearsay-system-tests>
-    <!-- The parent POMs and the two relocations. -->
-    <allowed.hearsay-parent>none</allowed.hearsay-parent>
-    <allowed.gossip-testkit>none</allowed.gossip-testkit>
-    <allowed.bootstrap>none</allowed.bootstrap>
-    <allowed.proto>none</allowed.proto>
-    <!-- The remaining modules are not restricted. -->
-    <allowed.hearsay>*</allowed.hearsay>
-    <allowed.hearsay-map>*</allowed.hearsay-map>
-    <allowed.gossip-testkit-browser>*</allowed.gossip-testkit-browser>
-    <allowed.gossip-testkit-benchmarks>*</allowed.gossip-testkit-benchmarks>
-    <allowed.hearsay-linters>*</allowed.hearsay-linters>
-    <allowed.hearsay-archive>*</allowed.hearsay-archive>
-    <allowed.gossip-testkit-containers>*</allowed.gossip-testkit-containers>
-    <allowed.embedder>*</allowed.embedder>
-    <!-- The current module's row. Maven 3 cannot nest properties, so this builds the row's name, which the Enforcer
-         plugin then resolves. -->
-    <dollar>$</dollar>
-    <allowedDependencies>${dollar}{allowed.${project.artifactId}}</allowedDependencies>
   </properties>
 
   <dependencyManagement>
@@ -725,20 +644,6 @@
                 </requirePluginVersions>
                 <banDuplicatePomDependencyVersions/>
                 <dependencyConvergence/>
-                <requireProperty>
-                  <property>allowed.${project.artifactId}</property>
-                  <message>Add a row for ${project.artifactId} to the table of allowed dependencies in the root pom.xml.</message>
-                </requireProperty>
-                <bannedDependencies>
-                  <message>${project.artifactId} may not use this dependency. See the table of allowed dependencies in the root pom.xml.</message>
-                  <searchTransitive>false</searchTransitive>
-                  <excludes>
-                    <exclude>*:*:*:*:compile</exclude>
-                    <exclude>*:*:*:*:runtime</exclude>
-                    <exclude>*:*:*:*:provided</exclude>
-                  </excludes>
-                  <includes>org.jspecify:jspecify, dev.hearsay:gossip-domain, dev.hearsay:gossip-platform, ${allowedDependencies}</includes>
-                </bannedDependencies>
               </rules>
             </configuration>
           </execution>

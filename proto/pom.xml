@@ -90,6 +90,33 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>libraries-match-the-code-generators</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <bannedDependencies>
+                  <message>dist/bom must have the same protobuf and gRPC versions as the root pom.xml.</message>
+                  <excludes>
+                    <exclude>com.google.protobuf:protobuf-java</exclude>
+                    <exclude>io.grpc:grpc-stub</exclude>
+                  </excludes>
+                  <includes>
+                    <include>com.google.protobuf:protobuf-java:[${protobuf.version}]</include>
+                    <include>io.grpc:grpc-stub:[${grpc.version}]</include>
+                  </includes>
+                </bannedDependencies>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>
