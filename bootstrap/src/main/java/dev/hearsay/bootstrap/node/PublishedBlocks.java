@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.node;
 
-import dev.hearsay.application.base.LastBlocks;
+import dev.hearsay.application.peer.LastBlocks;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.domain.id.Bytes;

@@ -3,10 +3,11 @@
 package dev.hearsay.application.commit;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.application.base.WorkMeter.Reading;
 import dev.hearsay.application.delivery.ChannelCandidate;
 import dev.hearsay.application.delivery.ChannelDelivery;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
+import dev.hearsay.application.eventloop.EventLoop;
+import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.history.Backfill;
 import dev.hearsay.application.history.BackfillStatus;
 import dev.hearsay.application.history.BatchMemory;
@@ -19,8 +20,7 @@ import dev.hearsay.application.ledger.ChannelGossip;
 import dev.hearsay.application.ledger.CommitTarget;
 import dev.hearsay.application.ledger.Follower;
 import dev.hearsay.application.ledger.RefusedBlockException;
-import dev.hearsay.application.loop.EventLoop;
-import dev.hearsay.application.loop.LoopScope;
+import dev.hearsay.application.peer.WorkMeter.Reading;
 import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.OrderingService;

@@ -4,9 +4,9 @@ package dev.hearsay.application.commit;
 
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.eventloop.LoopThreads;
+import dev.hearsay.application.eventloop.ThreadLoop;
 import dev.hearsay.application.ledger.RefusedBlockException;
-import dev.hearsay.application.loop.LoopThreads;
-import dev.hearsay.application.loop.ThreadLoop;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;

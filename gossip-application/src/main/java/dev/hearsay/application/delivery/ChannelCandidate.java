@@ -2,9 +2,9 @@
 
 package dev.hearsay.application.delivery;
 
+import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.ledger.ChannelGossip;
 import dev.hearsay.application.ledger.Follower;
-import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.domain.InternalApi;

@@ -3,8 +3,8 @@ package dev.hearsay.application.delivery;
 
 import dev.hearsay.application.ledger.LedgerFollower;
 import dev.hearsay.application.ledger.ServiceGossip;
+import dev.hearsay.application.service.CommitService;
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.application.service.HiddenCapabilities;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.ChannelId;
@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Fetches blocks from orderers only for the channels in which this node is the leader of its
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe. Close this object before closing the {@link OrdererDelivery}.
  */
 public final class ElectedDelivery implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
   private final GossipService service;
   private final OrdererDelivery delivery;
@@ -45,7 +48,12 @@ public final class ElectedDelivery implements AutoCloseable {
     this.service = service;
     this.delivery = delivery;
     this.settings = settings;
-    HiddenCapabilities.reportForElections(service);
+    if (CommitService.of(service) instanceof CommitService.Wrapped) {
+      LOG.info(
+          "leader failover relies on timeouts alone, because {} wraps the node; pass the node's own"
+              + " GossipService to ElectedDelivery",
+          service.getClass().getName());
+    }
   }
 
   /**

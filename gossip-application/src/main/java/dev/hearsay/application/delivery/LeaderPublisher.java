@@ -3,9 +3,9 @@ package dev.hearsay.application.delivery;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.ledger.ChannelGossip;
 import dev.hearsay.application.ledger.Follower;
-import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.domain.id.BlockNumbers;

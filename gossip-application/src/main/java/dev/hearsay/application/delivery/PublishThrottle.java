@@ -3,8 +3,8 @@ package dev.hearsay.application.delivery;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.application.eventloop.EventLoop;
 import dev.hearsay.application.ledger.ChannelGossip;
-import dev.hearsay.application.loop.EventLoop;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.id.Endpoint;

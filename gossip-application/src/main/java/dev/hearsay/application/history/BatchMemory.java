@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.history;
 
-import dev.hearsay.application.loop.LoopScope;
+import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.domain.InternalApi;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -4,9 +4,9 @@ package dev.hearsay.application.history;
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
-import dev.hearsay.application.base.WorkMeter;
-import dev.hearsay.application.base.WorkMeter.Reading;
 import dev.hearsay.application.ledger.ChannelGossip;
+import dev.hearsay.application.peer.WorkMeter;
+import dev.hearsay.application.peer.WorkMeter.Reading;
 import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.time.Now;

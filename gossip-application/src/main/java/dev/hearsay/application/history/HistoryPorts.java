@@ -3,8 +3,8 @@
 package dev.hearsay.application.history;
 
 import dev.hearsay.application.delivery.DeliveryClientSettings;
+import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.ledger.ChannelGossip;
-import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.OrdererClient;

@@ -4,8 +4,8 @@ package dev.hearsay.application.history;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.ledger.Follower;
-import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.id.BlockNumbers;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.history;
 
+import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.history.BatchResult.Outcome;
-import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.transfer.TransferPeer;
 import dev.hearsay.domain.discovery.NetworkMember;

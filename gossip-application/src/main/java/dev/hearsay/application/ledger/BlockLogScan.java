@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.ledger;
 
-import dev.hearsay.application.base.WorkMeter;
 import dev.hearsay.application.loop.SystemTime;
+import dev.hearsay.application.peer.WorkMeter;
 import dev.hearsay.domain.id.BlockNumbers;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;

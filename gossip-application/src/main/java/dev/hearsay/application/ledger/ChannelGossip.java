@@ -2,7 +2,7 @@
 
 package dev.hearsay.application.ledger;
 
-import dev.hearsay.application.loop.LoopScope;
+import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Reply;

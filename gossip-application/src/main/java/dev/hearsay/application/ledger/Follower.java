@@ -4,9 +4,9 @@ package dev.hearsay.application.ledger;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.application.eventloop.EventLoop;
+import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.ledger.ReorderBuffer.Item;
-import dev.hearsay.application.loop.EventLoop;
-import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;

@@ -2,10 +2,10 @@
 
 package dev.hearsay.application.ledger;
 
+import dev.hearsay.application.eventloop.EventLoop;
+import dev.hearsay.application.eventloop.LoopThreads;
+import dev.hearsay.application.eventloop.ThreadLoop;
 import dev.hearsay.application.ledger.ReorderBuffer.Item;
-import dev.hearsay.application.loop.EventLoop;
-import dev.hearsay.application.loop.LoopThreads;
-import dev.hearsay.application.loop.ThreadLoop;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;

@@ -2,8 +2,8 @@
 
 package dev.hearsay.application.ledger;
 
+import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.ledger.ReorderBuffer.Item;
-import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.NodeView;
@@ -15,6 +15,7 @@ import dev.hearsay.application.service.CommitService;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.service.MessageFilter;
+import dev.hearsay.application.service.Subscription;
 import dev.hearsay.application.service.Subscriptions;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -33,6 +34,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** Connects the state machines of one channel to a running node. */
@@ -119,7 +121,7 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
    */
   @Override
   public void subscribe(Follower follower) {
-    Subscriptions.feed(
+    feed(
         service.acceptChain(channel),
         follower.scope(),
         Runnable::run,
@@ -142,12 +144,28 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
    */
   @Override
   public void subscribe(LoopScope scope, Consumer<LeadershipMessage> handler) {
-    Subscriptions.feed(
+    feed(
         service.accept(
             MessageFilter.<ChannelMessage>everything().in(channel).saying(LeadershipMessage.class)),
         scope,
         scope::execute,
         message -> scope.call(() -> handler.accept((LeadershipMessage) message.content())),
         () -> scope.call(scope::close));
+  }
+
+  /** Feeds a handler until the scope is closed. If the feed fails, so does the scope. */
+  private static <T> void feed(
+      Subscription<T> messages,
+      LoopScope scope,
+      Executor executor,
+      Consumer<T> handler,
+      Runnable onEnd) {
+    scope.onClose(messages::close);
+    Subscriptions.feed(
+        messages,
+        executor,
+        handler,
+        onEnd,
+        thrown -> scope.when(CompletableFuture.failedStage(thrown), never -> {}));
   }
 }

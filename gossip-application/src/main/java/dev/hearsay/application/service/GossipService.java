@@ -78,8 +78,8 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
 
   /**
    * Gossips a block, like {@link #gossip(GossipMessage)}. The node does not deliver the block to
-   * its own subscribers. To append it to the ledger as well, use {@link
-   * dev.hearsay.application.ledger.LedgerFollower#publish}.
+   * its own subscribers. To append it to the ledger as well, use the peer's {@code
+   * LedgerFollower.publish}.
    *
    * @param number the block number, unsigned
    * @param block the serialized block
@@ -110,7 +110,7 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
   /**
    * Sets the ledger from which a channel's old blocks are served to other peers, replacing any
    * previous ledger. Without a ledger, peers receive only the blocks that the node has in memory.
-   * {@link dev.hearsay.application.ledger.LedgerFollower} calls this for its own ledger.
+   * The peer calls this for its own ledgers.
    *
    * <p>The default implementation cannot serve the ledger and logs a warning.
    */

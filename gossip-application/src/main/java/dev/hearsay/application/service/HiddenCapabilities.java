@@ -3,7 +3,6 @@
 package dev.hearsay.application.service;
 
 import dev.hearsay.application.node.NodePorts;
-import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.Comm;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,8 +12,7 @@ import org.slf4j.LoggerFactory;
  * warnings, because the node works correctly without these capabilities, and because a wrapper
  * cannot be told from a custom adapter that never had them.
  */
-@InternalApi
-public final class HiddenCapabilities {
+final class HiddenCapabilities {
 
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
@@ -28,16 +26,6 @@ public final class HiddenCapabilities {
               + " treated as one peer; if it wraps a built-in transport, pass the built-in"
               + " transport as the TlsTrust",
           ports.comm().getClass().getName());
-    }
-  }
-
-  /** Logs a message if a service that joins elections is not a {@link CommitService}. */
-  public static void reportForElections(GossipService service) {
-    if (CommitService.of(service) instanceof CommitService.Wrapped) {
-      LOG.info(
-          "leader failover relies on timeouts alone, because {} wraps the node; pass the node's own"
-              + " GossipService to ElectedDelivery",
-          service.getClass().getName());
     }
   }
 }

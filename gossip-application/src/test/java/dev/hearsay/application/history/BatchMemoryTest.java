@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
-import dev.hearsay.application.loop.LoopScope;
+import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.testing.Chain;
 import dev.hearsay.application.testing.ChannelFixture;

@@ -3,10 +3,10 @@ package dev.hearsay.application.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.base.WorkMeter.Reading;
 import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.history.ChannelProgress.Task;
+import dev.hearsay.application.peer.WorkMeter.Reading;
 import dev.hearsay.application.testing.Chain;
 import dev.hearsay.application.testing.ChannelFixture;
 import java.util.Objects;

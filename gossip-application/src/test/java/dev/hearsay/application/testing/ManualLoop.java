@@ -3,7 +3,7 @@ package dev.hearsay.application.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.loop.EventLoop;
+import dev.hearsay.application.eventloop.EventLoop;
 import dev.hearsay.application.loop.SeededRandomness;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;

@@ -59,7 +59,8 @@ final class HexagonTest {
   private static final DescribedPredicate<JavaClass> PEER =
       in(
           "domain.(configupdate|delivery|election|privatedata)..",
-          "application.(commit|delivery|history|ledger|participation|privatedata|startup)..");
+          "application.(admin|commit|delivery|eventloop|history|ledger|participation)..",
+          "application.(peer|privatedata|startup)..");
 
   /**
    * The ports that only the peer context uses. They are public API, so they keep their packages.

@@ -2,11 +2,11 @@
 
 package dev.hearsay.ledger;
 
-import dev.hearsay.application.base.WorkMeter;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.ledger.FileNames;
 import dev.hearsay.application.ledger.UnusableBlockLogException;
 import dev.hearsay.application.loop.SystemTime;
+import dev.hearsay.application.peer.WorkMeter;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BlockFormat;

@@ -2,7 +2,7 @@
 
 package dev.hearsay.testkit.commit;
 
-import dev.hearsay.application.loop.EventLoop;
+import dev.hearsay.application.eventloop.EventLoop;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.testkit.simulation.SimulatedNode;

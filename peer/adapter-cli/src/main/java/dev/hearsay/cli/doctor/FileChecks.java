@@ -2,8 +2,8 @@
 
 package dev.hearsay.cli.doctor;
 
-import dev.hearsay.application.base.NodeEndpoints;
 import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.peer.NodeEndpoints;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.cli.node.LocalCertificate;
 import dev.hearsay.cli.node.NodePreview;

@@ -2,8 +2,8 @@
 package dev.hearsay.bootstrap.embed;
 
 import dev.hearsay.application.commit.CommitListener;
+import dev.hearsay.application.eventloop.ThreadLoop;
 import dev.hearsay.application.ledger.ClosingException;
-import dev.hearsay.application.loop.ThreadLoop;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;

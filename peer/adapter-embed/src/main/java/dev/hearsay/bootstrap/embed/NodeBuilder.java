@@ -3,7 +3,6 @@
 package dev.hearsay.bootstrap.embed;
 
 import dev.hearsay.application.base.Closer;
-import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.CommitPorts;
@@ -14,6 +13,7 @@ import dev.hearsay.application.delivery.RequestSigner;
 import dev.hearsay.application.node.BuiltInMaker;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.peer.ListenAddress;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.service.RunningNode;

@@ -2,9 +2,9 @@
 
 package dev.hearsay.http.report;
 
-import dev.hearsay.application.base.WorkMeter.Reading;
 import dev.hearsay.application.history.BackfillStatus;
 import dev.hearsay.application.history.ChannelProgress.Task;
+import dev.hearsay.application.peer.WorkMeter.Reading;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;

@@ -2,7 +2,7 @@
 
 package dev.hearsay.testkit.lab.network;
 
-import dev.hearsay.application.base.LastBlocks;
+import dev.hearsay.application.peer.LastBlocks;
 import dev.hearsay.domain.message.Content.Payload;
 import java.util.List;
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.application.base;
+package dev.hearsay.application.peer;
 
-import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +17,6 @@ import java.util.stream.Stream;
  * @param bootstrap the peers in the local organization that the node contacts at startup
  * @param listed whether Fabric's service discovery should list the external endpoint
  */
-@InternalApi
 public record NodeEndpoints(
     Endpoint internal,
     List<Endpoint> alternatives,

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.application.base;
+package dev.hearsay.application.peer;
 
-import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * Measures the rate of long work, estimates the remaining time, and decides when to log both. The
  * rate covers the last 30 to 60 seconds. Confined to one thread, except for {@link #reading}.
  */
-@InternalApi
 public final class WorkMeter {
 
   /** The time between two log lines, and between the samples from which the rate follows. */

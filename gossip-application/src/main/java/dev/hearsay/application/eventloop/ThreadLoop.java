@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.application.loop;
+package dev.hearsay.application.eventloop;
 
+import dev.hearsay.application.loop.SecureRandomness;
+import dev.hearsay.application.loop.SystemTime;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.platform.Threads;

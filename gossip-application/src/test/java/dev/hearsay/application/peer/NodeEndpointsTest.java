@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.application.base;
+package dev.hearsay.application.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.application.base;
+package dev.hearsay.application.peer;
 
-import dev.hearsay.domain.InternalApi;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -15,7 +14,6 @@ import java.util.function.ToIntFunction;
  *
  * @param <B> the type that holds a block and any associated data
  */
-@InternalApi
 public final class LastBlocks<B> {
   private final int maxBlocks;
   private final long maxBytes;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.application.base;
+package dev.hearsay.application.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.base.WorkMeter.Reading;
+import dev.hearsay.application.peer.WorkMeter.Reading;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.time.Instant;

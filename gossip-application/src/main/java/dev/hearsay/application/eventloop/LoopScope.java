@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.application.loop;
+package dev.hearsay.application.eventloop;
 
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.domain.port.Randomness;

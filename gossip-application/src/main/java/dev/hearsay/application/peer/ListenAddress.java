@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.application.base;
+package dev.hearsay.application.peer;
 
-import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Endpoint;
 import java.util.Optional;
 
@@ -13,7 +12,6 @@ import java.util.Optional;
  *     addresses have no brackets
  * @param port the port, or 0 for any free port
  */
-@InternalApi
 public record ListenAddress(String host, int port) {
   private static final String ALL_INTERFACES = "0.0.0.0";
   private static final String ANY_PORT = ":0";
