@@ -29,6 +29,7 @@
     <module>proto</module>
     <module>bootstrap</module>
 
+    <module>peer/peer-application</module>
     <module>peer/adapter-ledger</module>
     <module>peer/adapter-mvstore</module>
     <module>peer/adapter-http</module>
@@ -38,6 +39,7 @@
     <module>extensions/adapter-socket</module>
     <module>extensions/adapter-websocket</module>
     <module>extensions/adapter-pkcs11</module>
+    <module>extensions/adapter-recording</module>
 
     <module>libraries/pki</module>
     <module>libraries/net</module>
@@ -47,6 +49,7 @@
     <module>gossip-testkit/system-tests</module>
     <module>.ci</module>
     <module>dist/bom</module>
+    <module>dist/application</module>
     <module>dist/relocations/proto</module>
     <module>dist/relocations/bootstrap</module>
     <module>dist/archive</module>

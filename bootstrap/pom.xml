@@ -45,7 +45,15 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-application</artifactId>
+      <artifactId>gossip-service</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>peer-application</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-recording</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>

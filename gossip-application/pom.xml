@@ -11,12 +11,13 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
 
-  <artifactId>gossip-application</artifactId>
-  <name>Hearsay :: gossip-application</name>
-  <description>The node, which connects and drives the domain components</description>
+  <!-- The artifact named gossip-application also supplies the peer. See dist/application. -->
+  <artifactId>gossip-service</artifactId>
+  <name>Hearsay :: gossip-service</name>
+  <description>The gossip service: its API, and the node that connects and drives the domain components</description>
 
   <properties>
-    <module.name>gossip.application</module.name>
+    <module.name>gossip.service</module.name>
   </properties>
 
   <dependencies>
@@ -40,14 +41,6 @@
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-proto</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- The child process fixture -->
-      <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-pki</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
   </dependencies>

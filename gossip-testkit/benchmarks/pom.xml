@@ -28,7 +28,7 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-application</artifactId>
+      <artifactId>gossip-service</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>

@@ -26,6 +26,15 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-service</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>peer-application</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Not used by this module. Applications rely on getting it transitively. -->
+      <groupId>dev.hearsay</groupId>
       <artifactId>gossip-application</artifactId>
     </dependency>
     <dependency>

@@ -78,7 +78,7 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
 
   /**
    * Gossips a block, like {@link #gossip(GossipMessage)}. The node does not deliver the block to
-   * its own subscribers. To append it to the ledger as well, use the peer's {@code
+   * its own subscribers. To append it to the ledger as well, a hand-assembled node uses {@code
    * LedgerFollower.publish}.
    *
    * @param number the block number, unsigned

@@ -90,6 +90,8 @@ class DirectoriesTest {
         poms.put(pom, directory);
       }
     }
+    // This artifact only stands for its parts, the outermost of which is the peer.
+    directories.put("gossip-application", "peer");
     List<Dependency> found = new ArrayList<>();
     for (Map.Entry<Document, String> pom : poms.entrySet()) {
       NodeList used = (NodeList) xpath.evaluate(DEPENDENCIES, pom.getKey(), XPathConstants.NODESET);

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PortContractsTest {
-  /** The simulator takes its random numbers and its codec from the program. */
-  private static final Set<String> WITH_ONE_ADAPTER = Set.of("MessageCodec", "Randomness");
+  /** The simulator takes its codec from the program. */
+  private static final Set<String> WITH_ONE_ADAPTER = Set.of("MessageCodec");
 
   private final PortContracts program =
       new PortContracts("dev.hearsay", ImportedClasses.PROGRAM, SourceTree.ofTheRepository());
