@@ -42,32 +42,40 @@ import java.util.stream.Stream;
 @AnalyzeClasses(packages = "dev.hearsay", importOptions = ImportedClasses.WithoutTests.class)
 final class HexagonTest {
   private static final String DOMAIN = "*.hearsay.domain..";
-  private static final String APPLICATION = "*.hearsay.application..";
   private static final String PLATFORM = "*.hearsay.platform..";
   private static final String TEST_KIT = "*.hearsay.testkit..";
   private static final String BOOTSTRAP = "*.hearsay.bootstrap..";
 
+  /** adapter-recording. Its package is public API, and so keeps its name. */
+  private static final DescribedPredicate<JavaClass> RECORDING = in("application.recording..");
+
+  /** The gossip service and the peer's use cases. */
+  private static final DescribedPredicate<JavaClass> APPLICATION =
+      in("application..").and(not(RECORDING));
+
   /** Every other top-level package is an adapter, so a new adapter needs no new rule. */
   private static final DescribedPredicate<JavaClass> ADAPTERS =
       in("*..")
-          .and(resideOutsideOfPackages(DOMAIN, PLATFORM, APPLICATION, TEST_KIT, BOOTSTRAP))
+          .and(resideOutsideOfPackages(DOMAIN, PLATFORM, TEST_KIT, BOOTSTRAP))
+          .and(not(APPLICATION))
           .as("adapters");
 
-  private static final DescribedPredicate<JavaClass> DRIVING = in("cli..", "http..");
+  private static final DescribedPredicate<JavaClass> DRIVING = in("cli..", "http..").or(RECORDING);
 
-  /** The peer context. The rest of the hexagon is the gossip context. */
-  private static final DescribedPredicate<JavaClass> PEER =
-      in(
-          "domain.(configupdate|delivery|election|privatedata)..",
-          "application.(admin|commit|delivery|eventloop|history|ledger|participation)..",
-          "application.(peer|privatedata|startup)..");
+  /** The code that adapters share: proto, pki and net. */
+  private static final DescribedPredicate<JavaClass> LIBRARIES = in("wire..", "net..");
 
-  /**
-   * The ports that only the peer context uses. They are public API, so they keep their packages.
-   */
-  private static final DescribedPredicate<JavaClass> PEER_PORTS =
-      named("domain.port.(BackfillableLedger|BlockFormat|Ledger|OrdererClient|OrdererListener)")
+  /** The peer's rules and ports. They are pure, so they are in the domain. */
+  private static final DescribedPredicate<JavaClass> PEER_DOMAIN =
+      in("domain.(configupdate|delivery|election|privatedata)..")
+          .or(named("domain.port.(BackfillableLedger|BlockFormat|Ledger|Orderer(Client|Listener))"))
           .or(named("domain.(port.TransientStore|provider.TransientStoreProvider)"));
+
+  /** Matches the module's directory, and also the copy of its JAR in bootstrap/target/lib. */
+  private static final DescribedPredicate<JavaClass> PEER_APPLICATION =
+      describe(
+          "are in peer-application",
+          type -> type.getSource().orElseThrow().getUri().toString().contains("/peer-application"));
 
   private HexagonTest() {}
 
@@ -120,11 +128,9 @@ final class HexagonTest {
           .notDependOnEachOther()
           .ignoreDependency(not(ADAPTERS), alwaysTrue())
           .ignoreDependency(alwaysTrue(), not(ADAPTERS))
-          // Exception: adapters share Fabric's formats (proto), and keys and certificates (pki).
-          // Both libraries have public API in this package.
-          .ignoreDependency(alwaysTrue(), in("wire.."))
-          // Exception: adapters share the HTTP server and connection handling (adapter-net).
-          .ignoreDependency(not(in("wire..")), in("net.."))
+          // Adapters build on the libraries, and net builds on pki.
+          .ignoreDependency(not(LIBRARIES), LIBRARIES)
+          .ignoreDependency(in("net.."), LIBRARIES)
           // Exception: the WebSocket transport only carries the socket adapter's byte streams.
           .ignoreDependency(in("websocket.."), in("socket.."))
           // Exception: BlockHeadline is a component of the record ChannelFile. Both are public API,
@@ -147,33 +153,26 @@ final class HexagonTest {
           // Exception: it implements LedgerStore, a port of the application, with BlockLog.
           .and(not(in("ledger..")))
           .should()
-          .dependOnClassesThat(resideInAPackage(APPLICATION))
+          .dependOnClassesThat(APPLICATION)
           .because("their ports are in the domain");
 
   @ArchTest
   static final ArchRule APPLICATION_USES_NO_LIBRARY_BUT_SLF4J =
       classes()
-          .that()
-          .resideInAPackage(APPLICATION)
+          .that(APPLICATION.or(resideInAPackage(PLATFORM)))
           .should()
-          .onlyDependOnClassesThat()
-          .resideInAnyPackage(
-              APPLICATION, PLATFORM, DOMAIN, "java..", "org.jspecify..", "org.slf4j..")
+          .onlyDependOnClassesThat(
+              APPLICATION.or(
+                  resideInAnyPackage(PLATFORM, DOMAIN, "java..", "org.jspecify..", "org.slf4j..")))
           .because("every technology stays behind a port");
 
   @ArchTest
   static final ArchRule APPLICATION_DOES_NO_IO =
       noClasses()
-          .that()
-          .resideInAPackage(APPLICATION)
-          // Exception: BlockLog is public API of this artifact, so it and its helpers cannot move
-          // to adapter-ledger.
-          .and(
-              not(
-                  named(
-                      "application.ledger.(BlockLog|BlockLogRecord|BlockLogScan|BlockIndex|SharedFile)")))
-          // Exception: likewise for Recorder and Replay, whose files this class reads and writes.
-          .and(not(named("application.recording.RecordingFile")))
+          .that(APPLICATION)
+          // Exception: the peer's BlockLog shares a public package with its use cases, so it and
+          // its helpers cannot move to adapter-ledger.
+          .and(not(named("application.ledger.(BlockLog(Record|Scan)?|BlockIndex|SharedFile)")))
           .should()
           .dependOnClassesThat(
               resideInAnyPackage("java.net..", "java.nio.channels..")
@@ -186,12 +185,13 @@ final class HexagonTest {
                                   .matches("java\\.io\\.(RandomAccess)?File(?!NotFound).*"))))
           .because("files and sockets belong to adapters");
 
+  /** Gossip cannot use peer-application either, because it is compiled without that module. */
   @ArchTest
   static final ArchRule GOSSIP_DOES_NOT_KNOW_THE_PEER_FEATURES =
       noClasses()
-          .that(in("domain..", "application..").and(not(PEER.or(PEER_PORTS))))
+          .that(in("domain..", "application..").and(not(PEER_DOMAIN.or(PEER_APPLICATION))))
           .should()
-          .dependOnClassesThat(PEER.or(PEER_PORTS))
+          .dependOnClassesThat(PEER_DOMAIN)
           .because("gossip can be read and used without ledgers, orderers or private data");
 
   @ArchTest

@@ -46,6 +46,7 @@ class RulesCanFailTest {
         row(
             HexagonTest.APPLICATION_DOES_NO_IO,
             "java.nio.file.Files",
+            "DurableFiles",
             "java.io.FileInputStream",
             "java.net.Socket"),
         row(HexagonTest.LEDGER_STORAGE_DOES_NOT_USE_CHANNEL_FILE, "UsesChannelFile"),
