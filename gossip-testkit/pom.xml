@@ -27,6 +27,7 @@
     <module>lab</module>
     <module>browser</module>
     <module>examples</module>
+    <module>minimal</module>
     <module>containers</module>
   </modules>
 

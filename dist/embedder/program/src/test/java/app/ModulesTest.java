@@ -100,8 +100,8 @@ class ModulesTest {
             .peerOrganizations()
             .getFirst()
             .nodes();
-    Endpoint address = Endpoint.of(HOST, Minimal.freePort());
-    Endpoint other = Endpoint.of(HOST, Minimal.freePort());
+    Endpoint address = Endpoint.of(HOST, TestNetwork.freePort());
+    Endpoint other = Endpoint.of(HOST, TestNetwork.freePort());
     Events events = new Events();
     try (NodeRuntime runtime = new NodeRuntime(2);
         GossipService first =

@@ -16,6 +16,8 @@ import dev.hearsay.domain.port.*;
 import dev.hearsay.grpc.*;
 import dev.hearsay.wire.ProtobufCodec;
 import dev.hearsay.wire.config.*;
+import java.io.IOException;
+import java.net.*;
 import java.nio.file.*;
 import java.time.*;
 import java.util.*;
@@ -83,12 +85,19 @@ final class TestNetwork implements AutoCloseable {
         new Content.DataMessage(new Content.Payload(made.number(), made.serialized(), List.of())));
   }
 
+  /** A port of the loopback interface that nobody uses. */
+  static int freePort() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.getLocalPort();
+    }
+  }
+
   /** What a node is made of. */
   record Parts(NodeSettings settings, SelfDescription self, NodePorts ports) {}
 
   /** Makes a node that serves at a free port and has Fabric's crypto. */
   Parts parts(GeneratedNetwork.Member peer, GossipMetrics metrics) throws Exception {
-    int port = Minimal.freePort();
+    int port = freePort();
     Path tls = peer.tlsFolder();
     GrpcComm comm =
         new GrpcComm(
