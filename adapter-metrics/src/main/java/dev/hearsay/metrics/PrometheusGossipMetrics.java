@@ -43,7 +43,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
-import java.util.function.DoubleConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -222,7 +221,6 @@ public final class PrometheusGossipMetrics implements GossipMetrics, Metric.Sink
   private final Map<PrivateDataStep, Histogram> privateDataDurations =
       new EnumMap<>(PrivateDataStep.class);
 
-  private final Map<Metric, Counter> counters = new EnumMap<>(Metric.class);
   private final Map<Metric, Gauge> gauges = new EnumMap<>(Metric.class);
 
   private volatile List<Stall> stalls = List.of();
@@ -248,12 +246,7 @@ public final class PrometheusGossipMetrics implements GossipMetrics, Metric.Sink
       privateDataDurations.put(step, histogram(name, helpOf(step), CHANNEL));
     }
     for (Metric metric : Metric.values()) {
-      String[] labels = metric.isPerChannel() ? new String[] {CHANNEL} : new String[0];
-      if (metric.isCounter()) {
-        counters.put(metric, counter(metric.seriesName(), metric.help(), labels));
-      } else {
-        gauges.put(metric, gauge(metric.seriesName(), metric.help(), labels));
-      }
+      gauges.put(metric, gauge(metric.seriesName(), metric.help(), CHANNEL));
     }
     for (Queue queue : Queue.values()) {
       initDrops(queue);
@@ -427,11 +420,8 @@ public final class PrometheusGossipMetrics implements GossipMetrics, Metric.Sink
   @Override
   public void measured(Metric metric, ChannelId id, long value) {
     mayBeWrapped.set(false);
-    if (metric.isPerChannel()) {
-      ifConfigured(id, channel -> series(metric, channel).accept(unsigned(value)));
-    } else {
-      series(metric).accept(unsigned(value));
-    }
+    Gauge gauge = requireNonNull(gauges.get(metric));
+    ifConfigured(id, channel -> gauge.labelValues(channel).set(unsigned(value)));
   }
 
   /**
@@ -445,13 +435,6 @@ public final class PrometheusGossipMetrics implements GossipMetrics, Metric.Sink
               + " your own listener instead, for example with GossipMetrics.all",
           Stream.of(Metric.values()).map(Metric::seriesName).collect(Collectors.joining(", ")));
     }
-  }
-
-  /** Returns the function that updates a series. A new series starts at zero. */
-  private DoubleConsumer series(Metric metric, String... labels) {
-    return metric.isCounter()
-        ? requireNonNull(counters.get(metric)).labelValues(labels)::inc
-        : requireNonNull(gauges.get(metric)).labelValues(labels)::set;
   }
 
   /** The message types that can arrive as duplicates, used as values of the {@code type} label. */
@@ -485,9 +468,7 @@ public final class PrometheusGossipMetrics implements GossipMetrics, Metric.Sink
           waitingBlocks.initLabelValues(channel);
           backfillRemaining.initLabelValues(channel);
           leader.initLabelValues(channel);
-          Stream.of(Metric.values())
-              .filter(Metric::isPerChannel)
-              .forEach(metric -> series(metric, channel));
+          gauges.values().forEach(gauge -> gauge.initLabelValues(channel));
           commitDuration.initLabelValues(channel);
           blockCopiesPushed.initLabelValues(channel);
           blocksSkipped.initLabelValues(channel);

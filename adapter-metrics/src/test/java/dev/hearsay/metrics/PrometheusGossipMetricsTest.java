@@ -65,7 +65,7 @@ class PrometheusGossipMetricsTest extends GossipMetricsContract {
   @ParameterizedTest
   @EnumSource
   void metricStartsAtZeroAndFollowsItsReports(Metric metric) {
-    String series = metric.seriesName() + (metric.isPerChannel() ? "{channel=\"mychannel\"}" : "");
+    String series = metric.seriesName() + "{channel=\"mychannel\"}";
     metrics.on(new GossipEvent.ChannelConfigured(CHANNEL, 0));
     assertThat(value(series)).isZero();
 
@@ -73,7 +73,7 @@ class PrometheusGossipMetricsTest extends GossipMetricsContract {
     metric.report(metrics, CHANNEL, 3);
     metrics.on(new GossipEvent.ChannelConfigured(CHANNEL, 1));
 
-    assertThat(value(series)).isEqualTo(metric.isCounter() ? 5 : 3);
+    assertThat(value(series)).isEqualTo(3);
   }
 
   @Test

@@ -2,7 +2,6 @@
 package dev.hearsay.domain.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.hearsay.domain.event.GossipEvent.SeedKind;
 import dev.hearsay.domain.event.GossipEvent.SeedUnavailable;
@@ -38,12 +37,5 @@ final class GossipMetricsTest {
         .isEqualTo("on seedReached seedRemoved fetching ordererFailed backfilling");
     assertThat(all.replacesLog()).isTrue();
     assertThat(GossipMetrics.all(List.of(event -> {})).replacesLog()).isFalse();
-  }
-
-  @Test
-  void perChannelMetricCannotBeReportedWithoutAChannel() {
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> Metric.STANDING_IN.report(event -> {}, 1))
-        .withMessageContaining("specify the channel");
   }
 }
