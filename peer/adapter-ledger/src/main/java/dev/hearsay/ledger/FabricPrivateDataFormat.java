@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.bootstrap.wiring;
+package dev.hearsay.ledger;
 
 import dev.hearsay.application.privatedata.PrivateDataFormat;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.CollectionConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.TransientStore.WriteSets;
@@ -12,7 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads private data in Fabric's format. */
-final class FabricPrivateDataFormat implements PrivateDataFormat {
+@InternalApi
+public final class FabricPrivateDataFormat implements PrivateDataFormat {
   @Override
   public Optional<CollectionConfig> collection(Bytes configs, String name) {
     return CollectionConfigs.find(configs, name);
