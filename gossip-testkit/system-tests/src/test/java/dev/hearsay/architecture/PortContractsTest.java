@@ -46,6 +46,14 @@ class PortContractsTest {
   }
 
   @Test
+  void packageDescriptionLinksToEveryPort() {
+    assertThat(
+            Repository.read(
+                "gossip-domain/src/main/java/dev/hearsay/domain/port/package-info.java"))
+        .contains(program.ports().stream().map(port -> "port." + port + "}").toList());
+  }
+
+  @Test
   void everyPortHasAContract() {
     assertThat(program.withoutContract()).isEmpty();
   }

@@ -1,6 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** Small types shared by the peer's use cases and adapters. */
+/**
+ * The peer: a node that keeps ledgers, built on the gossip service. Start with {@link
+ * dev.hearsay.application.startup.NodeStartup}. This package itself holds only the small types that
+ * the peer's use cases and adapters share.
+ *
+ * <p>The driving ports are {@link dev.hearsay.application.startup.NodeStartup} and {@link
+ * dev.hearsay.application.startup.FullNode}. A driven port is declared in the domain, or next to
+ * the use case that calls it. These are the ones that the peer adds to those of the gossip service:
+ *
+ * <ul>
+ *   <li>Ledgers: {@link dev.hearsay.application.commit.LedgerStore} opens a {@link
+ *       dev.hearsay.domain.port.Ledger}, which may be a {@link
+ *       dev.hearsay.domain.port.BackfillableLedger}. A hand-assembled node can use a {@link
+ *       dev.hearsay.application.ledger.BlockSink} instead.
+ *   <li>Orderers: {@link dev.hearsay.domain.port.OrdererClient}.
+ *   <li>Formats: {@link dev.hearsay.domain.port.BlockFormat} and {@link
+ *       dev.hearsay.application.privatedata.PrivateDataFormat}.
+ *   <li>Private data: {@link dev.hearsay.domain.port.TransientStore}.
+ *   <li>Joining channels: {@link dev.hearsay.application.commit.JoinBlock}, {@link
+ *       dev.hearsay.application.participation.JoinBlockSource}, {@link
+ *       dev.hearsay.application.participation.ParticipationStore} and {@link
+ *       dev.hearsay.application.participation.ChannelHost}.
+ *   <li>Events: {@link dev.hearsay.application.commit.CommitListener}.
+ *   <li>Running a channel: {@link dev.hearsay.application.eventloop.EventLoop} runs its state
+ *       machines, which reach the gossip service through {@link
+ *       dev.hearsay.application.ledger.ChannelGossip}. The simulator replaces both.
+ * </ul>
+ */
 @InternalApi
 @NullMarked
 package dev.hearsay.application.peer;
