@@ -10,7 +10,8 @@ import java.util.Optional;
  *
  * <p>Implement this port to replace the storage of a node that validates configuration updates and
  * commits blocks itself. If your application commits blocks and only wants to receive them from a
- * {@code LedgerFollower}, implement the application layer's {@code BlockSink} instead.
+ * {@code LedgerFollower} in a hand-assembled node, implement the application layer's {@code
+ * BlockSink} instead.
  *
  * <p><b>Durability differs between the two:</b> {@link #append} is not durable until {@link #force}
  * returns, like {@code BlockSink.appendLater}. {@code BlockSink.append} is durable when it returns.

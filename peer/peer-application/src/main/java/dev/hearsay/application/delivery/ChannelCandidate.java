@@ -56,7 +56,7 @@ import org.slf4j.LoggerFactory;
 public final class ChannelCandidate {
 
   /** Named after the public class, which users configure. */
-  private static final Logger LOG = LoggerFactory.getLogger(ElectedDelivery.class);
+  private static final Logger LOG = LoggerFactory.getLogger(LoggerNames.ELECTION);
 
   private final ChannelGossip gossip;
   private final BiConsumer<Set<PkiId>, Runnable> lead;

@@ -21,6 +21,9 @@ import org.slf4j.LoggerFactory;
  * organization. The organization's peers elect the leader. Fabric peers that have {@code
  * useLeaderElection} enabled take part in the same election.
  *
+ * <p>This class is for applications that assemble a node by hand. A node that {@code NodeStartup}
+ * starts runs {@code ChannelCandidate} directly.
+ *
  * <p>A leader that cannot reach any orderer yields leadership to another peer. If the leader's
  * blocks stop arriving for any reason, a follower fetches and publishes them in its place. That
  * follower is not reported as a leader.

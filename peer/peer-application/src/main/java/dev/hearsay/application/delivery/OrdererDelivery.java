@@ -23,6 +23,9 @@ import java.util.function.Supplier;
  * with {@link #start} and ends with {@link #stop}. Each ledger has its own event loop, so channels
  * do not delay each other.
  *
+ * <p>This class is for applications that assemble a node by hand. A node that {@code NodeStartup}
+ * starts runs {@code ChannelDelivery} directly.
+ *
  * <p>A block is stored if its signatures are valid and it extends the ledger's hash chain. Any
  * configuration in the block takes effect before the next block is verified.
  *

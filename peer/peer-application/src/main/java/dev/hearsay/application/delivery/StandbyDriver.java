@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
 
-  private static final Logger LOG = LoggerFactory.getLogger(ElectedDelivery.class);
+  private static final Logger LOG = LoggerFactory.getLogger(LoggerNames.ELECTION);
 
   private final ChannelDelivery.Source source;
   private final Follower ledger;

@@ -45,7 +45,10 @@ import org.slf4j.LoggerFactory;
 @InternalApi
 public final class Follower {
 
-  private static final Logger LOG = LoggerFactory.getLogger(LedgerFollower.class);
+  /** Log configurations refer to this name, so it applies even in nodes without that class. */
+  private static final String LOGGER_NAME = "dev.hearsay.application.ledger.LedgerFollower";
+
+  private static final Logger LOG = LoggerFactory.getLogger(LOGGER_NAME);
 
   /** The maximum number of received events that share the cost of being made durable. */
   private static final int MAX_GROUP = 256;

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * reports the height to the node. This lets a node that has no ledger of its own participate in a
  * channel.
  *
+ * <p>This class is for applications that assemble a node by hand. A node that {@code NodeStartup}
+ * starts runs {@code Follower} directly.
+ *
  * <p>The node reads old blocks from the sink when other peers request them.
  *
  * <p>Blocks that arrive out of order are buffered here and count toward the subscription's limit on

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The ledger of a channel, for Hearsay's own nodes and for applications that do not have a ledger.
- * {@link dev.hearsay.application.ledger.BlockLog} keeps the blocks in a file. {@link
- * dev.hearsay.application.ledger.LedgerFollower} receives blocks from a node, sorts them, stores
- * them in that file or in another {@link dev.hearsay.application.ledger.BlockSink}, and reports the
- * height to the node.
+ * The ledger of a channel. {@link dev.hearsay.application.ledger.Follower} sorts the blocks from
+ * gossip and other sources, passes them to the ledger, and reports the height to the gossip service
+ * through {@link dev.hearsay.application.ledger.ChannelGossip}. {@link
+ * dev.hearsay.application.ledger.BlockLog} keeps the blocks in a file.
  *
- * <p>This package uses only the public API of {@link dev.hearsay.application.service}.
+ * <p>{@link dev.hearsay.application.ledger.LedgerFollower} offers a {@code Follower} to
+ * applications that assemble a node by hand, and stores its blocks in a {@link
+ * dev.hearsay.application.ledger.BlockSink}. Hearsay's own nodes do not use it.
  */
 @NullMarked
 package dev.hearsay.application.ledger;
