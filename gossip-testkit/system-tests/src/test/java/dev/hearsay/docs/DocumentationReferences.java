@@ -51,7 +51,7 @@ final class DocumentationReferences {
   private final Map<String, MarkdownPage> protocol = new TreeMap<>();
   private final Pattern citation;
 
-  /** Reads all Java sources below {@code root}, its README and its folder {@code docs}. */
+  /** Reads all Java sources below {@code root}, its upper READMEs, and {@code docs}. */
   DocumentationReferences(Path root) {
     this.root = root;
     sources = SourceTree.below(root);
@@ -179,8 +179,9 @@ final class DocumentationReferences {
   }
 
   private void readPages() {
-    try (Stream<Path> below = Files.walk(root.resolve("docs"))) {
-      for (Path file : Stream.concat(Stream.of(root.resolve("README.md")), below).toList()) {
+    try (Stream<Path> below = Files.walk(root.resolve("docs"));
+        Stream<Path> readmes = Files.find(root, 2, (file, ignored) -> file.endsWith("README.md"))) {
+      for (Path file : Stream.concat(readmes, below).toList()) {
         if (file.toString().endsWith(".md")) {
           String text = Files.readString(file);
           texts.put(root.relativize(file), text);
