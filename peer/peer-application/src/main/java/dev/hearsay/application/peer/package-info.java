@@ -7,7 +7,7 @@
  *
  * <p>The driving ports are {@link dev.hearsay.application.startup.NodeStartup} and {@link
  * dev.hearsay.application.startup.FullNode}. A driven port is declared in the domain, or next to
- * the use case that calls it. These are the ones that the peer adds to those of the gossip service:
+ * the use case that calls it. In addition to the gossip service's ports, the peer has these:
  *
  * <ul>
  *   <li>Ledgers: {@link dev.hearsay.application.commit.LedgerStore} opens a {@link
