@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/howto/node-reference.md} lists the keys that Fabric does not have. */
+/** {@code docs/reference/configuration.md} lists the keys that Fabric does not have. */
 class DocumentedKeysTest {
   private static final Pattern ROW =
       Pattern.compile("(?m)^\\| `(hearsay\\.\\w+)` \\| (?:`([^`]+)` )?\\|");
@@ -19,7 +19,7 @@ class DocumentedKeysTest {
   @Test
   void theManualHasAllOwnKeysWithTheirDefaults() {
     Map<String, String> documented =
-        ROW.matcher(HowToPage.of("node-reference.md").text())
+        ROW.matcher(HowToPage.of("../reference/configuration.md").text())
             .results()
             .collect(toMap(row -> row.group(1), row -> row.group(2) == null ? "" : row.group(2)));
 

@@ -14,7 +14,7 @@ class ProblemTest {
 
   @Test
   void theManualNamesAllMistakes() {
-    String section = HowToPage.of("find-mistakes.md").text().split("\n## Findings\n", 2)[1];
+    String section = HowToPage.of("diagnose.md").text().split("\n## Findings\n", 2)[1];
 
     assertThat(NAME.matcher(section).results().map(name -> name.group(1)))
         .containsExactlyInAnyOrderElementsOf(
