@@ -32,9 +32,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** {@code docs/howto/operate.md} explains every alert, warning, error and metric. */
+/** The manual explains every alert, warning, error and metric. */
 class OperatorsManualTest {
-  private static final String PAGE = "docs/howto/operate.md";
+  private static final String RUNBOOK = "docs/howto/operate.md";
+  private static final String LOGS = "docs/reference/logs.md";
+  private static final String METRICS = "docs/reference/metrics.md";
   private static final String LOGGER = "hearsay.test.manual";
 
   private static final Pattern ROW =
@@ -48,8 +50,6 @@ class OperatorsManualTest {
 
   private static final Pattern METRIC =
       Pattern.compile("(?m)^\\| (`gossip_[^|]+`) \\| ((?:`[^|]+` )?)\\|");
-
-  private final String page = Repository.read(PAGE);
 
   // ---- the log
 
@@ -73,7 +73,7 @@ class OperatorsManualTest {
 
   @Test
   void everyReasonForAWarningIsExplained() {
-    Set<String> explained = found(CODE, page);
+    Set<String> explained = found(CODE, Repository.read(LOGS));
 
     assertThat(Rejection.values())
         .filteredOn(reason ->
@@ -84,9 +84,9 @@ class OperatorsManualTest {
   }
 
   /** The lines in the tables, each with its level before it. */
-  private List<Pattern> explainedLines() {
+  private static List<Pattern> explainedLines() {
     List<Pattern> lines = new ArrayList<>();
-    ROW.matcher(page)
+    ROW.matcher(Repository.read(LOGS))
         .results()
         .forEach(row ->
             CODE.matcher(row.group(2))
@@ -153,8 +153,8 @@ class OperatorsManualTest {
         .hasSizeGreaterThan(10)
         .allSatisfy(alert ->
             assertThat(alert.group(2))
-                .isEqualTo(PAGE + "#" + alert.group(1).toLowerCase(Locale.ROOT)));
-    assertThat(found(Pattern.compile("(?m)^### (Hearsay\\w+)$"), page))
+                .isEqualTo(RUNBOOK + "#" + alert.group(1).toLowerCase(Locale.ROOT)));
+    assertThat(found(Pattern.compile("(?m)^### (Hearsay\\w+)$"), Repository.read(RUNBOOK)))
         .containsExactlyInAnyOrderElementsOf(
             alerts.stream().map(alert -> alert.group(1)).distinct().toList());
   }
@@ -166,7 +166,7 @@ class OperatorsManualTest {
     List<Pattern> explained = explainedSeries();
 
     assertThat(series())
-        .as("metrics, each of which needs a row in %s", PAGE)
+        .as("metrics, each of which needs a row in %s", METRICS)
         .hasSizeGreaterThan(45)
         .allMatch(line -> explained.stream().anyMatch(row -> row.matcher(line).matches()));
   }
@@ -180,10 +180,10 @@ class OperatorsManualTest {
   }
 
   /** The metrics in the tables, each with its labels in alphabetical order. */
-  private List<Pattern> explainedSeries() {
+  private static List<Pattern> explainedSeries() {
     List<Pattern> explained = new ArrayList<>();
     METRIC
-        .matcher(page)
+        .matcher(Repository.read(METRICS))
         .results()
         .forEach(row -> {
           String labels = String.join(", ", found(CODE, row.group(2)));

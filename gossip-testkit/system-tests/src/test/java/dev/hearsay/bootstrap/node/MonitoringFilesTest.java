@@ -163,7 +163,7 @@ class MonitoringFilesTest {
 
   @Test
   void noQueryNeedsWhatTheManualDropsForManyChannels() throws IOException {
-    String manual = Repository.read("docs/howto/operate.md");
+    String manual = Repository.read("docs/reference/metrics.md");
     Set<String> dropped = found(DROPPED, manual);
 
     assertThat(dropped)
