@@ -17,11 +17,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Draws the way of one block along the {@link PrefixTree}, as the code computes it.
+ * Draws the path of one block along the {@link PrefixTree}, as the code computes it.
  *
- * <p>A PKI-ID is a place in a square: its first digit chooses a quarter, its second a quarter of
- * that, and so on. So the branches of the tree are squares, and one can see that they never
- * overlap.
+ * <p>A PKI-ID is a position in a square: its first digit selects a quadrant, its second a quadrant
+ * within that quadrant, and so on. The branches of the tree are therefore squares, which shows that
+ * they never overlap.
  */
 final class PrefixTreeFigure {
   private static final long BLOCK = 7;
@@ -114,7 +114,7 @@ final class PrefixTreeFigure {
 
   private PrefixTreeFigure() {}
 
-  /** The document. */
+  /** Returns the SVG document. */
   static String svg() {
     return new PrefixTreeFigure().draw();
   }
@@ -124,7 +124,10 @@ final class PrefixTreeFigure {
     List<Member> holders = new ArrayList<>(List.of(PUBLISHER));
     int panel = 0;
     for (List<Copy> hop : hops) {
-      String title = panel == 0 ? "012 publishes a block" : "They hand it on";
+      String title =
+          panel == 0
+              ? "Hop 1: 012 publishes a block"
+              : "Hop " + (panel + 1) + ": recipients forward it";
       panel(panel, title, captionOf(panel), holders, List.of(), hop, "copy");
       hop.forEach(copy -> holders.add(copy.to()));
       panel++;
@@ -134,7 +137,7 @@ final class PrefixTreeFigure {
     int height = TOP + SIDE + BOTTOM;
     return """
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %1$s %2$s" width="%1$s" height="%2$s" role="img">
-    <title>The way of a block along the prefix tree</title>
+    <title>The path of a block along the prefix tree</title>
     %3$s<rect class="ground" width="%1$s" height="%2$s"/>
     %4$s</svg>
     """
@@ -143,9 +146,9 @@ final class PrefixTreeFigure {
 
   private static String captionOf(int hop) {
     return switch (hop) {
-      case 0 -> "one copy into each other square";
-      case 1 -> "each within its own square";
-      default -> "until everybody has one copy";
+      case 0 -> "It sends one copy to each branch.";
+      case 1 -> "Each covers its own quadrant.";
+      default -> "Every member gets exactly one copy.";
     };
   }
 
@@ -175,7 +178,7 @@ final class PrefixTreeFigure {
         : PrefixTree.sharedDigits(copy.from().pkiId(), copy.to().pkiId());
   }
 
-  /** One member keeps the block for itself: those behind it ask others. */
+  /** One member fails to forward the block, so the members in its branch request it. */
   private void drawRepair(int panel) {
     Member silent = busiest();
     List<Member> holders = new ArrayList<>(List.of(PUBLISHER));
@@ -190,8 +193,8 @@ final class PrefixTreeFigure {
     }
     panel(
         panel,
-        silent.digits() + " does not hand it on",
-        "those behind it ask others",
+        "Repair: " + silent.digits() + " fails to forward it",
+        "Its branch requests the block elsewhere.",
         holders,
         List.of(silent),
         questions,
@@ -264,7 +267,7 @@ final class PrefixTreeFigure {
             Locale.ROOT, "<path class=\"grid\" stroke-width=\"%.1f\" d=\"%s\"/>%n", width, path));
   }
 
-  /** From circle to circle, a little curved, so that arrows do not hide each other. */
+  /** Draws an arrow with a slight curve, so that arrows do not hide each other. */
   private void arrow(String style, Copy copy) {
     double dx = copy.to().x() - copy.from().x();
     double dy = copy.to().y() - copy.from().y();

@@ -10,11 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The figure of {@code docs/prefix-tree.md}. */
+/** The picture of the prefix tree in {@code docs/blocks.md}. */
 class PrefixTreeFigureTest {
-  private static final Path FIGURE = Repository.file("docs/protocol/prefix-tree.svg");
+  private static final Path FIGURE = Repository.file("docs/pictures/prefix-tree.svg");
 
-  /** If it fails because the tree has changed, take over the file that it names. */
+  /** If the tree or the drawing has changed, copy the file that the failure names. */
   @Test
   void figureShowsWhatTheCodeDoes() throws IOException {
     Path drawn = Files.createDirectories(Path.of("target")).resolve("prefix-tree.svg");
