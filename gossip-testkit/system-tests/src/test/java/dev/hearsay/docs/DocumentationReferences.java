@@ -51,7 +51,9 @@ final class DocumentationReferences {
   private final Map<String, MarkdownPage> protocol = new TreeMap<>();
   private final Pattern citation;
 
-  /** Reads all Java sources below {@code root}, its upper READMEs, and {@code docs}. */
+  /**
+   * Reads all Java sources below {@code root}, its own pages, its upper READMEs, and {@code docs}.
+   */
   DocumentationReferences(Path root) {
     this.root = root;
     sources = SourceTree.below(root);
@@ -180,8 +182,9 @@ final class DocumentationReferences {
 
   private void readPages() {
     try (Stream<Path> below = Files.walk(root.resolve("docs"));
+        Stream<Path> top = Files.list(root);
         Stream<Path> readmes = Files.find(root, 2, (file, ignored) -> file.endsWith("README.md"))) {
-      for (Path file : Stream.concat(readmes, below).toList()) {
+      for (Path file : Stream.of(top, readmes, below).flatMap(files -> files).toList()) {
         if (file.toString().endsWith(".md")) {
           String text = Files.readString(file);
           texts.put(root.relativize(file), text);

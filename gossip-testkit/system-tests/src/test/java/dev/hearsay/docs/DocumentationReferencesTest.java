@@ -225,6 +225,14 @@ class DocumentationReferencesTest {
     }
 
     @Test
+    void pagesInTheRootDirectoryAreChecked() throws IOException {
+      write("CONTRIBUTING.md", "## Commands\n[no file](missing.md)");
+      write("docs/page.md", "[good](../CONTRIBUTING.md#commands)");
+
+      assertThat(references().brokenLinks()).containsExactly("CONTRIBUTING.md: missing.md");
+    }
+
+    @Test
     void aLinkThatCitesOneSectionAndLeadsToAnotherIsFound() throws IOException {
       write("docs/page.md", "[greeting §1](protocol/greeting.md#2-hello)");
 
