@@ -21,7 +21,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Generates one random scenario per seed, for tests that run many seeds. */
+/**
+ * Generates one random scenario per seed, for tests that run many seeds.
+ *
+ * <p>Half of the scenarios with large blocks have compressible transactions. If a scenario has
+ * faults of all kinds, unlimited uplinks and no commits, a seed that ends in 4 or 9 gives each
+ * organization one bootstrap name whose addresses keep changing. Such a run starts with two nodes
+ * per organization, scales up, and adds a rolling restart to its faults.
+ */
 public final class RandomScenarios {
 
   private static final int FAULTS = 3;
@@ -115,8 +122,8 @@ public final class RandomScenarios {
    * Returns a scenario with the network and faults of {@link #withSmallBlocks}, uplinks of 4 to 20
    * Mbit/s, and blocks of 70 KB to 1 MB mixed with small ones. Most of these scenarios use the
    * default strategy, and some have two publishers or a node that starts late. Half of them publish
-   * a continuous stream of blocks at a rate that the strategy can sustain. One scenario in four has
-   * {@linkplain #onLongFastLinks long, fast links} instead.
+   * a continuous stream of blocks at a rate that the strategy can sustain. One scenario in four
+   * instead has uplinks of 200 to 1,000 Mbit/s, latencies of 20 to 150 ms, and a stream of blocks.
    */
   public static ScenarioSettings withLargeBlocks(long seed) {
     Randomness randomness = new SeededRandomness(seed).fork("large blocks");
@@ -164,17 +171,22 @@ public final class RandomScenarios {
   /**
    * Returns a scenario in which nodes commit blocks, using the network of {@link #withSmallBlocks}.
    * Half of these scenarios have only process faults and commit faults, so that those faults often
-   * coincide. Most have a second channel. Some have a node that starts late, or faults that last
-   * for minutes. One in three has large blocks.
+   * coincide. Most have a second channel. Some have a node that starts late. One in eight has
+   * faults that last for minutes, and one in three uses {@link #withLargeCommits}.
+   *
+   * <p>In every scenario with commits, the seed determines each machine's speed. With a single
+   * publisher per organization, half of the seeds elect their leaders. Each node divides its heap
+   * as in production, but the heap is scaled down to 28 blocks, or to 384 KiB per node in the
+   * network if that is more.
    */
   public static ScenarioSettings withCommits(long seed) {
     return isLarge(seed) ? withLargeCommits(seed) : withSmallCommits(seed);
   }
 
   /**
-   * Returns a scenario like {@link #withCommits}, with two to five nodes, in which runs of small
-   * blocks alternate with runs of blocks that are large for the nodes' heap. Half of these
-   * scenarios have limited uplinks.
+   * Returns a scenario like {@link #withCommits}, with two to five nodes and two channels, in which
+   * runs of small blocks alternate with runs of blocks of 130 to 195 KB, which are large for the
+   * nodes' heap. Half of these scenarios have limited uplinks.
    */
   @InternalApi
   public static ScenarioSettings withLargeCommits(long seed) {
