@@ -15,7 +15,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency>
-        <!-- The oldest version that docs/howto/embed.md allows. Earlier versions cannot limit the number of tokens. -->
+        <!-- The oldest version that docs/howto/package.md allows. Earlier versions cannot limit the number of tokens. -->
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>2.18.0</version>

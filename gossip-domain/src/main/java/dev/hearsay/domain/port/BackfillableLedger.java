@@ -28,7 +28,8 @@ public interface BackfillableLedger extends Ledger {
    * Returns the number of the lowest block that is known to have valid signatures, as do all later
    * blocks. Appended blocks count as verified, but prepended blocks count only after {@link
    * #markVerified}. The node does not serve unverified blocks. The default implementation returns
-   * {@link #first}, so blocks that are still unverified when the node stops are never verified.
+   * {@link #first}, so blocks that are still unverified when the node stops are later served
+   * unchecked.
    */
   default long firstVerified() {
     return first();
@@ -44,7 +45,8 @@ public interface BackfillableLedger extends Ledger {
    * Durably replaces a prepended block with a copy that differs only in its metadata. Blocks are
    * replaced in descending order.
    *
-   * @return false if nothing was stored; the default implementation never stores anything
+   * @return false if nothing was stored; the default implementation never stores anything, so the
+   *     verification of backfilled blocks stops at the first invalid block
    * @throws java.io.UncheckedIOException in the same cases as {@link #prepend}
    */
   default boolean replace(long number, Bytes block) {

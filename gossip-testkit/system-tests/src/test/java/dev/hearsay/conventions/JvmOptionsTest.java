@@ -23,7 +23,7 @@ class JvmOptionsTest {
           "bootstrap/src/image/ImageFiles.java",
           "bootstrap/src/main/java/dev/hearsay/bootstrap/ImageCache.java",
           "gossip-testkit/containers/src/main/java/dev/hearsay/testkit/containers/HearsayContainer.java",
-          "docs/howto/embed.md");
+          "docs/howto/package.md");
 
   /** Without values. The sign of a switch belongs to its name, since one of both may be unsafe. */
   private static final Pattern OPTION =

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands and the code in {@code docs/howto/embed.md}. */
+/** The commands and the code in {@code docs/howto/embed.md} and {@code package.md}. */
 @Timeout(300)
 class EmbedTest {
   private static final HowToPage PAGE = HowToPage.of("embed.md");

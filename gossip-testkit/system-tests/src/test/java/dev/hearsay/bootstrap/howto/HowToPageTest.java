@@ -20,9 +20,11 @@ class HowToPageTest {
     "embed.md, java",
     "get-the-artifacts.md, xml",
     "membership.md, java",
+    "package.md, java",
     "spread-blocks.md, java xml",
     "swap-an-adapter.md, java xml",
     "swap-crypto.md, java",
+    "swap-the-transport.md, java",
     "test-with-containers.md, java xml"
   })
   void everyCodeBlockIsAnExcerptOfItsSource(String name, String languages) {

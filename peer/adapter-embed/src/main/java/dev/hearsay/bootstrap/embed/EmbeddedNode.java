@@ -172,7 +172,7 @@ public final class EmbeddedNode implements AutoCloseable {
    * Publishes a block to the peers in the local organization, and returns once they are ready for
    * the next block. The channel's consumer also receives the block. An application can publish
    * blocks that it receives from an orderer, or use {@link dev.hearsay.crypto.block.BlockMaker} to
-   * create blocks without an orderer.
+   * create blocks without an orderer. If the consumer throws an exception, so does this method.
    *
    * @param block a serialized {@code common.Block} from fabric-protos, signed by the channel's
    *     orderers
@@ -245,9 +245,13 @@ public final class EmbeddedNode implements AutoCloseable {
    * number of times. No block consumer or listener is called after it has returned.
    *
    * <p>The method waits for the running callbacks, but interrupts and abandons them after 20
-   * seconds. The listeners then have five seconds for the events that closing causes, such as the
-   * end of the node's leadership. If a callback itself calls this method, it returns immediately,
-   * and all of this holds for the completion of {@link #termination} instead.
+   * seconds. Blocks that were not consumed are not stored, and each listener has half a second for
+   * its backlog. The listeners then have five seconds for the events that closing causes, such as
+   * the end of the node's leadership. If a callback itself calls this method, it returns
+   * immediately, and all of this holds for the completion of {@link #termination} instead.
+   *
+   * <p>A {@code Subscription.consume} callback or a ledger write is never interrupted, and a ledger
+   * stays open until its thread returns.
    *
    * @throws IllegalStateException if a resource could not be closed; all others have been released
    */

@@ -421,13 +421,21 @@ public final class NodeBuilder {
    * Adds a listener that receives the node's events in order, on its own thread. It may block,
    * throw or call the node, whose members and channels are never older than the event. {@link
    * dev.hearsay.metrics.PrometheusGossipMetrics} is one such listener.
+   *
+   * <p>If a listener is 16,384 events behind, the node logs a warning and keeps only membership
+   * events for it. At twice that backlog, {@link EmbeddedNode#termination()} completes
+   * exceptionally. An {@link OutOfMemoryError} in a listener stops the node.
    */
   public NodeBuilder metrics(GossipMetrics listener) {
     listeners.add(listener);
     return this;
   }
 
-  /** Replaces the default timing settings and limits, which are based on Fabric's. */
+  /**
+   * Replaces the default timing settings and limits, which are based on Fabric's. {@code
+   * NodeSettings.with} replaces one group of settings. The larger groups have their own {@code
+   * with} method, which changes values by name and then validates them together.
+   */
   public NodeBuilder settings(NodeSettings changed) {
     settings = changed;
     return this;

@@ -28,7 +28,8 @@ public interface BlockSink extends BlockReader, AutoCloseable {
 
   /**
    * Returns the hash of the last block, which the next block must contain. Returns empty if this
-   * sink does not track the hash, in which case the node accepts any next block after a restart.
+   * sink does not track the hash, in which case the node accepts any next block after a restart,
+   * without a warning.
    */
   default Bytes lastHash() {
     return Bytes.EMPTY;

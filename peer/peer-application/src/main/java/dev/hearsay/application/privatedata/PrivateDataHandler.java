@@ -62,6 +62,21 @@ import java.util.concurrent.TimeoutException;
  * <p>The handler uses its own threads, so a slow store does not delay anything else in the node.
  * Incoming data is stored concurrently, and is rejected if the store's backlog is too large.
  * Requests are handled sequentially, as in Fabric.
+ *
+ * <p>{@code hearsay node} starts a handler in {@code PrivateDataModule}. An embedded node has none,
+ * and rejects private data. To accept the data:
+ *
+ * <ol>
+ *   <li>Call {@link #start} with an {@code MvTransientStore} (file-based), an {@link
+ *       InMemoryTransientStore} or your own {@link TransientStore}.
+ *   <li>Pass each block to {@link #committed} before you append it to your ledger. Otherwise, the
+ *       store keeps expired and purged data, and rejects new data once it is full.
+ *   <li>Return a {@code FabricWriteSets} from {@link PrivateDataFormat#writeSets}, so that the
+ *       handler can see which keys a block purges.
+ * </ol>
+ *
+ * <p>Alternatively, subscribe to {@code PrivateDataMessage} and {@code RemotePrivateDataRequest}
+ * with {@link GossipService#acceptPassThrough}, and respond to those messages yourself.
  */
 public final class PrivateDataHandler implements AutoCloseable {
 
