@@ -28,6 +28,10 @@ import java.util.Optional;
  * <p>A report of a dead member does not say how long the member has been silent. A node therefore
  * reports only members that it has seen alive, and only in the first half of the retention period.
  * The receiver keeps them for the other half.
+ *
+ * <p>A forgotten member's last timestamp is kept until the member has been silent for twice the
+ * retention period, so that an old heartbeat cannot bring the member back. Reports that the member
+ * is dead are ignored for as long as peers repeat them.
  */
 final class MemberLifecycle {
 

@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  * longer alive. If this node did not wait, the two processes would outbid each other forever. This
  * node's peers tell it about the other process: a membership response includes the newest heartbeat
  * that the responder has for the requester's identity.
+ *
+ * <p>This node switches immediately if the higher incarnation belongs to an earlier run of this
+ * node or to a dead member. Otherwise, it waits until no newer heartbeat with that incarnation has
+ * arrived for one expiration timeout.
  */
 final class OtherIncarnation {
 

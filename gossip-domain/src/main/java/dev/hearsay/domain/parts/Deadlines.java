@@ -22,6 +22,10 @@ import java.time.Duration;
  *
  * <p>Until there is a baseline, parts are considered late after {@link Layout#longestGap} has
  * elapsed. Time in which this node could not read its input {@linkplain #postpone does not count}.
+ *
+ * <p>The baseline is at least 250 ms, so a member always tolerates 100 ms of silence. Both limits
+ * triple after each request. After three of the longest gaps without a part, the member gives up
+ * and fetches the whole block.
  */
 final class Deadlines {
 

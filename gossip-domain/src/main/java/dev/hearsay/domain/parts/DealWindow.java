@@ -21,6 +21,14 @@ import java.util.List;
  * for the blocks before it, whose own acknowledgments may have been lost. After that, a block is
  * kept for a while so that slower members can complete it. A member that is {@linkplain
  * #isFarBehind far behind} gets no parts of new blocks, and fetches those blocks at its own pace.
+ *
+ * <p>With the default limits, a member is far behind if it holds more than 8 MiB, or trails the
+ * window by more than 32 MiB or 64 blocks. This command shows the window filling a long, fast link:
+ *
+ * <pre>
+ * ./hearsay simulate --orgs 1 --nodes 8 --uplink 1000 --block-size 1MB --latency 30ms..50ms \
+ *     --blocks 100 --warmup-blocks 1 --load 50%
+ * </pre>
  */
 final class DealWindow {
 

@@ -18,6 +18,24 @@
  * wait until it has room for them, and the source leaves it out of new blocks while it is far
  * behind.
  *
+ * <p>These limits bound what a source or a member can cost a node. The first four are lower if the
+ * heap is small.
+ *
+ * <ul>
+ *   <li>A channel has at most 128 blocks and 32 MiB in flight. Another block waits, unless no block
+ *       is in flight.
+ *   <li>At most 256 blocks per channel and 233 MiB per node wait at the source. Another block is
+ *       not pushed, and the members fetch it instead.
+ *   <li>The parts of incomplete and held blocks share those 233 MiB. Above the limit, the source
+ *       that uses the most memory loses its newest block.
+ *   <li>The parts that wait at a relay also share them. Above the limit, the member that uses the
+ *       most memory loses its newest part.
+ *   <li>A source can have 512 announced blocks. Another announcement is rejected.
+ *   <li>A relay forwards at most four times its fair share of a block.
+ *   <li>A member receives at most one copy of a block in direct repairs. Further requests are
+ *       ignored.
+ * </ul>
+ *
  * <p>Suggested reading order:
  *
  * <ol>

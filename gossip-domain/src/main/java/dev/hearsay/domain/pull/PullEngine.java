@@ -49,6 +49,10 @@ import org.jspecify.annotations.Nullable;
  *   <li>An extra round starts when an item is known to be missing.
  * </ul>
  *
+ * <p>Each owner has at most one outstanding request, and the items in flight are limited to what
+ * the node can verify. Another owner is asked only if the request can arrive before that owner
+ * forgets the {@code hello} message.
+ *
  * <p>The engine does not guarantee that an item arrives, only that it is requested again in each
  * round. Owned by the node loop.
  */

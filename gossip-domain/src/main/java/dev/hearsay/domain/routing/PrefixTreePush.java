@@ -16,9 +16,9 @@ import java.util.Set;
 /**
  * Sends each block along the {@link PrefixTree}, so that each member receives about one copy.
  *
- * <p>The publisher sends up to ten of these copies itself. For a large block, that takes too long.
- * Large blocks are therefore sent in parts (see {@code BlockParts}), and are pushed whole only to
- * peers that do not accept parts.
+ * <p>The publisher sends one copy per branch itself: on average, about 6 with 20 members, 10 with
+ * 100, and 15 with 1,000. For a large block, that takes too long. Large blocks are therefore sent
+ * in parts (see {@code BlockParts}), and are pushed whole only to peers that do not accept parts.
  *
  * <p>Peers outside the tree, such as Fabric peers, receive blocks from neighboring tree nodes. All
  * peers form a ring ordered by PKI-ID, and each tree node also sends the block to the few non-tree

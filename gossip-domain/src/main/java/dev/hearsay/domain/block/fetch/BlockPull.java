@@ -43,6 +43,11 @@ import java.util.function.Predicate;
  *
  * <p>A large response can arrive after its pull round has ended, so requests are also recorded in
  * {@link BlockRequests}.
+ *
+ * <p>While a block is overdue, rounds run back to back. If they return no blocks, the delay between
+ * them starts at 200 ms and doubles up to the pull interval. Requests go out as soon as any digest
+ * lists a missing block, because waiting for a dead peer's digest would delay each round by a
+ * second.
  */
 final class BlockPull implements PullMediator {
 

@@ -28,6 +28,10 @@ import java.util.Set;
  *       when many peers may be sending the same block. Requests that are {@linkplain #heardFrom
  *       known to be lost} do not count.
  * </ul>
+ *
+ * <p>Without progress reports, the backoff starts once six peers in a row have failed to deliver a
+ * block, and doubles from 1 s to 16 s. Requests to a peer end immediately when its last link closes
+ * or the node gives up dialing it, but not when one of two duplicate links closes.
  */
 public final class BlockRequests {
 

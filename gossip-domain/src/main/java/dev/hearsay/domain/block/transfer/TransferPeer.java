@@ -21,6 +21,8 @@ import java.time.Duration;
  * costs a timeout. If a request for a single block times out, requests to the peer are paused, and
  * the pause grows each time. Needed by {@code RANGES_WITH_LOSS} and {@code
  * BEHIND_PEERS_WITH_SMALL_BATCHES}.
+ *
+ * <p>The pause starts at 0.75 s and doubles up to 48 s.
  */
 public final class TransferPeer {
 

@@ -14,6 +14,10 @@
  * <p>Both are a {@code FetchTarget}. A {@code BatchFetcher} supplies a target with one {@code
  * Batch} at a time, from a {@code PeerSource} or an {@code OrdererSource}. None of these classes
  * has a thread or a clock of its own, so the simulator runs them.
+ *
+ * <p>A fetcher that has no useful source retries at least once a minute. A batch that outgrows its
+ * {@code BatchMemory} is dropped, and the next batch is a single block. Two channels backfill at a
+ * time, not counting those whose source has been silent for three seconds.
  */
 @InternalApi
 @NullMarked
