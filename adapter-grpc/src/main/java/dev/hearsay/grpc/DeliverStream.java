@@ -29,6 +29,12 @@ import org.jspecify.annotations.Nullable;
  * takes several round trips to grow. A stream on a shared connection is half-closed after its only
  * request, so the orderer ends it without logging an error.
  *
+ * <p>A Fabric 2.5 orderer answers a request for a header with the whole block. Canceling a large
+ * block costs about 250 KB of traffic, and the orderer logs a warning.
+ *
+ * <p>The connect timeout includes the DNS lookup, so a request that has not failed by then has a
+ * connection.
+ *
  * <p>Confined to its {@link #context}, which its deliveries share.
  */
 final class DeliverStream extends ClientCall.Listener<byte[]> {

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * headers share a connection if they have the same endpoint and trust the same TLS roots, so no
  * channel relies on a certificate that only another channel accepts.
  *
+ * <p>If an orderer hangs after it has accepted a shared connection, new requests for headers wait
+ * until a keepalive ping fails, which takes up to 80 seconds by default.
+ *
  * <p>A connection that has failed or closed is replaced, never reconnected: gRPC would wait for its
  * own backoff, and would keep the old addresses and TLS library. Thread-safe.
  */

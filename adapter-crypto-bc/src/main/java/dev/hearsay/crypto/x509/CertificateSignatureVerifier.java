@@ -114,7 +114,7 @@ public final class CertificateSignatureVerifier {
   /**
    * Verifies a signature that uses a standard algorithm. Only supported keys are passed to a
    * library, because others, such as keys with explicit curve parameters, can take arbitrarily long
-   * to process.
+   * to process. Bouncy Castle rechecks an ECDSA signature that the faster library has rejected.
    */
   private boolean verifyStandard(
       SubjectPublicKeyInfo key, AlgorithmIdentifier algorithm, Bytes message, Bytes signature) {

@@ -27,14 +27,16 @@ import org.jspecify.annotations.Nullable;
  * (election and state transfer §B.3).
  *
  * <p>Peers advertise their heights only every few seconds, so the throttle requests a block from
- * each peer that may be lagging. The response shows whether the peer has that block. A peer that
- * was already lagging when throttling began, or that has stalled, does not delay the others.
+ * each peer that may be lagging. The response shows whether the peer has that block, and a Fabric
+ * peer logs a warning if it does not. A peer that was already lagging when throttling began, or
+ * that has stalled, does not delay the others.
  */
 final class PublishThrottle {
 
   /** A peer accepts only blocks whose numbers are below its height plus this window. */
   private static final long WINDOW = 20;
 
+  /** How long a frozen peer can hold up the leader before the throttle stops waiting for it. */
   private static final Duration STALL_TIMEOUT = Duration.ofSeconds(10);
 
   private final ChannelGossip gossip;

@@ -211,8 +211,9 @@ public final class StallDetector implements GossipMetrics {
 
     /**
      * A leader depends on an orderer, and a follower on a peer. A candidate does not know its
-     * source yet. An orderer sends nothing on an idle channel, so a connection that has outlasted
-     * the connect timeout is enough. Once blocks arrive, the orderers' height decides.
+     * source yet, but it wins if it hears from no peer, so it never waits for a node that has not
+     * started. An orderer sends nothing on an idle channel, so a connection that has outlasted the
+     * connect timeout is enough. Once blocks arrive, the orderers' height decides.
      */
     Optional<String> awaitedSource(NodeView node, Now now) {
       ChannelId name = channel.joinBlock().channel();

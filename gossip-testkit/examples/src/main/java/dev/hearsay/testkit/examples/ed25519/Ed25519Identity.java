@@ -46,7 +46,8 @@ record Ed25519Identity(OrgId org, X509Certificate certificate, Bytes pem, PeerId
   /**
    * Re-encodes a certificate from the part that its issuer signed. The other bytes of a certificate
    * can be changed without breaking the signature, so without re-encoding, the certificate's holder
-   * could have several PKI-IDs.
+   * could have several PKI-IDs. For example, the JDK accepts a signature whose bit string declares
+   * unused bits.
    */
   private static byte[] canonicalDer(X509Certificate certificate) {
     try {
