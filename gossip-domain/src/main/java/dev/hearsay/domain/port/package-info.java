@@ -2,8 +2,8 @@
 
 /**
  * The driven ports: the interfaces that the domain and the application call and adapters implement.
- * Each port states what it does not promise, and has a contract test. {@code docs/architecture.md}
- * lists their adapters.
+ * Each port states what it does not promise, and has a contract test. {@code
+ * docs/reference/ports.md} lists their adapters.
  *
  * <p>These are all the driven ports of the gossip service:
  *

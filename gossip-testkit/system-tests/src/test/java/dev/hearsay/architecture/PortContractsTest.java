@@ -34,8 +34,8 @@ class PortContractsTest {
   }
 
   @Test
-  void architecturePageHasARowForEveryPort() throws IOException {
-    List<String> rows = Files.readAllLines(Repository.file("docs/architecture.md"));
+  void referenceHasARowForEveryPort() throws IOException {
+    List<String> rows = Files.readAllLines(Repository.file("docs/reference/ports.md"));
 
     assertThat(program.ports())
         .allSatisfy(port ->

@@ -7,7 +7,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Creates all of Hearsay's threads, which {@code docs/architecture.md} lists. They are daemon
+ * Creates all of Hearsay's threads, which {@code docs/reference/threads.md} lists. They are daemon
  * platform threads, named {@code hearsay-} followed by their role.
  *
  * <p>Virtual threads and the common pool are shared with the host application, and may have a

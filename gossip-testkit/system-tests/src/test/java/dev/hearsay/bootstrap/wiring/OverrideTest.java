@@ -179,7 +179,7 @@ class OverrideTest {
 
   /** {@code PortContractsTest} checks that the page lists every port of the domain. */
   @Test
-  void everyDrivenPortOnTheArchitecturePageHasABinding() throws IOException {
+  void everyDocumentedDrivenPortHasABinding() throws IOException {
     Injector node = Assembly.injector(node(Leadership.NONE));
     Injector process = Guice.createInjector(new ParticipationModule(ledgers, null, ignored -> {}));
 
@@ -202,7 +202,7 @@ class OverrideTest {
 
   /** Returns the names in the first column of the rows for one direction. */
   private static List<String> documentedPorts(String direction) throws IOException {
-    return Files.readAllLines(Repository.file("docs/architecture.md")).stream()
+    return Files.readAllLines(Repository.file("docs/reference/ports.md")).stream()
         .filter(row -> row.contains("` | " + direction + " |"))
         .flatMap(row -> Stream.of(row.substring(1, row.indexOf('|', 1)).split(",")))
         .map(name -> name.replace("`", "").strip())
