@@ -37,6 +37,7 @@ import dev.hearsay.http.operations.ProgramVersion;
 import dev.hearsay.pkcs11.TokenException;
 import dev.hearsay.testkit.lab.bench.BenchCommand;
 import dev.hearsay.testkit.lab.demo.DemoCommand;
+import dev.hearsay.testkit.lab.play.PlayCommand;
 import dev.hearsay.testkit.lab.replay.ReplayCommand;
 import dev.hearsay.testkit.lab.simulate.SimulateCommand;
 import java.io.FileDescriptor;
@@ -65,7 +66,9 @@ public final class Main extends CommandGroup {
   private static final List<Section> COMMANDS =
       List.of(
           new Section(
-              "Try Hearsay", List.of(DemoCommand.class, SimulateCommand.class, BenchCommand.class)),
+              "Try Hearsay",
+              List.of(
+                  DemoCommand.class, PlayCommand.class, SimulateCommand.class, BenchCommand.class)),
           new Section(
               "Set up a network",
               List.of(CryptoCommand.class, ChannelCommand.class, PublishCommand.class)),

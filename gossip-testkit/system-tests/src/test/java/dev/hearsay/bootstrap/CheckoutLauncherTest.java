@@ -79,6 +79,26 @@ class CheckoutLauncherTest {
   }
 
   @Test
+  void playBuildsThePageOnlyIfItIsMissingOrStale() throws Exception {
+    Files.createDirectories(root.resolve("gossip-testkit/browser/target"));
+    write("bin/mvn", "#!/bin/sh\n");
+    write("play", "#!/bin/sh\n\"$(dirname \"$0\")/hearsay\" play loss\n");
+    write("help", "#!/bin/sh\n\"$(dirname \"$0\")/hearsay\" play --help\n");
+
+    assertThat(run("help")).isEqualTo(STARTED);
+    assertThat(run("play"))
+        .contains("building hearsay.html")
+        .doesNotContain("hearsay.jar")
+        .endsWith(STARTED);
+    assertThat(run("play")).isEqualTo(STARTED);
+
+    Files.writeString(source, "class Main { int changed; }");
+    makeNewerThanTheJar(source);
+
+    assertThat(run("play")).contains("building hearsay.html").endsWith(STARTED);
+  }
+
+  @Test
   void buildIgnoresJvmOptionsWithWhichMavenCannotStart() throws Exception {
     Files.delete(jar);
     write("bin/mvn", "#!/bin/sh\n[ -z \"$JAVA_TOOL_OPTIONS\" ]\n");
