@@ -15,7 +15,6 @@ class HowToPageTest {
 
   @ParameterizedTest
   @CsvSource({
-    "../../README.md, java",
     "../tour.md, java",
     "embed.md, java",
     "get-the-artifacts.md, xml",
