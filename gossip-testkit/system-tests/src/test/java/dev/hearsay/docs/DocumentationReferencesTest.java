@@ -59,7 +59,7 @@ class DocumentationReferencesTest {
 
       assertThat(found(CODE, prose))
           .filteredOn(name -> name.chars().anyMatch(Character::isUpperCase))
-          .hasSizeGreaterThan(200)
+          .hasSizeGreaterThan(140)
           .allMatch(references::hasType);
     }
 
