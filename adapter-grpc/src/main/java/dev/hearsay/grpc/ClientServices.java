@@ -24,6 +24,13 @@ import org.jspecify.annotations.Nullable;
  * peer after a gRPC error, but treat a response as the peer's verdict (ADR 60). Requests are never
  * read, so a caller learns nothing about the node's channels, and can make the server buffer no
  * more than the connection's flow control window.
+ *
+ * <p>No response to {@code DeliverFiltered} satisfies the Node SDK ({@code fabric-network} 2.2.20).
+ * After a gRPC error or the end of the stream, it never reopens the stream, so all transactions
+ * after the first time out. If an error status or an empty block precedes the end, transactions
+ * hang beyond the timeout, because the SDK fails to remove a discarded listener. After an error
+ * status on an open stream, all transactions time out. A committed transaction that is marked as
+ * not validated is reported as failed.
  */
 final class ClientServices extends HandlerRegistry {
 

@@ -17,6 +17,9 @@ import java.util.concurrent.TimeUnit;
  * publishes blocks, while the JVM records which classes and compiled code they need. Start it with
  * {@code java -XX:AOTCacheOutput=FILE -cp hearsay.jar dev.hearsay.bootstrap.TrainingRun}. Later
  * runs with {@code -XX:AOTCache=FILE} start from that cache.
+ *
+ * <p>The run needs a high block rate, so that the optimizing compiler, C2, compiles most of the
+ * code.
  */
 public final class TrainingRun {
   private static final int TIMEOUT_MINUTES = 5;

@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The nodes' TLS runs inside the byte stream, so it reaches from node to node no matter what
  * carries the stream. Both sides must present a certificate from a trusted CA.
+ *
+ * <p>A receiver grants credit for the messages that its node has requested, plus a buffer of 256
+ * KiB, and disconnects a sender that exceeds the credit.
  */
 public final class StreamComm implements Comm, Comm.Resolver, TlsTrust {
 

@@ -19,6 +19,20 @@ import dev.hearsay.domain.identity.IdentitySettings;
  * less instead of running out of memory. The protocol logic receives the limits as settings and
  * commands, and never reads the heap size itself. Together, the buffers get about 90% of the heap.
  *
+ * <p>How a limit is shared depends on the data. For data that can be fetched again, such as stored
+ * blocks, parts and StateInfos, the peer that uses the most memory gives way ({@code
+ * MemoryBudget}). For data that another thread is using, such as unverified messages and unread
+ * blocks, a peer or subscriber gets no more than remains free ({@code FairShares}, {@code
+ * Subscribers}). For data that arrives only on request, such as a leader's unpublished blocks and
+ * the offers in a pull, each channel gets an equal share, but at least one item ({@code
+ * ChannelGossip}, {@code BlockMemory}). A batch for catch-up or backfill reserves half of the free
+ * memory, and always has room for one block ({@code BatchMemory}).
+ *
+ * <p>The budget for parts holds two blocks of the maximum size, so a source with one block never
+ * gives way to a faulty source. A block that is evicted anyway is fetched whole. To save memory, a
+ * stored block references the message in which it arrived, and the node keeps only the channel name
+ * and configuration version of each file in the channel directory.
+ *
  * @param heapBytes the maximum size of the heap
  */
 @InternalApi

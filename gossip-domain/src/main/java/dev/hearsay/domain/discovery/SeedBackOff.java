@@ -12,6 +12,9 @@ import java.time.Duration;
  * reconnectInterval}: 0.8 s for the first 25 s by default. After that, the delay doubles every
  * eight attempts until it equals {@code reconnectInterval}. An address that stays dead thus costs
  * about 55 extra attempts, once.
+ *
+ * <p>With the default settings, a seed that is down for less than a minute is called within about
+ * three seconds of its return.
  */
 final class SeedBackOff {
 

@@ -36,6 +36,9 @@ import java.util.stream.Stream;
  *
  * <p>A <i>contact</i> is a peer that is called in the same way but is not configured. The node
  * needs a contact only to find the network once.
+ *
+ * <p>An endpoint that is pinned to an address equals the original endpoint, so TLS host name checks
+ * and plugins still see the name.
  */
 final class SeedConnector {
 

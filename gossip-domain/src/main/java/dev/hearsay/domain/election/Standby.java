@@ -27,6 +27,11 @@ import java.time.Duration;
  * only the first one acts.
  *
  * <p>This class is not thread-safe.
+ *
+ * <p>A header does not reveal the size of its block. After a slow download, a standby therefore
+ * assumes that the leader is slow for the same reason, and tolerates silence for {@code
+ * blockCensorshipTimeoutKey}. A stand-in occasionally holds back a block. If a peer pushes that
+ * block meanwhile, the leader has recovered.
  */
 @InternalApi
 public final class Standby {

@@ -15,6 +15,10 @@ import java.util.Map;
  * the source's announcements, and fetches or distributes a block as if the source had not announced
  * it. After two offenses or one invalid block, this node also stops relaying for the source. It
  * still assembles the source's blocks, so that the source can restore its reputation.
+ *
+ * <p>A source is reported with {@code INCOMPLETE_BLOCK} if its parts stop arriving, and with {@code
+ * BAD_BLOCK} if they match the manifest but form an invalid block. In contrast, {@code BAD_PART}
+ * and {@code BAD_SIGNATURE} are attributed to the sender, and {@code PARTS_NOT_RELAYED} to a relay.
  */
 final class Reputation {
 

@@ -36,6 +36,18 @@
  *       ignored.
  * </ul>
  *
+ * <p>Known costs and delays:
+ *
+ * <ul>
+ *   <li>While a block is arriving in parts, a member requests no later block, because that block's
+ *       announcement may be in its unread input.
+ *   <li>If the latency between two sources exceeds 150 ms, both may deal the same block.
+ *   <li>A member whose disk hangs is sent another 8 MiB whenever the source forgets its backlog,
+ *       and drops the blocks that exceed its memory.
+ *   <li>A false announcement delays a block by 15 s or, if its source keeps sending parts, by the
+ *       time to send the block twice at 1 Mbit/s.
+ * </ul>
+ *
  * <p>Suggested reading order:
  *
  * <ol>

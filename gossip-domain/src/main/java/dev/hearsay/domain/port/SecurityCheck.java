@@ -69,6 +69,10 @@ public enum SecurityCheck {
    * exception.
    *
    * <p>Not promised: that an implemented method is correct. The contract test verifies that.
+   *
+   * <p>A check counts as missing if the call reaches a default method, even one of a wrapped
+   * adapter or a lambda. Except for {@code signers} and {@code verifierOf}, an override that does
+   * nothing is not detected.
    */
   public static List<SecurityCheck> missingFrom(MessageCryptoService crypto) {
     return Arrays.stream(values()).filter(check -> check.isMissingFrom(crypto)).toList();

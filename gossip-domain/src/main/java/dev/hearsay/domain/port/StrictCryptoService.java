@@ -16,6 +16,11 @@ import java.util.Optional;
  *
  * <p>Not promised: that an implemented method is correct. Extend {@code CryptoContract} to test
  * that.
+ *
+ * <p>Three methods are optional. Without {@link #verifyContent}, the node cannot backfill the
+ * genesis block and the blocks of former orderers. Without {@link #verifiableFrom}, a block that
+ * needs a newer configuration is reported as invalid. {@link #nameOf} provides peer names for the
+ * log.
  */
 public interface StrictCryptoService extends MessageCryptoService {
 

@@ -8,6 +8,10 @@ import dev.hearsay.domain.provider.NamedProvider;
  * in a JAR in Hearsay's {@code plugins} directory, then {@code hearsay simulate}, {@code hearsay
  * bench} and {@code hearsay node} can find it by name, just like the adapters in {@link
  * dev.hearsay.domain.provider}.
+ *
+ * <p>Unlike other providers, this one receives no {@code ConfiguredNode}, because simulated nodes
+ * have no configuration files. It is not part of {@code PushSettings}, because settings must be
+ * values that can be recorded.
  */
 public interface StrategyProvider extends NamedProvider {
 

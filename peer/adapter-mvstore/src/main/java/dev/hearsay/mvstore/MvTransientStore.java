@@ -36,6 +36,10 @@ import org.jspecify.annotations.Nullable;
  * calls in one commit, so many concurrent calls take only slightly longer than a single call. After
  * a failure, such as a full disk, the next call reopens the file. Only one process at a time can
  * open the file.
+ *
+ * <p>No caller's thread touches the file, because Java closes a file channel when a thread that
+ * uses it is interrupted. MVStore's automatic commits could split an update, and are disabled. To
+ * limit memory use, a large expiration takes several consistent commits.
  */
 public final class MvTransientStore implements TransientStore, ThreadConfined, UsageTracking {
 

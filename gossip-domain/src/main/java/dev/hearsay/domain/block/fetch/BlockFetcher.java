@@ -53,6 +53,10 @@ import java.util.List;
  * passes it pull messages and the heights that peers claim. The fetcher only reads the channel's
  * state and makes all changes through the {@link Receiver}. Pull and lazy push also serve requests
  * from other peers, using the block store.
+ *
+ * <p>With the default settings, lazy push starts after 5 to 500 ms, and pull after at least 100 ms.
+ * State transfer starts if the node is more than 100 blocks behind, or if the lowest gap has not
+ * moved for 4 to 8 s.
  */
 public final class BlockFetcher {
 

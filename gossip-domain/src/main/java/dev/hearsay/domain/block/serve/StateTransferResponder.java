@@ -48,6 +48,9 @@ import java.util.function.Supplier;
  * <p>A read that has stalled delays only the requests for its own channel.
  *
  * <p>Owned by the node loop.
+ *
+ * <p>Stored blocks are read for two peers at a time, and a read counts as stalled after 5 s. If
+ * four reads hang, peers must get stored blocks from a different node.
  */
 public final class StateTransferResponder {
 

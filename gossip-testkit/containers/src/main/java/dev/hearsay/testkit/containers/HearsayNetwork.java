@@ -240,6 +240,11 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
    * Sets whether the network is reused across runs. A reusable network that is not stopped outlives
    * the JVM, and the next run continues with the same containers, keys and blocks. As with any
    * container, {@code testcontainers.reuse.enable} must be set.
+   *
+   * <p>If an environment variable, a file or an image has changed, all containers are re-created.
+   * If the organizations, nodes, channel or algorithm have changed, a separate network is created,
+   * and the old one remains. A network on a Docker network from {@link Network#newNetwork} is never
+   * reused.
    */
   public HearsayNetwork withReuse(boolean reuse) {
     planned().reuse = reuse;
@@ -426,6 +431,9 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
    * Hearsay nodes and Fabric peers in containers are considered; other members are ignored. Fails
    * after two minutes, or as soon as a node's process has exited. The failure message includes the
    * last log lines of the affected nodes.
+   *
+   * <p>Fabric peers report only how many members they know, so this method does not wait for them
+   * to notice that a member is gone.
    */
   public void awaitMembership() {
     NodeWait.untilEachRound(

@@ -49,6 +49,8 @@ import org.slf4j.LoggerFactory;
  * join block has nothing to abandon, so it may start with the blocks that its peers have.
  *
  * <p>Confined to the follower's loop, except where noted.
+ *
+ * <p>With the default settings, a ledger counts as stalled after 8 s.
  */
 public final class CatchUp implements FetchTarget {
 

@@ -44,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  * the previous one, and a starting node does not wait for any answer indefinitely.
  *
  * <p>Confined to the follower's loop, except where noted.
+ *
+ * <p>The {@code OrdererClient} port cannot gain a method, so a special block number requests the
+ * newest header.
  */
 public final class OrdererHeight {
 
