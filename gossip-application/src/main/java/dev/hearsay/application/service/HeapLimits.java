@@ -33,6 +33,49 @@ import dev.hearsay.domain.identity.IdentitySettings;
  * stored block references the message in which it arrived, and the node keeps only the channel name
  * and configuration version of each file in the channel directory.
  *
+ * <table>
+ *   <caption>Buffers</caption>
+ *   <tr><th>Buffer<th>Share of the heap<th>Maximum<th>Behavior at the limit
+ *   <tr><td>Recent blocks, kept for other peers <td>1/8 <td>64 MiB per channel; 1 MiB of committed
+ *       blocks <td>The oldest blocks are evicted, and are then read from the block log
+ *   <tr><td>Blocks being sent or received in parts <td>7/30 <td>233 MiB <td>The source's newest
+ *       block is dropped ({@code overloaded}), or a block or part is not sent ({@code lane full})
+ *   <tr><td>Announcements of blocks in parts <td>1/80 <td>12.5 MiB <td>Finished blocks are
+ *       forgotten, and then the newest announcement is dropped ({@code overloaded})
+ *   <tr><td>Blocks under verification, including their decompressed size <td>3/32 <td>96 MiB
+ *       <td>New blocks are rejected ({@code overloaded})
+ *   <tr><td>Messages under verification <td>3/256 <td>12 MiB <td>New messages are rejected
+ *       ({@code overloaded})
+ *   <tr><td>Blocks waiting for a ledger or subscriber <td>1/8 <td>64 MiB per subscription <td>A
+ *       channel accepts only its next block ({@code subscriber full}); large blocks are held
+ *   <tr><td>Other verified messages waiting for subscribers <td>1/64 <td>64 MiB per subscription
+ *       <td>New messages are dropped ({@code subscriber full})
+ *   <tr><td>Blocks that a leader has not published yet <td>1/128 <td>16 MiB per channel <td>The
+ *       blocks are read from the block log later; without one, fetching pauses
+ *   <tr><td>Catch-up and backfill batches <td>1/32 <td>16 MiB per batch <td>Fewer blocks are
+ *       requested
+ *   <tr><td>Block numbers offered by peers <td>1/320 <td>3 MiB <td>The remaining offers are left
+ *       to a later pull round
+ *   <tr><td>StateInfos <td>1/32 <td>64 MiB per channel <td>The author's StateInfo is removed
+ *       ({@code channel full})
+ *   <tr><td>StateInfos of channels that the node has not joined <td>1/256 <td>16 MiB <td>New
+ *       StateInfos are rejected ({@code channel full})
+ *   <tr><td>Identities; identity messages <td>1/64 each <td>64 MiB each <td>The least recently
+ *       used identities are removed
+ *   <tr><td>Blocks in send queues <td>1/16 <td>64 MiB <td>New blocks are not sent ({@code lane
+ *       full})
+ *   <tr><td>Received messages that have not been handled <td>1/128 <td>64 MiB <td>The node reads
+ *       more slowly
+ *   <tr><td>Private data; blocks waiting for the private data store <td>1/16 each <td>32 MiB each
+ *       <td>New data is rejected ({@code overloaded})
+ * </table>
+ *
+ * <p>Three queues have limits of their own, outside this budget: messages other than blocks in send
+ * queues (1/128 of the heap or 8 MiB per peer and lane), unverified messages waiting for a
+ * subscriber (1/8), and blocks that an application publishes without waiting (1/8). Outside the
+ * heap, gRPC uses up to 1/16 of the heap size for receive windows (8 MiB per stream), and up to 1/4
+ * (256 MiB) for incomplete responses with several blocks.
+ *
  * @param heapBytes the maximum size of the heap
  */
 @InternalApi

@@ -6,6 +6,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The operating system's limit on tasks, which counts threads. Java reports a refused thread as an
  * {@link OutOfMemoryError}, although a larger heap does not help.
+ *
+ * <p>A node usually needs far fewer threads than the documented limit. Measured counts are 30 for
+ * an idle node and 50 while catching up in 40 channels (2 CPUs), 76 for the same catch-up with G1
+ * (16 CPUs), and 72 with stalled clients on all three ports (1 CPU).
  */
 public final class TaskLimit {
 

@@ -70,7 +70,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The protobuf parsers stay within the limits in the manual for the most expensive inputs. */
+/** The protobuf parsers stay within their allocation limits for the most expensive inputs. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class ProtobufAllocationTest {
