@@ -14,9 +14,10 @@ class ProblemTest {
 
   @Test
   void theManualNamesAllMistakes() {
-    String section = HowToPage.of("diagnose.md").text().split("\n## Findings\n", 2)[1];
+    String page = HowToPage.of("diagnose.md").text();
+    String table = page.substring(page.indexOf("| Category | Findings |")).split("\n\n", 2)[0];
 
-    assertThat(NAME.matcher(section).results().map(name -> name.group(1)))
+    assertThat(NAME.matcher(table).results().map(name -> name.group(1)))
         .containsExactlyInAnyOrderElementsOf(
             Stream.of(Problem.values()).map(Problem::key).toList());
   }
