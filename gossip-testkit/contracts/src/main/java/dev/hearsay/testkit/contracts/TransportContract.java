@@ -37,6 +37,21 @@ import org.junit.jupiter.api.io.TempDir;
  * tests run only if the byte stream is correct.
  *
  * <p>If the transport does not use TLS, override {@link #secured()} to return false.
+ *
+ * <p>The tests check these TLS rules:
+ *
+ * <ul>
+ *   <li>A server certificate is valid for the dialed host, is within its validity period, and has
+ *       the signature of a trusted CA.
+ *   <li>An intermediate CA has a CA certificate, which the server sends or the dialing node already
+ *       trusts.
+ *   <li>A transport that verifies clients uses the current CAs, not the configured ones.
+ *   <li>A link's certificate hash is the hash of the leaf certificate that was presented on it.
+ *   <li>{@code replaceTrusted} applies to the next link of one node, even before that node starts,
+ *       and distinguishes CAs that have the same name.
+ *   <li>{@code configured} always returns the configured roots, which the node trusts along with
+ *       its channels' CAs.
+ * </ul>
  */
 public abstract class TransportContract extends TransportTlsContract {
 
