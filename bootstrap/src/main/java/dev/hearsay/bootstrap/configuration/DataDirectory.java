@@ -27,6 +27,10 @@ import org.slf4j.LoggerFactory;
  * the node used when the subdirectory was created. A file in the subdirectory records the owner's
  * organization and name, so the node still finds its subdirectory after a port change. If the
  * node's name has changed, the node finds the subdirectory by port instead.
+ *
+ * <p>The subdirectory for the port is taken over only if its owner belongs to the same organization
+ * and is not running. Otherwise, the node creates a new subdirectory and logs the names of the
+ * existing ones.
  */
 public final class DataDirectory {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");

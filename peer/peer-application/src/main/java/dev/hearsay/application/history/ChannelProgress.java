@@ -21,6 +21,10 @@ import org.slf4j.LoggerFactory;
  * The progress of a channel's long work, for the log and the admin API. Every count follows from
  * positions in the ledger, so it continues after a restart. Each task is confined to the loop that
  * runs it, and {@link #readings} is thread-safe.
+ *
+ * <p>The total of a catch-up is the highest reported height. The total of every other task is the
+ * ledger's height when the node started, although a search may end earlier. After a restart, a
+ * search goes back to the last verified block.
  */
 public final class ChannelProgress {
 
