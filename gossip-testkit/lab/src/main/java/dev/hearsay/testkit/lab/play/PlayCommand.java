@@ -66,7 +66,8 @@ public final class PlayCommand extends BaseCommand {
                 .map(
                     program -> "started " + program + "; if no page appears, open the URL yourself")
                 .orElse(
-                    "no browser found; open the URL yourself, or copy the file to your desktop"));
+                    "no browser found; open the URL yourself, or copy the file to another"
+                        + " computer"));
     return ExitCodes.SUCCESS;
   }
 
