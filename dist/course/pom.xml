@@ -35,6 +35,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <version>1.14.5</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
       <version>1.5.0</version>
@@ -79,6 +85,15 @@
             <!-- The checks have their own timeout, which does not depend on the load. See EndlessLoops. -->
             <hearsay.contracts.timeoutSeconds>3600</hearsay.contracts.timeoutSeconds>
           </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
+        <!-- Lists the libraries for the check script. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.11.0</version>
+        <configuration>
+          <outputFile>${project.build.directory}/class-path</outputFile>
         </configuration>
       </plugin>
       <plugin>

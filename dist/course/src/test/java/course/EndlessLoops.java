@@ -18,9 +18,9 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
  * Stops a check that runs for more than a minute and reports its stack trace. Time spent waiting
  * for a free CPU does not count, so the result does not depend on the load. The remaining tests are
  * skipped, because they would probably hang too. On a slow computer, raise the timeout with {@code
- * -Dcheck.seconds=300}.
+ * CHECK_SECONDS=300}, or with {@code -Dcheck.seconds=300} if you use Maven.
  */
-final class EndlessLoops implements InvocationInterceptor {
+public final class EndlessLoops implements InvocationInterceptor {
   private static final int MOST_SECONDS = 60;
   private static final Duration POLL = Duration.ofMillis(100);
 

@@ -16,4 +16,8 @@ class FileLedgerTest extends LedgerContract {
   protected Ledger open() {
     return new FileLedger(directory);
   }
+
+  /** Abandons the ledger without closing it, like a process that is killed. */
+  @Override
+  protected void simulateCrash(Ledger ledger) {}
 }

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package course.runner;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The command line of the {@code check} script. */
+public final class CheckCommand {
+  private static final String USAGE =
+      """
+      ./check 1.2                checks part 2 of exercise 1
+      ./check 1                  checks all parts of exercise 1
+      ./check --grade DIRECTORY  prints the marks of a submission
+      """;
+
+  private CheckCommand() {}
+
+  /** The first argument is the project's directory, and the others come from the user. */
+  public static void main(String[] args) {
+    try {
+      System.exit(run(Path.of(args[0]), List.of(args).subList(1, args.length)));
+    } catch (IllegalArgumentException e) {
+      System.err.println("check: " + e.getMessage());
+    } catch (IOException | UncheckedIOException | InterruptedException e) {
+      System.err.println("check: " + e);
+    }
+    System.exit(2);
+  }
+
+  private static int run(Path project, List<String> args) throws IOException, InterruptedException {
+    if (Integer.getInteger("check.seconds", 0) <= 0) {
+      throw new IllegalArgumentException("CHECK_SECONDS must be a positive whole number");
+    }
+    if (args.isEmpty() || args.equals(List.of("--help"))) {
+      System.out.print(USAGE);
+      return 0;
+    }
+    if (args.size() == 2 && args.getFirst().equals("--grade")) {
+      Grader.printMarks(project, Path.of(args.getLast()));
+      return 0;
+    }
+    String name = String.join(" ", args);
+    List<Part> parts = Part.select(project, name);
+    if (parts.isEmpty()) {
+      throw new IllegalArgumentException(
+          "%s has no exercise or part '%s'. Usage:%n%s".formatted(Part.FILE, name, USAGE.strip()));
+    }
+    Checker checker = new Checker(project);
+    for (Part part : parts) {
+      Optional<String> failure = checker.failureOf(part);
+      if (failure.isPresent()) {
+        System.out.println("FAIL " + part.name() + ": " + failure.get());
+        return 1;
+      }
+      System.out.println("PASS " + part.name());
+    }
+    return 0;
+  }
+}
