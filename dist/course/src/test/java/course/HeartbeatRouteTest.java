@@ -4,69 +4,135 @@ package course;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.message.Content.AliveMessage;
+import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.testkit.simulation.Simulation;
+import dev.hearsay.testkit.simulation.SimulationListener;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Checks exercise 1. */
+/** Checks exercise 1 against the simulated network's record of what it transmitted. */
 @ExtendWith(EndlessLoops.class)
 class HeartbeatRouteTest {
   private static final String AUTHOR = "peer4";
-  private static final int NETWORKS = 3;
   private static final int NODES = 12;
-  private static final int FAN_OUT = 3;
+  private static final int PRINTED_SEEDS = 3;
+  private static final int LAST_SEED = 200;
+
+  private record Transmission(String from, String to, Envelope envelope) {}
+
+  /** The student's answer for a network, and the copies of the heartbeat that it transmitted. */
+  private record Trial(long seed, HeartbeatRoute answer, List<Transmission> copies) {}
 
   /** Part 1. */
   @Test
   void copies() {
-    for (long seed = 1; seed <= NETWORKS; seed++) {
-      int copies = routeIn(seed).copies();
-
-      System.out.printf("seed %s: %s copies%n", seed, copies);
-      assertThat(copies)
-          .as("copies of one heartbeat, if most of %s nodes send it to %s others", NODES, FAN_OUT)
-          .isBetween(NODES / 2 * FAN_OUT, NODES * FAN_OUT)
-          .matches(sent -> sent % FAN_OUT == 0, "a multiple of " + FAN_OUT);
+    for (long seed = 1; seed <= PRINTED_SEEDS; seed++) {
+      Trial trial = run(seed);
+      System.out.printf("seed %s: %s copies%n", seed, trial.answer().copies());
+      assertCopies(trial);
     }
+    otherTrials().forEach(HeartbeatRouteTest::assertCopies);
   }
 
   /** Part 2. */
   @Test
   void tree() {
-    for (long seed = 1; seed <= NETWORKS; seed++) {
-      HeartbeatRoute route = routeIn(seed);
+    for (long seed = 1; seed <= PRINTED_SEEDS; seed++) {
+      Trial trial = run(seed);
+      assertTree(trial);
 
-      TreeMap<Integer, Integer> nodes = new TreeMap<>();
+      HeartbeatRoute route = trial.answer();
+      Map<Integer, Integer> nodes = new TreeMap<>();
       route.hops().values().forEach(hops -> nodes.merge(hops, 1, Integer::sum));
       System.out.printf("seed %s: nodes by hops %s, %s copies%n", seed, nodes, route.copies());
       printTree(route, AUTHOR, "  ");
-      assertThat(nodes.headMap(2))
-          .as("nodes after 0 hops and after 1 hop")
-          .isEqualTo(Map.of(0, 1, 1, FAN_OUT));
-      assertThat(nodes.lastKey()).as("most hops").isEqualTo(nodes.size() - 1).isBetween(2, 6);
-      assertThat(route.copies())
-          .as("copies: each node that receives the heartbeat sends it once")
-          .isEqualTo(route.hops().size() * FAN_OUT);
-      assertThat(route.senders())
-          .as("senders of the first copies")
-          .hasSize(route.hops().size() - 1)
-          .allSatisfy((receiver, sender) ->
-              assertThat(route.hops()).containsEntry(receiver, route.hops().get(sender) + 1));
     }
+    otherTrials().forEach(HeartbeatRouteTest::assertTree);
   }
 
-  /** Follows a heartbeat through the network generated from the seed. */
-  private static HeartbeatRoute routeIn(long seed) {
-    Simulation simulation = CourseNetwork.of(NODES, seed, NodeSettings.defaults());
+  /** Networks whose seeds and sizes differ from run to run, so that memorized answers fail. */
+  private static Stream<Trial> otherTrials() {
+    return new Random()
+        .longs(3, PRINTED_SEEDS + 1, LAST_SEED + 1)
+        .mapToObj(HeartbeatRouteTest::run);
+  }
+
+  private static void assertCopies(Trial trial) {
+    int counted = trial.answer().copies();
+    assertThat(counted)
+        .withFailMessage(
+            "seed %s: you counted %s copies, but the network transmitted %s",
+            trial.seed(), counted, trial.copies().size())
+        .isEqualTo(trial.copies().size());
+  }
+
+  private static void assertTree(Trial trial) {
+    assertCopies(trial);
+    Map<String, String> senders = trial.answer().senders();
+    Map<String, Integer> hops = trial.answer().hops();
+    assertThat(hops.get(AUTHOR)).as("the author's hop count").isZero();
+    Set<String> reached = new HashSet<>(Set.of(AUTHOR));
+    for (Transmission copy : trial.copies()) {
+      if (reached.add(copy.to())) {
+        assertThat(senders.get(copy.to()))
+            .as("seed %s: the sender of the first copy to %s", trial.seed(), copy.to())
+            .isEqualTo(copy.from());
+        assertThat(hops.get(copy.to()))
+            .as("seed %s: the hop count of %s", trial.seed(), copy.to())
+            .isEqualTo(hops.getOrDefault(copy.from(), 0) + 1);
+      }
+    }
+    assertThat(hops.size())
+        .as("seed %s: nodes with a hop count", trial.seed())
+        .isEqualTo(reached.size());
+    assertThat(senders.size())
+        .as("seed %s: nodes with a sender", trial.seed())
+        .isEqualTo(reached.size() - 1);
+  }
+
+  private static Trial run(long seed) {
+    int nodes = seed <= PRINTED_SEEDS ? NODES : NODES / 2 + (int) (seed % 10);
+    Simulation simulation = CourseNetwork.of(nodes, seed, NodeSettings.defaults());
     simulation.run(Duration.ofSeconds(20));
-    HeartbeatRoute route = new HeartbeatRoute(simulation.node(AUTHOR));
-    simulation.listen(route);
+    HeartbeatRoute answer = new HeartbeatRoute(simulation.node(AUTHOR));
+    List<Transmission> record = new ArrayList<>();
+    simulation.listen(answer);
+    simulation.listen(
+        new SimulationListener() {
+          @Override
+          public void transmitted(String from, String to, Envelope envelope) {
+            record.add(new Transmission(from, to, envelope));
+          }
+        });
 
     simulation.run(Duration.ofSeconds(12));
-    return route;
+
+    Bytes heartbeat =
+        record.stream()
+            .filter(each -> isOriginal(each, simulation))
+            .findFirst()
+            .orElseThrow()
+            .envelope()
+            .payload();
+    record.removeIf(each -> !each.envelope().payload().equals(heartbeat));
+    return new Trial(seed, answer, record);
+  }
+
+  private static boolean isOriginal(Transmission transmission, Simulation simulation) {
+    return transmission.from().equals(AUTHOR)
+        && simulation.decode(transmission.envelope()).content() instanceof AliveMessage heartbeat
+        && heartbeat.author().equals(simulation.node(AUTHOR).pkiId());
   }
 
   /** Prints a node, followed by the nodes that received their first copy from it. */
