@@ -43,7 +43,9 @@ class EpidemicTest {
 
       System.out.printf(
           Locale.ROOT, "%d senders: %.3f predicted, %.3f drawn%n", senders, predicted, drawn);
-      assertThat(predicted).as("%s senders", senders).isCloseTo(drawn, within(0.02));
+      assertThat(predicted)
+          .withFailMessage("the prediction for senders = %s is off by more than 0.02", senders)
+          .isCloseTo(drawn, within(0.02));
     }
   }
 
@@ -71,7 +73,10 @@ class EpidemicTest {
       System.out.printf(
           Locale.ROOT, "fan-out %d: %.3f predicted, %.3f measured%n", fanOut, predicted, measured);
       if (fanOut > 1) {
-        assertThat(predicted).as("fan-out %s", fanOut).isCloseTo(measured, within(TOLERANCE));
+        assertThat(predicted)
+            .withFailMessage(
+                "the prediction for fan-out %s is off by more than %s", fanOut, TOLERANCE)
+            .isCloseTo(measured, within(TOLERANCE));
       }
     }
   }
@@ -82,6 +87,8 @@ class EpidemicTest {
     double predicted = Epidemic.share(100_000, 3);
 
     System.out.printf(Locale.ROOT, "100,000 nodes, fan-out 3: %.3f predicted%n", predicted);
-    assertThat(predicted).isCloseTo(0.94, within(0.01));
+    assertThat(predicted)
+        .withFailMessage("the prediction is off by more than 0.01")
+        .isCloseTo(0.94, within(0.01));
   }
 }

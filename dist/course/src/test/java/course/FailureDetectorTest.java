@@ -37,7 +37,10 @@ class FailureDetectorTest {
       slowest = slowest.compareTo(detection) > 0 ? slowest : detection;
     }
 
-    assertThat(slowest).as("slowest detection").isLessThan(Duration.ofSeconds(9));
+    assertThat(slowest)
+        .withFailMessage(
+            "the slowest detection took %s ms, but the limit is 9 s", slowest.toMillis())
+        .isLessThan(Duration.ofSeconds(9));
   }
 
   /** Part 2. */
@@ -48,13 +51,15 @@ class FailureDetectorTest {
     for (long seed = FIRST_SEED; seed <= LAST_SEED; seed++) {
       deaths += wrongDeaths(seed, timeout);
     }
-    assertThat(deaths).as("false positives").isZero();
+    assertThat(deaths).withFailMessage("%s false positives in total", deaths).isZero();
 
     long deathsWithLess = 0;
     for (long seed = FIRST_SEED; seed <= LAST_SEED && deathsWithLess == 0; seed++) {
       deathsWithLess = wrongDeaths(seed, timeout.minus(SECOND));
     }
-    assertThat(deathsWithLess).as("false positives with a one-second shorter timeout").isPositive();
+    assertThat(deathsWithLess)
+        .withFailMessage("a shorter timeout has no false positives either")
+        .isPositive();
   }
 
   private static Duration checkedTimeout() {

@@ -47,8 +47,9 @@ class LeakingPushTest extends DisseminationStrategyContract {
     System.out.printf("seed %s: %s violations%n", LeakingPush.SEED, violations.size());
     violations.forEach(violation -> System.out.println("  " + violation.detail()));
     assertThat(violations)
-        .as("violations with seed %s", LeakingPush.SEED)
+        .withFailMessage("no block leaks with seed %s", LeakingPush.SEED)
         .isNotEmpty()
+        .withFailMessage("your bug also breaks another invariant")
         .allMatch(violation -> violation.rule().equals("no message leaves its channel"));
   }
 

@@ -27,14 +27,15 @@ class OwnPushTest extends DisseminationStrategyContract {
     PushMeasurement fabric = PushMeasurement.ofFabric(0);
 
     System.out.printf("fabric-push: %s%nown: %s%n", fabric, own);
+    assertThat(own.pushed())
+        .withFailMessage("push reaches fewer than a third of the nodes")
+        .isGreaterThanOrEqualTo(1.0 / 3);
     assertThat(own.copies()).as("total copies per block").isLessThan(fabric.copies());
   }
 
-  /** Part 2. The requirements of part 1 still apply. */
+  /** Part 2, together with all other tests of this class. */
   @Test
   void time() {
-    copies();
-
     PushMeasurement own = PushMeasurement.of(strategies(), 0);
     PushMeasurement fabric = PushMeasurement.ofFabric(0);
     assertThat(own.lastNode()).as("median time to last node").isLessThan(fabric.lastNode());

@@ -35,13 +35,12 @@ class ReliablePushTest extends DisseminationStrategyContract {
     assertThat(own.lastNode()).as("median time to last node").isLessThan(fabric.lastNode());
   }
 
-  /** Part 2. */
+  /** Part 2, together with all other tests of this class. */
   @Test
   void half() {
     PushMeasurement own = PushMeasurement.of(strategies(), LOST_PER_MILLE);
     PushMeasurement fabric = PushMeasurement.ofFabric(LOST_PER_MILLE);
 
-    System.out.printf("fabric-push: %s%nreliable: %s%n", fabric, own);
     assertThat(own.copies()).as("total copies per block").isLessThanOrEqualTo(FEW_COPIES);
     assertThat(own.lastNode())
         .as("median time to last node")
