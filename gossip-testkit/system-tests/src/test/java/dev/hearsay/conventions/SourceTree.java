@@ -46,13 +46,13 @@ public final class SourceTree {
     return List.copyOf(sources.keySet());
   }
 
-  /** The files of production, as opposed to tests. */
+  /** The files of production, as opposed to tests and the course's sample solutions. */
   public List<Path> production() {
     return files().stream().filter(SourceTree::isProduction).toList();
   }
 
   static boolean isProduction(Path file) {
-    return unixPath(file).contains("src/main/java/");
+    return unixPath(file).contains("src/main/java/") && !file.startsWith("docs");
   }
 
   /** The text of a file. */

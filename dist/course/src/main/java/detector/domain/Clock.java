@@ -1,0 +1,7 @@
+// SPDX-License-Identifier: Apache-2.0
+package detector.domain;
+
+/** A driven port that tells the time. Not promised: that the time starts at zero or is positive. */
+public interface Clock {
+  // TODO exercise 10, part 1
+}

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+package course.hexagon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.inject.Inject;
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.lang.ArchRule;
+import course.EndlessLoops;
+import detector.ArchitectureTest;
+import detector.DetectorModule;
+import detector.adapter.QueueNetwork;
+import detector.adapter.UdpNetwork;
+import detector.domain.Detector;
+import detector.domain.HeartbeatDetector;
+import java.io.File;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Checks exercise 10, part 5. It adds one class at a time to the domain, and applies the student's
+ * rule. The classes have random names and come in random order, so only their code tells them
+ * apart.
+ */
+@ExtendWith(EndlessLoops.class)
+class RuleTest {
+  private static final List<String> HARMLESS =
+      List.of(
+          "long f(long a) { return Math.max(a, 0); }",
+          "long f() { return java.time.Duration.ofSeconds(5).toMillis(); }",
+          "Object f(long a) { return java.time.Instant.ofEpochMilli(a); }",
+          "Object f() { return new java.util.HashMap<String, Long>(); }",
+          "Object f(java.util.List<String> a) { return a.stream().map(String::strip).toList(); }",
+          "Object f(Detector a) { return a.suspects(); }",
+          "void f() { throw new IllegalStateException(); }",
+          "Clock clock; Network network;");
+  private static final List<String> FORBIDDEN =
+      List.of(
+          "Object f() throws Exception { return new java.net.DatagramSocket(); }",
+          "Object f() throws Exception { return java.nio.channels.DatagramChannel.open(); }",
+          "java.net.InetSocketAddress address;",
+          "Object f() { return new detector.adapter.QueueNetwork(); }",
+          "@com.google.inject.Inject Clock clock;",
+          "long f() { return System.nanoTime(); }",
+          "long f() { return System.currentTimeMillis(); }",
+          "Object f() { return java.time.Instant.now(); }",
+          "void f() throws Exception { Thread.sleep(100); }");
+
+  @TempDir private Path directory;
+
+  @Test
+  void ruleRejectsOnlyBrokenDomains() throws Exception {
+    ArchRule rule = ArchitectureTest.rule();
+    Map<String, String> samples = compileSamples();
+    JavaClasses classes =
+        new ClassFileImporter().importPaths(directory, locationOf(Detector.class));
+    Set<String> design = productionClasses();
+    rule.check(only(classes, design::contains));
+
+    Set<String> rejected = new HashSet<>();
+    samples.forEach((name, code) -> {
+      if (rule.evaluate(only(classes, each -> design.contains(each) || each.equals(name)))
+          .hasViolation()) {
+        rejected.add(code);
+      }
+    });
+    for (String code : HARMLESS) {
+      assertThat(rejected)
+          .withFailMessage("your rule rejects this harmless code in the domain: %s", code)
+          .doesNotContain(code);
+    }
+    for (String code : FORBIDDEN) {
+      assertThat(rejected)
+          .withFailMessage("your rule accepts this code in the domain: %s", code)
+          .contains(code);
+    }
+    System.out.printf("your rule rejected all %s broken domains%n", FORBIDDEN.size());
+  }
+
+  private static Set<String> productionClasses() {
+    return new StudentCode()
+            .reachableFrom(
+                HeartbeatDetector.class, QueueNetwork.class, UdpNetwork.class, DetectorModule.class)
+            .stream()
+            .map(JavaClass::getName)
+            .collect(Collectors.toSet());
+  }
+
+  private static JavaClasses only(JavaClasses classes, Predicate<String> name) {
+    return classes.that(
+        DescribedPredicate.describe("are selected", type -> name.test(type.getName())));
+  }
+
+  /** Returns the code of each sample by the name of its class. */
+  private Map<String, String> compileSamples() throws IOException, URISyntaxException {
+    Map<String, String> samples = new TreeMap<>();
+    StringBuilder source = new StringBuilder("package detector.domain;");
+    for (String code : Stream.concat(HARMLESS.stream(), FORBIDDEN.stream()).toList()) {
+      String name = "Sample" + UUID.randomUUID().toString().replace("-", "");
+      samples.put("detector.domain." + name, code);
+      source.append(" class %s { %s }".formatted(name, code));
+    }
+    Path file = Files.writeString(directory.resolve("Samples.java"), source);
+    String classPath = locationOf(Detector.class) + File.pathSeparator + locationOf(Inject.class);
+    int exitCode =
+        ToolProvider.getSystemJavaCompiler()
+            .run(
+                null,
+                null,
+                null,
+                "-proc:none",
+                "-cp",
+                classPath,
+                "-d",
+                directory.toString(),
+                file.toString());
+    assertThat(exitCode).withFailMessage("the samples do not compile with your classes").isZero();
+    return samples;
+  }
+
+  private static Path locationOf(Class<?> type) throws URISyntaxException {
+    return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+  }
+}
