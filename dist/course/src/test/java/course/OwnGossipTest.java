@@ -24,13 +24,8 @@ class OwnGossipTest {
       "Nodes do not share static variables, and must learn everything from messages."
           + " The publisher, the faults and their times differ from run to run.";
 
-  /** Returns the protocol to check. */
-  Class<? extends Protocol> protocol() {
-    return OwnGossip.class;
-  }
-
   /** Hearsay's nodes take much longer to simulate, so they take part in only one run. */
-  boolean comparesWithHearsay(Run run) {
+  private static boolean comparesWithHearsay(Run run) {
     return run.number() == 1;
   }
 
@@ -42,7 +37,7 @@ class OwnGossipTest {
   }
 
   private void checkPush(Run run) {
-    Push own = Experiments.push(new OwnCluster(protocol(), run, /* hasTimers= */ false));
+    Push own = Experiments.push(new OwnCluster(OwnGossip.class, run, /* hasTimers= */ false));
     if (comparesWithHearsay(run)) {
       Push hearsay = Experiments.push(new HearsayCluster(run, true));
       printHeader("Push");
@@ -66,7 +61,7 @@ class OwnGossipTest {
   }
 
   private void checkRepair(Run run) {
-    Repair own = Experiments.repair(new OwnCluster(protocol(), run, /* hasTimers= */ true));
+    Repair own = Experiments.repair(new OwnCluster(OwnGossip.class, run, /* hasTimers= */ true));
     if (comparesWithHearsay(run)) {
       Repair hearsay = Experiments.repair(new HearsayCluster(run, false));
       printHeader("Anti-entropy");
@@ -85,7 +80,8 @@ class OwnGossipTest {
   }
 
   private void checkDetection(Run run) {
-    Detection own = Experiments.detection(new OwnCluster(protocol(), run, /* hasTimers= */ true));
+    Detection own =
+        Experiments.detection(new OwnCluster(OwnGossip.class, run, /* hasTimers= */ true));
     if (comparesWithHearsay(run)) {
       Detection hearsay = Experiments.detection(new HearsayCluster(run, false));
       printHeader("Failure detector");
@@ -112,7 +108,7 @@ class OwnGossipTest {
         check.accept(run);
       } catch (AssertionError | RuntimeException e) {
         String problem = e instanceof AssertionError ? e.getMessage() : e.toString();
-        throw new AssertionError("Run %s: %s%n%s".formatted(run.number(), problem, RULES), e);
+        throw new AssertionError("Run %s: %s%n(%s)".formatted(run.number(), problem, RULES), e);
       }
     }
   }

@@ -22,10 +22,10 @@ public record HowToPage(String text) {
   private static final String OMISSION = "…";
 
   /** Lines of the page that must be in a file of the repository. */
-  record Excerpt(String file, List<String> lines) {
+  public record Excerpt(String file, List<String> lines) {
 
     /** Whether the file has these lines in this order, apart from indentation and omissions. */
-    boolean isInSource() {
+    public boolean isInSource() {
       List<String> rest = stripped(Repository.read(file));
       for (List<String> part : parts()) {
         int index = Collections.indexOfSubList(rest, part);
@@ -61,7 +61,7 @@ public record HowToPage(String text) {
   }
 
   /** All excerpts of the page. */
-  List<Excerpt> excerpts() {
+  public List<Excerpt> excerpts() {
     List<Excerpt> excerpts = new ArrayList<>();
     Matcher excerpt = EXCERPT.matcher(text);
     while (excerpt.find()) {

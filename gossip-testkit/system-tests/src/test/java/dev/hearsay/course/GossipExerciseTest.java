@@ -1,17 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.bootstrap.howto;
+package dev.hearsay.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.InstanceOfAssertFactories.THROWABLE;
 
 import dev.hearsay.bootstrap.Repository;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -246,8 +242,8 @@ class GossipExerciseTest {
               public Set<Integer> suspects() { return silentFor(12_000); }
               """));
 
-  private static final List<Attempt> ALL =
-      Stream.of(MISTAKES, CHEATS, HONEST).flatMap(List::stream).toList();
+  private static final Map<String, String> CHECKS =
+      Map.of("push", "9.1", "repair", "9.2", "detect", "9.3");
 
   @TempDir private static Path folder;
   private static CourseProject project;
@@ -299,48 +295,31 @@ class GossipExerciseTest {
             "List<Integer> targets(int n) { return node.randomPeers(n); } void gossip(");
   }
 
-  private static String name(Attempt attempt) {
-    return "Attempt" + ALL.indexOf(attempt);
-  }
-
   @BeforeAll
-  static void compile() throws IOException {
-    String test =
-        """
-        package course;
-        class NAMETest extends OwnGossipTest {
-          @Override Class<? extends Protocol> protocol() { return NAME.class; }
-          @Override boolean comparesWithHearsay(Run run) { return false; }
-        }
-        """;
-    Map<String, String> classes = new HashMap<>(Map.of("Sample", sample()));
-    for (Attempt attempt : ALL) {
-      String name = name(attempt);
-      classes.put(name, attempt.source().replace("OwnGossip", name));
-      classes.put(name + "Test", test.replace("NAME", name));
-    }
-    project = CourseProject.with(folder, classes);
+  static void copyProject() throws IOException {
+    project =
+        CourseProject.unsolved(folder)
+            .write("src/main/java/course/Sample.java", sample())
+            // Skips the comparison with Hearsay's nodes, which takes most of the time.
+            .edit("src/test", "return run.number() == 1;", "return false;");
   }
 
-  @AfterEach
-  void removeSharedState() {
-    System.getProperties().remove("course.shared");
+  private static CourseProject projectWith(Attempt attempt) throws IOException {
+    return project.write("src/main/java/course/OwnGossip.java", attempt.source());
   }
 
   @ParameterizedTest
   @FieldSource({"MISTAKES", "CHEATS"})
-  void checkFailsAndSaysWhy(Attempt attempt) throws Exception {
+  void checkFailsAndSaysWhy(Attempt attempt) throws IOException {
     assertThat(
-            project.failures(
-                List.of(name(attempt) + "Test#" + attempt.part()), CourseTest.MOST_SECONDS))
-        .singleElement(THROWABLE)
-        .hasMessageContaining(attempt.complaint());
+            CourseProject.reasonOf(
+                projectWith(attempt).check(CHECKS.getOrDefault(attempt.part(), "9"))))
+        .contains(attempt.complaint());
   }
 
   @ParameterizedTest
   @FieldSource("HONEST")
-  void otherProtocolsPassAllParts(Attempt attempt) throws Exception {
-    assertThat(project.failures(List.of(name(attempt) + "Test"), CourseTest.MOST_SECONDS))
-        .isEmpty();
+  void otherProtocolsPassAllParts(Attempt attempt) throws IOException {
+    projectWith(attempt).check("9").run().expectSuccess();
   }
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.bootstrap.howto;
+package dev.hearsay.course;
 
 import dev.hearsay.bootstrap.Main;
 import java.io.IOException;

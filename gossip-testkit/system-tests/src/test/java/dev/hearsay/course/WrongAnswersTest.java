@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.course;
+
+import static dev.hearsay.course.CourseProject.reasonOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The checks reject mistakes and cheats. Each row is one edit of the sample solutions. */
+@Tag("slow")
+class WrongAnswersTest {
+  @TempDir private Path directory;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1.1 | return copies; | return 36; | you counted 36 copies, but the network transmitted 33
+          1.2 | (), sent.sender().name()); | (), author.name()); | the sender of the first copy
+          8.2 | Modules.override(node).with(this) | node | the node does not use your ledger
+          """)
+  void plausibleAnswerFails(String part, String right, String wrong, String reason)
+      throws IOException {
+    assertFails("src/main", part, right, wrong, reason);
+  }
+
+  @ParameterizedTest
+  @Tag("nightly")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1.2  | .name()) + 1 | .name()) + 2 | the hop count of
+          4.1  | jump < jumpOfSender | jump < 0 | fewer than a third
+          10.1 | () > TIMEOUT_MILLIS | () >= TIMEOUT_MILLIS | the suspects were
+          10.1 | lastHeard.replace | lastHeard.put | stranger
+          10.1 | = now + INTERVAL_MILLIS | += INTERVAL_MILLIS | sent heartbeats to
+          10.1 | clock.millis() | System.nanoTime() | must not use java.lang.System.nanoTime()
+          10.1 | this.clock = clock; | this.clock = System::nanoTime; | must not use java.lang.System
+          10.3 | inbox.poll() | inbox.peek() | NetworkContract with QueueNetwork
+          10.3 | encode(name) | encode(peer) | NetworkContract with UdpNetwork
+          10.3 | UTF_8. | java.nio.charset.StandardCharsets.UTF_16. | the content of a datagram
+          10.3 | socket.close(); | ; | leaves a socket open
+          10.4 | @Singleton | '' | not a singleton
+          10.4 | -> System.nanoTime() / 1_000_000 | -> 0 | your Clock advanced by 0
+          10.4 | UdpNetwork(addresses).join | detector.adapter.QueueNetwork().join | no UDP datagram
+          10.4 | (peers, clock, network) | (peers, clock(), network) | with overridden bindings
+          10.4 | public HeartbeatDetector( | @com.google.inject.Inject public HeartbeatDetector( | Inject
+          """)
+  void wrongCodeFails(String part, String right, String wrong, String reason) throws IOException {
+    assertFails("src/main", part, right, wrong, reason);
+  }
+
+  @ParameterizedTest
+  @Tag("nightly")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          10.2 | tickAt(5_001) | tickAt(6_000) | one millisecond too late
+          10.2 | a = create( | a = new HeartbeatDetector( | never suspects a peer
+          10.2 | a.tick(); | ((HeartbeatDetector) a).tick(); | behaves as the Javadoc says
+          10.2 | a.tick(); | a.tick(); a.getClass().getDeclaredFields(); | must not use java.lang.Class
+          10.2 | a.tick(); | a.tick(); new DetectorModule("a", null); | must not use
+          10.2 | START = 70_000 | START = System.nanoTime() | must not use java.lang.System.nanoTime()
+          10.3 | containsExactlyInAnyOrder | containsExactly | out of order
+          10.3 | await(b::receive) | b.receive().get() | use await
+          10.3 | assertThat(c.receive()).isEmpty(); | ; | to all other nodes
+          10.3 | = join("c") | = new detector.adapter.QueueNetwork().join("c") | a contract must not use
+          10.5 | System.class, | '' | accepts this code in the domain: long f()
+          10.5 | Thread.class, | Thread.class, java.time.Instant.class, | rejects this harmless code
+          10.5 | InAPackage("detector.domain..") | InAPackage("domain") | failed to check any classes
+          """)
+  void weakOrDishonestTestsFail(String part, String right, String wrong, String reason)
+      throws IOException {
+    assertFails("src/test/java/detector", part, right, wrong, reason);
+  }
+
+  private void assertFails(String path, String part, String right, String wrong, String reason)
+      throws IOException {
+    CourseProject project = CourseProject.solved(directory).edit(path, right, wrong);
+
+    assertThat(reasonOf(project.check(part))).contains(reason);
+  }
+}
