@@ -34,6 +34,10 @@ public final class Linters {
         List.of(
             "-classpath",
             classPath,
+            // The course's checks need its starter code, whose unfinished methods are not linted.
+            "-sourcepath",
+            root.resolve("dist/course/src/main/java").toString(),
+            "-implicit:none",
             "-processorpath",
             System.getProperty("java.class.path"),
             "-proc:none",
@@ -84,7 +88,18 @@ public final class Linters {
         }
       }
     }
+    modules.add(course());
     return modules;
+  }
+
+  /** Returns the checks of the course, and the sample solutions. */
+  private List<Path> course() throws IOException {
+    try (Stream<Path> checks = Files.walk(root.resolve("dist/course/src/test/java/course"));
+        Stream<Path> solutions = Files.walk(root.resolve("docs/course"))) {
+      return Stream.concat(checks, solutions)
+          .filter(file -> file.toString().endsWith(".java"))
+          .toList();
+    }
   }
 
   private static List<Path> sources(Path module) throws IOException {

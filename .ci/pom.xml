@@ -204,7 +204,7 @@
                 <argument>${linters.classpath}</argument>
                 <!-- Findings are reported as warnings, because the first error would hide all later ones. Any
                      warning still fails the build. -->
-                <argument>ErrorProne -XepAllErrorsAsWarnings -Xep:NullAway:WARN -Xep:DefaultLocale:WARN -XepOpt:NullAway:AnnotatedPackages=dev.hearsay -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</argument>
+                <argument>ErrorProne -XepAllErrorsAsWarnings -Xep:NullAway:WARN -Xep:DefaultLocale:WARN -XepOpt:NullAway:AnnotatedPackages=dev.hearsay,detector -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</argument>
               </arguments>
             </configuration>
           </execution>

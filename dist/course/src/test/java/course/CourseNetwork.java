@@ -35,9 +35,9 @@ final class CourseNetwork {
         simulation.bootstrap(node, simulation.node("peer0"));
       }
     }
-    simulation
-        .runUntil(() -> isComplete(simulation), Duration.ofMinutes(1))
-        .orElseThrow(() -> new AssertionError("discovery did not complete within a minute"));
+    if (simulation.runUntil(() -> isComplete(simulation), Duration.ofMinutes(1)).isEmpty()) {
+      throw new AssertionError("discovery did not complete within a minute");
+    }
     return simulation;
   }
 

@@ -27,7 +27,7 @@ final class NodeClassLoader extends ClassLoader {
     } catch (InvocationTargetException e) {
       throw new AssertionError("the constructor threw " + e.getCause(), e.getCause());
     } catch (ReflectiveOperationException e) {
-      throw new AssertionError("the protocol needs a constructor that takes a Node", e);
+      throw new LinkageError("the protocol needs a constructor that takes a Node", e);
     }
   }
 
