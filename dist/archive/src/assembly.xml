@@ -14,6 +14,11 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
+      <source>../course/check</source>
+      <outputDirectory>dist/course</outputDirectory>
+      <fileMode>0755</fileMode>
+    </file>
+    <file>
       <source>src/README.md</source>
       <fileMode>0644</fileMode>
     </file>
@@ -50,6 +55,7 @@
       </includes>
       <excludes>
         <exclude>*/target/**</exclude>
+        <exclude>course/check</exclude>
       </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
