@@ -65,6 +65,10 @@
             <goals>
               <goal>compile</goal>
             </goals>
+            <configuration>
+              <!-- Maven may run on JDK 17, whose jar tool cannot package a newer module declaration. -->
+              <release>17</release>
+            </configuration>
           </execution>
         </executions>
       </plugin>
