@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -29,7 +30,7 @@ class ContractTest {
 
     @Override
     protected Network join(String name) {
-      return network.join(name);
+      return initialized(network).join(name);
     }
 
     @Override
@@ -44,7 +45,7 @@ class ContractTest {
     @Override
     protected Network join(String name) {
       try {
-        return network.join(name);
+        return initialized(network).join(name);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
@@ -66,7 +67,7 @@ class ContractTest {
 
     @Override
     protected Network join(String name) {
-      return network.join(name);
+      return initialized(network).join(name);
     }
 
     @Override
@@ -74,6 +75,11 @@ class ContractTest {
       network.deliver();
       return immediately(attempt);
     }
+  }
+
+  private static <T> T initialized(T network) {
+    return Objects.requireNonNull(
+        network, "call join in a test or in @BeforeEach, not in a field initializer");
   }
 
   private static String immediately(Supplier<Optional<String>> attempt) {
@@ -84,6 +90,7 @@ class ContractTest {
   void contractAcceptsBothAdaptersAndFindsEveryPlantedBug() throws Exception {
     new StudentCode().assertPureContract(NetworkContract.class);
     Variant.assertPass(WithQueues.class, "NetworkContract with QueueNetwork");
+    Queues.assertDeliver();
     Variant.assertPass(WithUdp.class, "NetworkContract with UdpNetwork");
 
     Map<String, InetSocketAddress> addresses = Loopback.addresses();

@@ -8,6 +8,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.lang.ArchRule;
 import course.EndlessLoops;
 import detector.ArchitectureTest;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +64,11 @@ class RuleTest {
           "long f() { return System.nanoTime(); }",
           "long f() { return System.currentTimeMillis(); }",
           "Object f() { return java.time.Instant.now(); }",
-          "void f() throws Exception { Thread.sleep(100); }");
+          "Object f() { return java.time.LocalTime.now(); }",
+          "long f() { return java.time.Clock.systemUTC().millis(); }",
+          "java.util.function.LongSupplier f() { return System::nanoTime; }",
+          "void f() throws Exception { Thread.sleep(100); }",
+          "void f(java.time.Duration a) throws Exception { Thread.sleep(a); }");
 
   @TempDir private Path directory;
 
@@ -73,7 +79,11 @@ class RuleTest {
     JavaClasses classes =
         new ClassFileImporter().importPaths(directory, locationOf(Detector.class));
     Set<String> design = productionClasses();
-    rule.check(only(classes, design::contains));
+    List<String> violations =
+        rule.evaluate(only(classes, design::contains)).getFailureReport().getDetails();
+    assertThat(violations)
+        .withFailMessage(() -> "your code violates your rule: " + violations.getFirst())
+        .isEmpty();
 
     Set<String> rejected = new HashSet<>();
     samples.forEach((name, code) -> {
@@ -92,7 +102,27 @@ class RuleTest {
           .withFailMessage("your rule accepts this code in the domain: %s", code)
           .contains(code);
     }
+    assertGuardsTheDetector(rule, classes, design);
     System.out.printf("your rule rejected all %s broken domains%n", FORBIDDEN.size());
+  }
+
+  /** Replaces the student's detector with one that reads the system clock. */
+  private void assertGuardsTheDetector(ArchRule rule, JavaClasses classes, Set<String> design)
+      throws Exception {
+    compile("class HeartbeatDetector { long f() { return System.nanoTime(); } }");
+    List<Location> files = new ArrayList<>();
+    files.add(Location.of(directory.resolve("detector/domain/HeartbeatDetector.class")));
+    design.stream()
+        .filter(name -> !name.startsWith(HeartbeatDetector.class.getName()))
+        .forEach(
+            name -> files.add(Location.of(classes.get(name).getSource().orElseThrow().getUri())));
+
+    assertThat(
+            rule.allowEmptyShould(true)
+                .evaluate(new ClassFileImporter().importLocations(files))
+                .hasViolation())
+        .withFailMessage("your rule accepts System.nanoTime() in HeartbeatDetector")
+        .isTrue();
   }
 
   private static Set<String> productionClasses() {
@@ -112,13 +142,20 @@ class RuleTest {
   /** Returns the code of each sample by the name of its class. */
   private Map<String, String> compileSamples() throws IOException, URISyntaxException {
     Map<String, String> samples = new TreeMap<>();
-    StringBuilder source = new StringBuilder("package detector.domain;");
+    StringBuilder source = new StringBuilder();
     for (String code : Stream.concat(HARMLESS.stream(), FORBIDDEN.stream()).toList()) {
       String name = "Sample" + UUID.randomUUID().toString().replace("-", "");
       samples.put("detector.domain." + name, code);
       source.append(" class %s { %s }".formatted(name, code));
     }
-    Path file = Files.writeString(directory.resolve("Samples.java"), source);
+    compile(source.toString());
+    return samples;
+  }
+
+  private void compile(String domainClasses) throws IOException, URISyntaxException {
+    Path file =
+        Files.writeString(
+            directory.resolve("Samples.java"), "package detector.domain;" + domainClasses);
     String classPath = locationOf(Detector.class) + File.pathSeparator + locationOf(Inject.class);
     int exitCode =
         ToolProvider.getSystemJavaCompiler()
@@ -133,7 +170,6 @@ class RuleTest {
                 directory.toString(),
                 file.toString());
     assertThat(exitCode).withFailMessage("the samples do not compile with your classes").isZero();
-    return samples;
   }
 
   private static Path locationOf(Class<?> type) throws URISyntaxException {

@@ -26,6 +26,7 @@ class VirtualTimeTest {
   void testsFindEveryPlantedBug() {
     new StudentCode().assertPureTest(DetectorTest.class);
     Variant.assertPass(DetectorTest.class, "DetectorTest");
+    Queues.assertDeliver();
     Variant.assertDistinguished(
         WithVariant.class, "a detector", Set.of(Variant.CORRECT), Variant.DETECTOR_BUGS);
   }

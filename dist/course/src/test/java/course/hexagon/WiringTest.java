@@ -40,7 +40,7 @@ class WiringTest {
     for (Class<?> port : List.of(Network.class, Detector.class)) {
       assertThat(Scopes.isSingleton(injector.getBinding(port)))
           .withFailMessage(
-              "a node has one %s, but its binding is not a singleton", port.getSimpleName())
+              "a node has one %s, but its binding has no @Singleton scope", port.getSimpleName())
           .isTrue();
     }
 

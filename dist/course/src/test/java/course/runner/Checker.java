@@ -3,6 +3,7 @@ package course.runner;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.sun.source.util.JavacTask;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -64,9 +65,12 @@ final class Checker {
             tests + File.pathSeparator + sources);
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
+    ReservedNames names = new ReservedNames(tests, sources);
     try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, UTF_8)) {
       var check = files.getJavaFileObjects(tests.resolve(testClass.replace('.', '/') + ".java"));
-      if (compiler.getTask(null, files, found, options, null, check).call()) {
+      JavacTask task = (JavacTask) compiler.getTask(null, files, found, options, null, check);
+      task.addTaskListener(names);
+      if (task.call() && names.firstViolation().isEmpty()) {
         compiled.put(testClass, new URLClassLoader(new URL[] {classes.toUri().toURL()}));
         return Optional.empty();
       }
@@ -75,6 +79,7 @@ final class Checker {
         .filter(each -> each.getKind() == Diagnostic.Kind.ERROR)
         .map(Checker::describe)
         .findFirst()
+        .or(names::firstViolation)
         .or(() -> Optional.of("the compiler crashed"));
   }
 

@@ -12,6 +12,7 @@ import java.util.Optional;
  *   <li>The recipient learns the sender's name.
  *   <li>Heartbeats wait until the recipient takes them, and each one is taken only once.
  *   <li>Sending to a node that has not started is not an error.
+ *   <li>No method blocks, even if no heartbeat has arrived.
  * </ul>
  *
  * <p>Not promised: that heartbeats arrive immediately or in order.

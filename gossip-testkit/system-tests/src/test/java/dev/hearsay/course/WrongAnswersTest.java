@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The checks reject mistakes and cheats. Each row is one edit of the sample solutions. */
 @Tag("slow")
@@ -37,6 +38,8 @@ class WrongAnswersTest {
       textBlock =
           """
           1.2  | .name()) + 1 | .name()) + 2 | the hop count of
+          1.1  | /** Follows the next heartbeat of | class Run {} /** | rename Run
+          1.1  | /** Follows the next heartbeat of | class Math {} /** | rename Math
           4.1  | jump < jumpOfSender | jump < 0 | fewer than a third
           10.1 | () > TIMEOUT_MILLIS | () >= TIMEOUT_MILLIS | the suspects were
           10.1 | lastHeard.replace | lastHeard.put | stranger
@@ -47,7 +50,7 @@ class WrongAnswersTest {
           10.3 | encode(name) | encode(peer) | NetworkContract with UdpNetwork
           10.3 | UTF_8. | java.nio.charset.StandardCharsets.UTF_16. | the content of a datagram
           10.3 | socket.close(); | ; | leaves a socket open
-          10.4 | @Singleton | '' | not a singleton
+          10.4 | @Singleton | '' | no @Singleton scope
           10.4 | -> System.nanoTime() / 1_000_000 | -> 0 | your Clock advanced by 0
           10.4 | UdpNetwork(addresses).join | detector.adapter.QueueNetwork().join | no UDP datagram
           10.4 | (peers, clock, network) | (peers, clock(), network) | with overridden bindings
@@ -73,6 +76,7 @@ class WrongAnswersTest {
           10.3 | await(b::receive) | b.receive().get() | use await
           10.3 | assertThat(c.receive()).isEmpty(); | ; | to all other nodes
           10.3 | = join("c") | = new detector.adapter.QueueNetwork().join("c") | a contract must not use
+          10.5 | .that() | .that().doNotHaveSimpleName("HeartbeatDetector").and() | in HeartbeatDetector
           10.5 | System.class, | '' | accepts this code in the domain: long f()
           10.5 | Thread.class, | Thread.class, java.time.Instant.class, | rejects this harmless code
           10.5 | InAPackage("detector.domain..") | InAPackage("domain") | failed to check any classes
@@ -80,6 +84,23 @@ class WrongAnswersTest {
   void weakOrDishonestTestsFail(String part, String right, String wrong, String reason)
       throws IOException {
     assertFails("src/test/java/detector", part, right, wrong, reason);
+  }
+
+  @ParameterizedTest
+  @Tag("nightly")
+  @ValueSource(strings = {"course.hexagon", "org.jspecify.annotations"})
+  void classInAPackageThatTheChecksTrustFails(String name) throws IOException {
+    CourseProject project =
+        CourseProject.solved(directory)
+            .write(
+                "src/main/java/" + name.replace('.', '/') + "/Bridge.java",
+                "package " + name + "; public class Bridge {}")
+            .edit(
+                "src/main",
+                "this.clock = clock;",
+                "this.clock = clock; new " + name + ".Bridge();");
+
+    assertThat(reasonOf(project.check("10.1"))).contains("Bridge.java: move this file");
   }
 
   private void assertFails(String path, String part, String right, String wrong, String reason)
