@@ -16,10 +16,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** UDP on the loopback interface. */
 final class Loopback {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration PROMPTLY = Duration.ofMillis(100);
 
   private Loopback() {}
 
@@ -65,9 +67,18 @@ final class Loopback {
 
       b.send(new DatagramPacket("b".getBytes(UTF_8), 1, addresses.get("a")));
       assertThat(await(() -> Ports.receive(a))).as("the sender of a datagram").isEqualTo("b");
+      // Several attempts, because a busy machine can delay any single one.
+      assertThat(IntStream.range(0, 10).anyMatch(attempt -> returnsPromptly(a)))
+          .withFailMessage("the UDP adapter blocks if no heartbeat has arrived")
+          .isTrue();
     } catch (SocketTimeoutException e) {
       throw new AssertionError(
           "a sent a heartbeat to b, but no UDP datagram reached b's address", e);
     }
+  }
+
+  private static boolean returnsPromptly(Network network) {
+    long start = System.nanoTime();
+    return Ports.receive(network).isEmpty() && System.nanoTime() - start < PROMPTLY.toNanos();
   }
 }

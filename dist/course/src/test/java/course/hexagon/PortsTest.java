@@ -14,6 +14,10 @@ class PortsTest {
 
   @Test
   void domainIsPureAndBehavesLikeTheTangledDetector() {
+    assertSolved();
+  }
+
+  static void assertSolved() {
     new StudentCode().assertPureDomain();
 
     for (int size = 2; size <= 8; size++) {

@@ -26,9 +26,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,6 +58,7 @@ class RuleTest {
       List.of(
           "Object f() throws Exception { return new java.net.DatagramSocket(); }",
           "Object f() throws Exception { return java.nio.channels.DatagramChannel.open(); }",
+          "Object f() { return new java.net.Socket(); }",
           "java.net.InetSocketAddress address;",
           "Object f() { return new detector.adapter.QueueNetwork(); }",
           "@com.google.inject.Inject Clock clock;",
@@ -144,12 +145,19 @@ class RuleTest {
     Map<String, String> samples = new TreeMap<>();
     StringBuilder source = new StringBuilder();
     for (String code : Stream.concat(HARMLESS.stream(), FORBIDDEN.stream()).toList()) {
-      String name = "Sample" + UUID.randomUUID().toString().replace("-", "");
+      String name = randomName();
       samples.put("detector.domain." + name, code);
       source.append(" class %s { %s }".formatted(name, code));
     }
     compile(source.toString());
     return samples;
+  }
+
+  private static String randomName() {
+    return new Random()
+        .ints(12, 'A', 'Z' + 1)
+        .mapToObj(Character::toString)
+        .collect(Collectors.joining());
   }
 
   private void compile(String domainClasses) throws IOException, URISyntaxException {

@@ -4,6 +4,7 @@ package course.hexagon;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.Source;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import detector.domain.HeartbeatDetector;
 import java.io.PrintStream;
@@ -53,7 +54,9 @@ final class StudentCode {
           "GregorianCalendar",
           "InstantSource",
           "ProcessBuilder",
+          "ResourceBundle",
           "Runtime",
+          "ServiceLoader",
           "StackWalker",
           "System",
           "Thread",
@@ -102,9 +105,15 @@ final class StudentCode {
     if (classes.contain(type.getName()) && found.add(type)) {
       usedBy(type).forEach(used -> visit(used, found));
       classes.stream()
-          .filter(other -> other.getEnclosingClass().equals(Optional.of(type)))
-          .forEach(nested -> visit(nested, found));
+          .filter(other -> fileOf(other).equals(fileOf(type)))
+          .forEach(neighbor -> visit(neighbor, found));
     }
+  }
+
+  private static Optional<String> fileOf(JavaClass type) {
+    return type.getSource()
+        .flatMap(Source::getFileName)
+        .map(name -> type.getPackageName() + "." + name);
   }
 
   private void assertPure(Class<?> root, String role, Predicate<String> otherPackages) {

@@ -11,7 +11,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Checks exercise 10, part 2. */
+/** Checks exercise 10, part 2, which builds on part 1. */
 @ExtendWith(EndlessLoops.class)
 class VirtualTimeTest {
 
@@ -26,6 +26,7 @@ class VirtualTimeTest {
   void testsFindEveryPlantedBug() {
     new StudentCode().assertPureTest(DetectorTest.class);
     Variant.assertPass(DetectorTest.class, "DetectorTest");
+    PortsTest.assertSolved();
     Queues.assertDeliver();
     Variant.assertDistinguished(
         WithVariant.class, "a detector", Set.of(Variant.CORRECT), Variant.DETECTOR_BUGS);

@@ -65,12 +65,12 @@ final class Checker {
             tests + File.pathSeparator + sources);
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
-    ReservedNames names = new ReservedNames(tests, sources);
+    SubmissionRules rules = new SubmissionRules(tests, sources);
     try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, UTF_8)) {
       var check = files.getJavaFileObjects(tests.resolve(testClass.replace('.', '/') + ".java"));
       JavacTask task = (JavacTask) compiler.getTask(null, files, found, options, null, check);
-      task.addTaskListener(names);
-      if (task.call() && names.firstViolation().isEmpty()) {
+      task.addTaskListener(rules);
+      if (task.call() && rules.firstViolation().isEmpty()) {
         compiled.put(testClass, new URLClassLoader(new URL[] {classes.toUri().toURL()}));
         return Optional.empty();
       }
@@ -79,7 +79,7 @@ final class Checker {
         .filter(each -> each.getKind() == Diagnostic.Kind.ERROR)
         .map(Checker::describe)
         .findFirst()
-        .or(names::firstViolation)
+        .or(rules::firstViolation)
         .or(() -> Optional.of("the compiler crashed"));
   }
 

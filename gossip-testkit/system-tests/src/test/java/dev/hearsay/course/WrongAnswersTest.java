@@ -40,6 +40,7 @@ class WrongAnswersTest {
           1.2  | .name()) + 1 | .name()) + 2 | the hop count of
           1.1  | /** Follows the next heartbeat of | class Run {} /** | rename Run
           1.1  | /** Follows the next heartbeat of | class Math {} /** | rename Math
+          1.1  | copies++; | getClass().getDeclaredFields()[0].setAccessible(true); | do not use
           4.1  | jump < jumpOfSender | jump < 0 | fewer than a third
           10.1 | () > TIMEOUT_MILLIS | () >= TIMEOUT_MILLIS | the suspects were
           10.1 | lastHeard.replace | lastHeard.put | stranger
@@ -49,6 +50,7 @@ class WrongAnswersTest {
           10.3 | inbox.poll() | inbox.peek() | NetworkContract with QueueNetwork
           10.3 | encode(name) | encode(peer) | NetworkContract with UdpNetwork
           10.3 | UTF_8. | java.nio.charset.StandardCharsets.UTF_16. | the content of a datagram
+          10.3 | ByteBuffer datagram | java.util.concurrent.locks.LockSupport.parkNanos(200_000_000); var datagram | blocks if
           10.3 | socket.close(); | ; | leaves a socket open
           10.4 | @Singleton | '' | no @Singleton scope
           10.4 | -> System.nanoTime() / 1_000_000 | -> 0 | your Clock advanced by 0
@@ -71,6 +73,7 @@ class WrongAnswersTest {
           10.2 | a.tick(); | ((HeartbeatDetector) a).tick(); | behaves as the Javadoc says
           10.2 | a.tick(); | a.tick(); a.getClass().getDeclaredFields(); | must not use java.lang.Class
           10.2 | a.tick(); | a.tick(); new DetectorModule("a", null); | must not use
+          10.2 | /** Tests the behavior | class Spy { long now = System.nanoTime(); } /** | detector.Spy does
           10.2 | START = 70_000 | START = System.nanoTime() | must not use java.lang.System.nanoTime()
           10.3 | containsExactlyInAnyOrder | containsExactly | out of order
           10.3 | await(b::receive) | b.receive().get() | use await

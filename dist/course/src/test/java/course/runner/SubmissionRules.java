@@ -14,15 +14,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Watches the compiler for a student's class that would replace a class that the checks use. */
-final class ReservedNames implements TaskListener {
+/** Watches the compiler for student code that would replace a check's classes or pry them open. */
+final class SubmissionRules implements TaskListener {
   private static final Set<String> STUDENT_PACKAGES = Set.of("course", "detector");
+  private static final List<String> REFLECTION =
+      List.of(
+          "setAccessible", "trySetAccessible", "privateLookupIn", "org.junit.platform", "sun.misc");
 
   private final Path tests;
   private final Path sources;
   private final List<String> violations = new ArrayList<>();
 
-  ReservedNames(Path tests, Path sources) {
+  SubmissionRules(Path tests, Path sources) {
     this.tests = tests;
     this.sources = sources;
   }
@@ -48,6 +51,9 @@ final class ReservedNames implements TaskListener {
     if (belongsToChecks || STUDENT_PACKAGES.stream().noneMatch(directory::startsWith)) {
       violations.add(file.getFileName() + ": move this file to the package course or detector");
     }
+    REFLECTION.stream()
+        .filter(source.toString()::contains)
+        .forEach(name -> violations.add(file.getFileName() + ": do not use " + name));
     for (Tree declaration : source.getTypeDecls()) {
       if (declaration instanceof ClassTree type
           && isTaken(type.getSimpleName().toString(), directory, file)) {
