@@ -72,8 +72,7 @@ public final class TangledDetector {
             "b",
             new InetSocketAddress("localhost", 7102));
     if (args.length != 1 || !addresses.containsKey(args[0])) {
-      System.err.println("Specify the name of the node: a or b");
-      System.exit(2);
+      throw new IllegalArgumentException("specify the name of the node: a or b");
     }
     TangledDetector detector = new TangledDetector(args[0], addresses);
     String printed = "";

@@ -2,6 +2,8 @@
 package course.runner;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,14 +50,17 @@ public final class CheckCommand {
       throw new IllegalArgumentException(
           "%s has no exercise or part '%s'. Usage:%n%s".formatted(Part.FILE, name, USAGE.strip()));
     }
+    PrintStream out = System.out;
     Checker checker = new Checker(project);
     for (Part part : parts) {
       Optional<String> failure = checker.failureOf(part);
       if (failure.isPresent()) {
-        System.out.println("FAIL " + part.name() + ": " + failure.get());
+        // Silences a loop that has timed out but is still printing.
+        System.setOut(new PrintStream(OutputStream.nullOutputStream()));
+        out.println("FAIL " + part.name() + ": " + failure.get());
         return 1;
       }
-      System.out.println("PASS " + part.name());
+      out.println("PASS " + part.name());
     }
     return 0;
   }

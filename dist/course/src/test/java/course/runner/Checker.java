@@ -66,7 +66,9 @@ final class Checker {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
     SubmissionRules rules = new SubmissionRules(tests, sources);
-    try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, UTF_8)) {
+    // The file manager would complain about comments that are not in UTF-8, which do no harm.
+    try (StandardJavaFileManager files =
+        compiler.getStandardFileManager(ignored -> {}, null, UTF_8)) {
       var check = files.getJavaFileObjects(tests.resolve(testClass.replace('.', '/') + ".java"));
       JavacTask task = (JavacTask) compiler.getTask(null, files, found, options, null, check);
       task.addTaskListener(rules);

@@ -4,6 +4,7 @@ package course.runner;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +30,7 @@ record Part(String name, int marks, String testClass, String method) {
         .lines()
         .map(String::strip)
         .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-        .map(Part::parse)
+        .map(line -> parse(line).requireTestIn(project))
         .toList();
   }
 
@@ -51,6 +52,20 @@ record Part(String name, int marks, String testClass, String method) {
         Integer.parseInt(fields.group(2)),
         "course." + fields.group(3),
         fields.group(4));
+  }
+
+  /** Rejects a typo in the file, which must not cost a student any marks. */
+  private Part requireTestIn(Path project) {
+    Path source = project.resolve("src/test/java/" + testClass.replace('.', '/') + ".java");
+    try {
+      if (Files.exists(source)
+          && (method.isEmpty() || Files.readString(source).contains("void " + method + "("))) {
+        return this;
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    throw new IllegalArgumentException(FILE + ": the test for part " + name + " does not exist");
   }
 
   String exercise() {

@@ -14,12 +14,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Watches the compiler for student code that would replace a check's classes or pry them open. */
+/**
+ * Watches the compiler for student code that would end a check, or replace or modify its classes.
+ */
 final class SubmissionRules implements TaskListener {
   private static final Set<String> STUDENT_PACKAGES = Set.of("course", "detector");
-  private static final List<String> REFLECTION =
+  private static final List<String> FORBIDDEN =
       List.of(
-          "setAccessible", "trySetAccessible", "privateLookupIn", "org.junit.platform", "sun.misc");
+          "System.exit",
+          "setAccessible",
+          "trySetAccessible",
+          "privateLookupIn",
+          "org.junit.platform",
+          "sun.misc");
 
   private final Path tests;
   private final Path sources;
@@ -51,7 +58,7 @@ final class SubmissionRules implements TaskListener {
     if (belongsToChecks || STUDENT_PACKAGES.stream().noneMatch(directory::startsWith)) {
       violations.add(file.getFileName() + ": move this file to the package course or detector");
     }
-    REFLECTION.stream()
+    FORBIDDEN.stream()
         .filter(source.toString()::contains)
         .forEach(name -> violations.add(file.getFileName() + ": do not use " + name));
     for (Tree declaration : source.getTypeDecls()) {

@@ -42,6 +42,23 @@ class CheckScriptTest {
     assertCannotRun(project.check("1").environment(Map.of("CHECK_SECONDS", "1m")), "CHECK_SECONDS");
     assertCannotRun(project.check("1").environment(Map.of("JAVA_HOME", "missing")), "JDK 21");
     assertCannotRun(project.write("checks.txt", "1.1 1.5 Test").check("1"), "found: 1.1 1.5 Test");
+    assertCannotRun(
+        project.write("checks.txt", "3.1 1 EpidemicTest#mised").check("--grade", "."),
+        "the test for part 3.1 does not exist");
+  }
+
+  @Test
+  void gradingReadsNonAsciiNamesWithoutALocale() throws IOException {
+    CourseProject project =
+        CourseProject.solved(directory).write("checks.txt", "3.3 1 EpidemicTest#largeNetwork");
+    // The shell creates the file, because this JVM may have no locale either.
+    ChildProcess.of("bash", "-c", "touch $'\\xc3\\x9cbung.java'")
+        .directory(project.file(SOURCES))
+        .run()
+        .expectSuccess();
+
+    assertThat(project.check("--grade", ".").environment(Map.of("LC_ALL", "C")).run().out())
+        .endsWith("Total 1/1\n");
   }
 
   private static void assertCannotRun(ChildProcess check, String message) {
@@ -73,7 +90,7 @@ class CheckScriptTest {
                   java.nio.file.Files.writeString(java.nio.file.Path.of("result.txt"), "PASS");
                 } catch (java.io.IOException e) {}
                 System.out.println("PASS 2.1");
-                System.exit(0);
+                Runtime.getRuntime().exit(0);
                 return null;
                 """)
             .edit(

@@ -41,6 +41,7 @@ class WrongAnswersTest {
           1.1  | /** Follows the next heartbeat of | class Run {} /** | rename Run
           1.1  | /** Follows the next heartbeat of | class Math {} /** | rename Math
           1.1  | copies++; | getClass().getDeclaredFields()[0].setAccessible(true); | do not use
+          1.1  | copies++; | System.exit(0); | do not use System.exit
           4.1  | jump < jumpOfSender | jump < 0 | fewer than a third
           10.1 | () > TIMEOUT_MILLIS | () >= TIMEOUT_MILLIS | the suspects were
           10.1 | lastHeard.replace | lastHeard.put | stranger
