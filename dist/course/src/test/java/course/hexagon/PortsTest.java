@@ -14,11 +14,11 @@ class PortsTest {
 
   @Test
   void domainIsPureAndBehavesLikeTheTangledDetector() {
-    assertSolved();
+    assertSolved(new StudentCode());
   }
 
-  static void assertSolved() {
-    new StudentCode().assertPureDomain();
+  static void assertSolved(StudentCode code) {
+    code.assertPureDomain();
 
     for (int size = 2; size <= 8; size++) {
       List<String> peers = IntStream.rangeClosed(1, size).mapToObj(i -> "peer" + i).toList();

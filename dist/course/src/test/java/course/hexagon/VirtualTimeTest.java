@@ -24,9 +24,10 @@ class VirtualTimeTest {
 
   @Test
   void testsFindEveryPlantedBug() {
-    new StudentCode().assertPureTest(DetectorTest.class);
+    StudentCode code = new StudentCode();
+    code.assertPureTest(DetectorTest.class);
     Variant.assertPass(DetectorTest.class, "DetectorTest");
-    PortsTest.assertSolved();
+    PortsTest.assertSolved(code);
     Queues.assertDeliver();
     Variant.assertDistinguished(
         WithVariant.class, "a detector", Set.of(Variant.CORRECT), Variant.DETECTOR_BUGS);
