@@ -46,12 +46,12 @@ final class Checker {
 
   /** Returns one line that says why a part fails, or empty if the part passes. */
   Optional<String> failureOf(Part part) throws IOException {
-    return compile(part.testClass()).or(() -> run(part)).map(Checker::oneLine);
+    return compile(part).or(() -> run(part)).map(Checker::oneLine);
   }
 
   /** Compiles a check unless it is already compiled, and returns the first error. */
-  private Optional<String> compile(String testClass) throws IOException {
-    if (compiled.containsKey(testClass)) {
+  private Optional<String> compile(Part part) throws IOException {
+    if (compiled.containsKey(part.testClass())) {
       return Optional.empty();
     }
     Path classes = TemporaryDirectories.create();
@@ -69,11 +69,11 @@ final class Checker {
     // The file manager would complain about comments that are not in UTF-8, which do no harm.
     try (StandardJavaFileManager files =
         compiler.getStandardFileManager(ignored -> {}, null, UTF_8)) {
-      var check = files.getJavaFileObjects(tests.resolve(testClass.replace('.', '/') + ".java"));
+      var check = files.getJavaFileObjects(part.sourceIn(tests));
       JavacTask task = (JavacTask) compiler.getTask(null, files, found, options, null, check);
       task.addTaskListener(rules);
       if (task.call() && rules.firstViolation().isEmpty()) {
-        compiled.put(testClass, new URLClassLoader(new URL[] {classes.toUri().toURL()}));
+        compiled.put(part.testClass(), new URLClassLoader(new URL[] {classes.toUri().toURL()}));
         return Optional.empty();
       }
     }

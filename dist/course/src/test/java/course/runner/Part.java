@@ -56,7 +56,7 @@ record Part(String name, int marks, String testClass, String method) {
 
   /** Rejects a typo in the file, which must not cost a student any marks. */
   private Part requireTestIn(Path project) {
-    Path source = project.resolve("src/test/java/" + testClass.replace('.', '/') + ".java");
+    Path source = sourceIn(project.resolve("src/test/java"));
     try {
       if (Files.exists(source)
           && (method.isEmpty() || Files.readString(source).contains("void " + method + "("))) {
@@ -66,6 +66,11 @@ record Part(String name, int marks, String testClass, String method) {
       throw new UncheckedIOException(e);
     }
     throw new IllegalArgumentException(FILE + ": the test for part " + name + " does not exist");
+  }
+
+  /** Returns the file of the test class, given the root of the test sources. */
+  Path sourceIn(Path tests) {
+    return tests.resolve(testClass.replace('.', '/') + ".java");
   }
 
   String exercise() {
