@@ -57,7 +57,10 @@ final class CommandHandler {
       case Command.Gossip gossip -> gossip(ticket, gossip, now);
       case Command.SendByCriteria criteria ->
           components.acknowledgedSends.begin(ticket, criteria, now);
-      case Command.SubscriberRead read -> components.subscribers.read(read, now);
+      case Command.SubscriberRead read -> {
+        components.passThrough.read(read);
+        components.subscribers.read(read, now);
+      }
       case Command.CountQueued ignored ->
           components.outputs.reply(
               ticket, new Reply.Queued(components.connections.queuedMessages()));
@@ -111,9 +114,11 @@ final class CommandHandler {
           components.subscribers.add(
               subscription, interest, components.channels.pastBlocks(interest.channel()));
       case Command.SubscribePassThrough(long subscription, var interest) ->
-          components.subscribers.addPassThrough(subscription, interest);
-      case Command.Unsubscribe(long subscription) ->
-          components.subscribers.remove(subscription, now);
+          components.passThrough.add(subscription, interest);
+      case Command.Unsubscribe(long subscription) -> {
+        components.passThrough.remove(subscription);
+        components.subscribers.remove(subscription, now);
+      }
       case Command.Stop end -> stop.run();
     }
   }

@@ -37,7 +37,7 @@ final class MessageRouter implements ConnectionListener {
   public void received(ReceivedMessage message, Now now) {
     // As in Fabric, pass-through subscribers receive messages before the tag is checked.
     boolean wasPassedThrough =
-        !isCompressedRange(message) && components.subscribers.passThrough(message);
+        !isCompressedRange(message) && !components.passThrough.offer(message).isEmpty();
     if (!TagRules.isLegal(message.signed().message())) {
       reject(Rejection.ILLEGAL_TAG, message);
       return;

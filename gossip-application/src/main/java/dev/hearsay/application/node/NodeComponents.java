@@ -63,6 +63,7 @@ final class NodeComponents {
   final ChannelState channels;
   final OutputBuffer outputs;
   final Subscribers subscribers;
+  final PassThroughSubscribers passThrough;
   final AcknowledgedSends acknowledgedSends;
   final BlockFetches blockFetches;
   final WatchedLeaders leaders;
@@ -97,6 +98,8 @@ final class NodeComponents {
             rejections,
             environment.timers().mapping(Input.SubscriberDue::new),
             events::admissionChanged);
+    passThrough =
+        new PassThroughSubscribers(settings.service().unreadMessages(), outputs, rejections);
 
     identities =
         new IdentityMapper(

@@ -8,25 +8,22 @@ import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.domain.msgstore.FairShares;
 import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.trust.VerifiedBlock;
-import java.util.ArrayDeque;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * Tracks the application's subscribers and the number of unread messages that each one has.
+ * Tracks the subscribers to verified messages and the number of unread messages that each one has.
  *
  * <p>Subscribers report what they have read, so this class can enforce the limits on unread
  * messages. Blocks are never dropped. While a subscriber has too many unread blocks, its channels
@@ -40,6 +37,9 @@ import java.util.function.Function;
  * <p>All subscribers also share a {@linkplain #limit total}. If a subscriber holds more than
  * remains free, its channels accept only the next block, and only once the subscriber has read the
  * previous one. A channel thus never waits for memory that other channels hold.
+ *
+ * <p>An application may have thousands of subscriptions, so a delivery or a read updates running
+ * totals, and revisits only the subscribers whose admission it changes.
  *
  * <p>Owned by the node loop.
  */
@@ -58,8 +58,16 @@ final class Subscribers {
   private final Rejections rejections;
   private final Scheduler<Long> timers;
   private final Consumer<Now> onAdmissionChanged;
-  private final Map<Long, Subscriber> channelSubscribers = new LinkedHashMap<>();
-  private final Map<Long, Listener> passThroughSubscribers = new LinkedHashMap<>();
+  private final InterestIndex<Subscriber> subscribers = new InterestIndex<>();
+
+  /** The subscribers, ordered by the size of the blocks that they hold. */
+  private final NavigableMap<Holding, Subscriber> byHolding = new TreeMap<>();
+
+  /** The number of subscribers that restrict the blocks of a channel, or of all channels. */
+  private final Map<Restriction, Integer> restrictions = new HashMap<>();
+
+  private long heldBlockBytes;
+  private long heldOtherBytes;
   private long maxTotalBytes = Long.MAX_VALUE;
 
   /**
@@ -92,58 +100,56 @@ final class Subscribers {
    * limited to one eighth of that size.
    */
   void limit(long totalBytes, Now now) {
+    long formerlyFree = free();
     maxTotalBytes = totalBytes;
-    updateAdmissions(now);
+    reportIf(updateShares(formerlyFree), now);
   }
 
   /**
-   * Registers a subscriber that receives verified messages.
+   * Registers a subscriber.
    *
    * @param past the blocks in the subscriber's channel that were already delivered
    */
   void add(long id, Interest interest, List<BlockRange> past) {
-    channelSubscribers.put(id, new Subscriber(id, interest));
+    Subscriber subscriber = new Subscriber(id, interest);
+    subscribers.add(subscriber);
+    byHolding.put(subscriber.holding(), subscriber);
     for (BlockRange range : past) {
       outputs.accept(new Output.OfBlocks(id, interest.channel(), new BlockEvent.Skipped(range)));
     }
   }
 
-  /** Registers a subscriber that receives unverified messages. */
-  void addPassThrough(long id, Interest interest) {
-    passThroughSubscribers.put(
-        id, new Listener(id, interest, new UnreadMessages(settings.unreadMessages())));
-  }
-
   /** Removes a subscriber, if it is still registered. */
   void remove(long id, Now now) {
-    passThroughSubscribers.remove(id);
-    Subscriber gone = channelSubscribers.remove(id);
-    if (gone != null && gone.admission != BlockAdmission.ALL) {
-      onAdmissionChanged.accept(now);
-    }
-    updateAdmissions(now);
+    subscribers
+        .remove(id)
+        .ifPresent(gone -> {
+          long formerlyFree = free();
+          byHolding.remove(gone.holding());
+          heldBlockBytes -= held(gone.blocks);
+          heldOtherBytes -= held(gone.others);
+          boolean wasRestricting = gone.setAdmission(BlockAdmission.ALL);
+          reportIf(updateShares(formerlyFree) || wasRestricting, now);
+        });
   }
 
   /** Records that a subscriber has read messages. */
   void read(Input.Command.SubscriberRead read, Now now) {
-    Listener listener = passThroughSubscribers.get(read.subscription());
-    if (listener != null) {
-      listener.unread().read(read.others().items());
-    }
-    Subscriber reader = channelSubscribers.get(read.subscription());
-    if (reader != null) {
-      reader.others = reader.others.minus(read.others());
-      reader.blocks = reader.blocks.minus(read.blocks());
-      reader.readableBytes = Math.max(0, reader.readableBytes - read.blocks().bytes());
-      updateAdmissions(now);
-    }
+    subscribers
+        .find(read.subscription())
+        .ifPresent(reader -> {
+          setOthers(reader, reader.others.minus(read.others()));
+          reader.readableBytes = Math.max(0, reader.readableBytes - read.blocks().bytes());
+          reportIf(setBlocks(reader, reader.blocks.minus(read.blocks())), now);
+        });
   }
 
   /** Returns which blocks a channel may accept, as determined by its slowest subscriber. */
   BlockAdmission admission(ChannelId channel) {
-    return channelSubscribers.values().stream()
-        .filter(subscriber -> subscriber.interest.coversChannel(channel))
-        .map(subscriber -> subscriber.admission)
+    return Stream.of(BlockAdmission.values())
+        .filter(admission ->
+            restrictions.containsKey(new Restriction(channel, admission))
+                || restrictions.containsKey(new Restriction(ChannelId.NONE, admission)))
         .max(Comparator.naturalOrder())
         .orElse(BlockAdmission.ALL);
   }
@@ -155,11 +161,21 @@ final class Subscribers {
 
   /** Passes on a message that, if it is a block, may have to wait for an earlier block. */
   void delivered(ChannelMessage message, boolean isInOrder, Now now) {
-    for (Subscriber subscriber : channelSubscribers.values()) {
-      if (subscriber.interest.covers(message.channel(), message.content())) {
-        deliver(subscriber, message, isInOrder, now);
+    Load load = new Load(1, message.signed().weight());
+    boolean hasChanged = false;
+    for (Subscriber subscriber : subscribers.selecting(message.channel(), message.content())) {
+      if (message.content() instanceof Content.DataMessage) {
+        subscriber.readableBytes += isInOrder ? load.bytes() : 0;
+        hasChanged |= setBlocks(subscriber, subscriber.blocks.plus(load));
+      } else if (hasRoomForOthers(subscriber.others.plus(load))) {
+        setOthers(subscriber, subscriber.others.plus(load));
+      } else {
+        countDrop(rejections, subscriber.id, message.content());
+        continue;
       }
+      outputs.accept(new Output.Delivered(subscriber.id, message));
     }
+    reportIf(hasChanged, now);
   }
 
   /** Notifies a channel's subscribers of a block event. */
@@ -172,46 +188,55 @@ final class Subscribers {
   }
 
   private void notifySubscribers(ChannelId channel, BlockEvent.OfRange event) {
-    for (Subscriber subscriber : channelSubscribers.values()) {
-      if (subscriber.interest.coversChannel(channel)) {
-        outputs.accept(new Output.OfBlocks(subscriber.id, channel, event));
-      }
+    for (Subscriber subscriber : subscribers.of(channel)) {
+      outputs.accept(new Output.OfBlocks(subscriber.id, channel, event));
     }
   }
 
-  private void deliver(Subscriber subscriber, ChannelMessage message, boolean isInOrder, Now now) {
-    Load load = new Load(1, message.signed().weight());
-    if (message.content() instanceof Content.DataMessage) {
-      subscriber.blocks = subscriber.blocks.plus(load);
-      subscriber.readableBytes += isInOrder ? load.bytes() : 0;
-      outputs.accept(new Output.Delivered(subscriber.id, message));
-      updateAdmissions(now);
-    } else if (addUnread(subscriber, load, message.content())) {
-      outputs.accept(new Output.Delivered(subscriber.id, message));
-    }
+  /** Changes a subscriber's unread blocks, and returns whether any admission has changed. */
+  private boolean setBlocks(Subscriber subscriber, Load blocks) {
+    long formerlyFree = free();
+    byHolding.remove(subscriber.holding());
+    heldBlockBytes += held(blocks) - held(subscriber.blocks);
+    subscriber.blocks = blocks;
+    byHolding.put(subscriber.holding(), subscriber);
+    boolean hasChanged = subscriber.updateAdmission();
+    return updateShares(formerlyFree) || hasChanged;
   }
 
-  /** Updates every subscriber, because each one's share depends on what the others hold. */
-  private void updateAdmissions(Now now) {
-    long free = maxTotalBytes - totalHeld(subscriber -> subscriber.blocks);
+  /**
+   * Updates the subscribers that hold more than was free, but not more than is free now, or the
+   * reverse. Returns whether any admission has changed.
+   */
+  private boolean updateShares(long formerlyFree) {
+    Holding low = new Holding(Math.min(formerlyFree, free()), Long.MAX_VALUE);
+    Holding high = new Holding(Math.max(formerlyFree, free()), Long.MAX_VALUE);
     boolean hasChanged = false;
-    for (Subscriber subscriber : channelSubscribers.values()) {
-      BlockAdmission former = subscriber.admission;
-      subscriber.updateAdmission(held(subscriber.blocks) > free);
-      hasChanged |= subscriber.admission != former;
-      subscriber.watch();
+    for (Subscriber subscriber : byHolding.subMap(low, high).values()) {
+      hasChanged |= subscriber.updateAdmission();
     }
+    return hasChanged;
+  }
+
+  private void reportIf(boolean hasChanged, Now now) {
     if (hasChanged) {
       onAdmissionChanged.accept(now);
     }
   }
 
-  private long totalHeld(Function<Subscriber, Load> unread) {
-    long bytes = 0;
-    for (Subscriber subscriber : channelSubscribers.values()) {
-      bytes += held(unread.apply(subscriber));
-    }
-    return bytes;
+  /** Returns the unused part of the total for blocks, which is negative if it is exceeded. */
+  private long free() {
+    return maxTotalBytes - heldBlockBytes;
+  }
+
+  private boolean hasRoomForOthers(Load others) {
+    return others.isWithin(settings.unreadMessages())
+        && held(others) <= Math.max(0, maxTotalBytes / 8 - heldOtherBytes);
+  }
+
+  private void setOthers(Subscriber subscriber, Load others) {
+    heldOtherBytes += held(others) - held(subscriber.others);
+    subscriber.others = others;
   }
 
   private static long held(Load unread) {
@@ -223,40 +248,15 @@ final class Subscribers {
    * receives {@link Output.Lagging}.
    */
   void due(long id) {
-    Subscriber subscriber = channelSubscribers.get(id);
-    if (subscriber != null) {
-      subscriber.watched = false;
-      if (subscriber.isLagging()) {
-        outputs.accept(new Output.Lagging(id));
-        subscriber.watch();
-      }
-    }
-  }
-
-  /**
-   * Passes a message to the matching pass-through subscribers.
-   *
-   * @return whether any subscriber matched
-   */
-  boolean passThrough(ReceivedMessage message) {
-    boolean wanted = false;
-    ChannelId channel = message.signed().message().channel();
-    for (Listener listener : passThroughSubscribers.values()) {
-      if (listener.interest().covers(channel, message.content())) {
-        wanted = true;
-        offer(listener, message);
-      }
-    }
-    return wanted;
-  }
-
-  private void offer(Listener listener, ReceivedMessage message) {
-    PkiId sender = message.from().peer().pkiId();
-    if (listener.unread().add(sender, message.signed().weight())) {
-      outputs.accept(new Output.PassedThrough(listener.id(), message));
-    } else {
-      dropped(listener.id(), message.content());
-    }
+    subscribers
+        .find(id)
+        .ifPresent(subscriber -> {
+          subscriber.watched = false;
+          if (subscriber.isLagging()) {
+            outputs.accept(new Output.Lagging(id));
+            subscriber.watch();
+          }
+        });
   }
 
   /**
@@ -267,7 +267,7 @@ final class Subscribers {
     Load bound = maxUnreadBlocks.plus(inVerification).plus(new Load(1, 0));
     int blocks = 0;
     int others = 0;
-    for (Subscriber subscriber : channelSubscribers.values()) {
+    for (Subscriber subscriber : subscribers.all()) {
       boolean ofOneChannel = !subscriber.interest.channel().isNone();
       blocks = Math.max(blocks, ofOneChannel ? subscriber.blocks.items() : 0);
       others = Math.max(others, subscriber.others.items());
@@ -277,18 +277,8 @@ final class Subscribers {
         new ResourceUsage("other unread messages", others, settings.unreadMessages().items()));
   }
 
-  private boolean addUnread(Subscriber subscriber, Load more, Content content) {
-    Load total = subscriber.others.plus(more);
-    long free = Math.max(0, maxTotalBytes / 8 - totalHeld(each -> each.others));
-    if (total.isWithin(settings.unreadMessages()) && held(total) <= free) {
-      subscriber.others = total;
-      return true;
-    }
-    dropped(subscriber.id, content);
-    return false;
-  }
-
-  private void dropped(long subscription, Content content) {
+  /** Counts a message for which a subscription has no room. */
+  static void countDrop(Rejections rejections, long subscription, Content content) {
     rejections.drop(
         GossipEvent.Queue.SUBSCRIPTION,
         Rejection.SUBSCRIBER_FULL,
@@ -296,11 +286,17 @@ final class Subscribers {
         content.getClass().getSimpleName() + " dropped");
   }
 
-  /** A subscriber to unverified messages. */
-  private record Listener(long id, Interest interest, UnreadMessages unread) {}
+  /** The size of the unread blocks that a subscriber holds. */
+  private record Holding(long bytes, long id) implements Comparable<Holding> {
+    @Override
+    public int compareTo(Holding other) {
+      return bytes != other.bytes ? Long.compare(bytes, other.bytes) : Long.compare(id, other.id);
+    }
+  }
 
-  /** A subscriber to verified messages. */
-  private final class Subscriber {
+  private record Restriction(ChannelId channel, BlockAdmission admission) {}
+
+  private final class Subscriber implements InterestIndex.Entry {
     private final long id;
     private final Interest interest;
     private Load blocks = Load.NONE;
@@ -320,11 +316,27 @@ final class Subscribers {
       this.interest = interest;
     }
 
+    @Override
+    public long id() {
+      return id;
+    }
+
+    @Override
+    public Interest interest() {
+      return interest;
+    }
+
+    private Holding holding() {
+      return new Holding(held(blocks), id);
+    }
+
     /**
      * Restricts which blocks are accepted when the subscriber has too many unread blocks. A
      * restriction by its own limit is lifted when the backlog has fallen to half the limit.
+     *
+     * @return whether the admission has changed
      */
-    private void updateAdmission(boolean isOverShare) {
+    private boolean updateAdmission() {
       if (!blocks.isWithin(maxUnreadBlocks)) {
         own = BlockAdmission.NONE;
       } else if (!blocks.isWithin(settings.unreadBlocks())) {
@@ -334,10 +346,30 @@ final class Subscribers {
       } else if (own == BlockAdmission.NONE) {
         own = BlockAdmission.MISSING;
       }
-      if (isOverShare && own != BlockAdmission.NONE) {
-        admission = readableBytes > UNREPORTED_BYTES ? BlockAdmission.NONE : BlockAdmission.NEXT;
-      } else {
-        admission = own;
+      BlockAdmission next = own;
+      if (held(blocks) > free() && own != BlockAdmission.NONE) {
+        next = readableBytes > UNREPORTED_BYTES ? BlockAdmission.NONE : BlockAdmission.NEXT;
+      }
+      boolean hasChanged = setAdmission(next);
+      watch();
+      return hasChanged;
+    }
+
+    private boolean setAdmission(BlockAdmission next) {
+      if (next == admission) {
+        return false;
+      }
+      countRestriction(-1);
+      admission = next;
+      countRestriction(1);
+      return true;
+    }
+
+    private void countRestriction(int change) {
+      if (admission != BlockAdmission.ALL) {
+        Restriction restriction = new Restriction(interest.channel(), admission);
+        restrictions.merge(restriction, change, Integer::sum);
+        restrictions.remove(restriction, 0);
       }
     }
 
@@ -350,49 +382,6 @@ final class Subscribers {
       if (!watched && isLagging()) {
         watched = true;
         timers.schedule(settings.readerPatience(), id);
-      }
-    }
-  }
-
-  /**
-   * The unread messages of a pass-through subscriber, counted per sender. A sender that already has
-   * unread messages may add another only if the total space that its messages would then occupy
-   * does not exceed the queue's current free space. A message from a sender with no unread messages
-   * is accepted until the queue reaches twice the limit.
-   */
-  private static final class UnreadMessages {
-
-    private record Unread(PkiId sender, int bytes) {}
-
-    private final Load most;
-    private final FairShares<PkiId> shares;
-    private final Queue<Unread> queue = new ArrayDeque<>();
-
-    UnreadMessages(Load bound) {
-      this.most = bound.plus(bound);
-      this.shares = new FairShares<>(bound.items(), bound.bytes());
-    }
-
-    /**
-     * Adds a message that is about to be passed to the subscriber.
-     *
-     * @return false if the message would exceed the limit
-     */
-    boolean add(PkiId sender, int bytes) {
-      Load total = new Load(queue.size() + 1, shares.bytes() + bytes);
-      if (!shares.permits(sender, 1, bytes) || !total.isWithin(most)) {
-        return false;
-      }
-      shares.add(sender, bytes);
-      queue.add(new Unread(sender, bytes));
-      return true;
-    }
-
-    /** Removes the oldest messages after the subscriber has read them. */
-    void read(int count) {
-      for (int i = 0; i < count && !queue.isEmpty(); i++) {
-        Unread read = queue.remove();
-        shares.remove(read.sender(), read.bytes());
       }
     }
   }

@@ -115,6 +115,42 @@ class SharedUnreadLimitTest {
   }
 
   @Test
+  void subscriberIsOverItsShareOnlyWhileTheOthersHoldTheRest() {
+    IntStream.range(0, 3).forEach(i -> deliver(0, false));
+    deliver(1, false);
+    deliver(2, false);
+    assertThat(admission(0)).isEqualTo(BlockAdmission.ALL);
+
+    deliver(3, false);
+    assertThat(admission(0)).isEqualTo(BlockAdmission.NEXT);
+    assertThat(admission(3)).isEqualTo(BlockAdmission.ALL);
+
+    subscribers.read(new Command.SubscriberRead(1, new Load(1, BLOCK_BYTES), Load.NONE), NOW);
+    assertThat(admission(0)).isEqualTo(BlockAdmission.ALL);
+  }
+
+  @Test
+  void lowerLimitAppliesToBlocksThatAreAlreadyHeld() {
+    deliver(0, false);
+
+    subscribers.limit(BLOCK_BYTES, NOW);
+
+    assertThat(admission(0)).isEqualTo(BlockAdmission.NEXT);
+    assertThat(admission(1)).isEqualTo(BlockAdmission.ALL);
+  }
+
+  @Test
+  void unsubscribingReleasesTheRoomForOtherMessages() {
+    Content other = new Content.LeadershipMessage(PkiId.NONE, new PeerTime(1, 1), false);
+    subscribers.delivered(message(0, other), NOW);
+
+    subscribers.remove(0, NOW);
+    subscribers.delivered(message(1, other), NOW);
+
+    assertThat(outputs.delivered()).containsExactly(0L, 1L);
+  }
+
+  @Test
   void otherMessagesShareOneEighthOfTheLimit() {
     Content other = new Content.LeadershipMessage(PkiId.NONE, new PeerTime(1, 1), false);
 

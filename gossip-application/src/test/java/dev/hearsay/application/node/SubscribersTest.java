@@ -56,6 +56,8 @@ class SubscribersTest {
           new Rejections(events::add),
           this::schedule,
           now -> admissionChanges++);
+  private final PassThroughSubscribers passThrough =
+      new PassThroughSubscribers(new Load(4, 1_000), recorded, new Rejections(events::add));
 
   @Test
   void messageIsDeliveredToInterestedSubscribersOnly() {
@@ -286,7 +288,7 @@ class SubscribersTest {
 
   @Test
   void messagesOfOnePeerDoNotDisplaceThoseOfOthers() {
-    subscribers.addPassThrough(1, Interest.EVERYTHING);
+    passThrough.add(1, Interest.EVERYTHING);
 
     for (int i = 0; i < 10; i++) {
       arrive(1);
@@ -300,7 +302,7 @@ class SubscribersTest {
 
   @Test
   void everyPeerMaySendOneMessageUpToTwiceTheLimit() {
-    subscribers.addPassThrough(1, Interest.EVERYTHING);
+    passThrough.add(1, Interest.EVERYTHING);
 
     for (int peer = 1; peer <= 10; peer++) {
       arrive(peer);
@@ -311,14 +313,14 @@ class SubscribersTest {
 
   @Test
   void readMessagesOfAPeerFreeItsShare() {
-    subscribers.addPassThrough(1, Interest.EVERYTHING);
+    passThrough.add(1, Interest.EVERYTHING);
     arrive(1);
     arrive(1);
     arrive(2);
     arrive(1);
     assertThat(recorded.passedThrough()).hasSize(3);
 
-    subscribers.read(new Command.SubscriberRead(1, Load.NONE, new Load(2, 2 * BYTES)), NOW);
+    passThrough.read(new Command.SubscriberRead(1, Load.NONE, new Load(2, 2 * BYTES)));
     arrive(1);
     arrive(1);
     arrive(2);
@@ -336,7 +338,7 @@ class SubscribersTest {
     ConnectionInfo sender =
         new ConnectionInfo(
             LinkId.inbound(1), identity(from), Envelope.unsigned(Bytes.EMPTY), "10.0.0.1:5");
-    var ignored = subscribers.passThrough(new ReceivedMessage(stateInfo().signed(), sender));
+    var ignored = passThrough.offer(new ReceivedMessage(stateInfo().signed(), sender));
   }
 
   private void deliverBlocks(int count) {
