@@ -110,6 +110,7 @@ final class CommandHandler {
           components.connections.respond(to, envelope, lane, now);
       case Command.Acknowledge(var message, String error) ->
           components.connections.acknowledge(message, error, now);
+      case Command.Decline(var message) -> components.negativeAnswers.declined(message, now);
       case Command.Subscribe(long subscription, var interest) ->
           components.subscribers.add(
               subscription, interest, components.channels.pastBlocks(interest.channel()));

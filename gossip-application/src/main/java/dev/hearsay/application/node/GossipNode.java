@@ -173,7 +173,13 @@ public final class GossipNode implements DrivenNode {
       case Input.ConnectionJobDone(var result) -> components.connections.jobDone(result, now);
       case Input.BlockVerified(var completed) ->
           components.blockVerifications.complete(completed, now);
-      case Input.BlocksRead(var completed) -> components.transferResponder.complete(completed, now);
+      case Input.BlocksRead(var completed) -> {
+        if (components.negativeAnswers.withholds(completed)) {
+          components.transferResponder.discard(completed, now);
+        } else {
+          components.transferResponder.complete(completed, now);
+        }
+      }
       case Input.Resolved(var name, var addresses) ->
           components.discovery.resolved(name, addresses, now);
       case Input.CompressionDone(var completed) -> components.compression.complete(completed, now);

@@ -328,6 +328,18 @@ public sealed interface Input {
      */
     record Acknowledge(ReceivedMessage message, String error) implements Immediate {}
 
+    /** Reports that a pass-through subscriber's predicate has not selected a message. */
+    record Decline(ReceivedMessage message) implements Immediate {
+
+      /** Returns whether the node needs to know that such content was declined. */
+      public static boolean appliesTo(Content content) {
+        return content instanceof Content.RemoteStateRequest
+            || content instanceof Content.PrivateDataMessage
+            || content instanceof Content.RemotePrivateDataRequest
+            || content instanceof Content.RemotePrivateDataResponse;
+      }
+    }
+
     /**
      * Subscribes to verified channel messages.
      *

@@ -10,7 +10,6 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
@@ -36,8 +35,9 @@ final class MessageRouter implements ConnectionListener {
   @Override
   public void received(ReceivedMessage message, Now now) {
     // As in Fabric, pass-through subscribers receive messages before the tag is checked.
-    boolean wasPassedThrough =
-        !isCompressedRange(message) && !components.passThrough.offer(message).isEmpty();
+    List<Interest> subscribers =
+        isCompressedRange(message) ? List.of() : components.passThrough.offer(message);
+    components.negativeAnswers.offered(message, subscribers.size());
     if (!TagRules.isLegal(message.signed().message())) {
       reject(Rejection.ILLEGAL_TAG, message);
       return;
@@ -62,18 +62,18 @@ final class MessageRouter implements ConnectionListener {
       case Content.StateInfoSnapshot ignored -> components.channels.receive(message, now);
       case Content.StateInfoPullRequest ignored -> components.channels.receive(message, now);
       case Content.LeadershipMessage ignored -> components.channels.receive(message, now);
-      case Content.RemoteStateRequest ignored ->
-          receiveStateTransfer(wasPassedThrough, message, now);
+      case Content.RemoteStateRequest ignored -> receiveStateTransfer(subscribers, message, now);
       case Content.RemoteStateResponse response -> {
         if (!components.blockFetches.receive(message, response)) {
-          receiveStateTransfer(wasPassedThrough, message, now);
+          receiveStateTransfer(subscribers, message, now);
         }
       }
-      case Content.PrivateDataMessage ignored -> requireSubscriber(wasPassedThrough, message, now);
+      case Content.PrivateDataMessage ignored ->
+          components.negativeAnswers.receivePrivateData(message, now);
       case Content.RemotePrivateDataRequest ignored ->
-          requireSubscriber(wasPassedThrough, message, now);
+          components.negativeAnswers.receivePrivateData(message, now);
       case Content.RemotePrivateDataResponse ignored ->
-          requireSubscriber(wasPassedThrough, message, now);
+          components.negativeAnswers.receivePrivateData(message, now);
       case Content.PeerIdentityMessage ignored -> reject(Rejection.UNEXPECTED_ELEMENT, message);
       // The connection layer handles these itself.
       case Content.ConnEstablish ignored -> {}
@@ -89,42 +89,18 @@ final class MessageRouter implements ConnectionListener {
   }
 
   /**
-   * Lets the node handle a state transfer message, unless the application has subscribed to such
-   * messages.
+   * Lets the node handle a state transfer message, unless a subscription has taken over such
+   * messages by naming their type.
    */
-  private void receiveStateTransfer(boolean wasPassedThrough, ReceivedMessage message, Now now) {
-    if (!wasPassedThrough) {
+  private void receiveStateTransfer(List<Interest> subscribers, ReceivedMessage message, Now now) {
+    Class<? extends Content> type = message.content().getClass();
+    if (subscribers.stream().noneMatch(interest -> interest.contents().contains(type))) {
       components.channels.receive(message, now);
     }
   }
 
-  /**
-   * Rejects private data messages that no subscriber handles, and sends a negative response
-   * immediately. Without a response, the Fabric peer that sent the message would wait for several
-   * seconds, and so would that peer's clients.
-   */
-  private void requireSubscriber(boolean wasPassedThrough, ReceivedMessage message, Now now) {
-    if (!wasPassedThrough) {
-      ChannelId channel = message.signed().message().channel();
-      boolean known = components.channels.view(channel).isPresent();
-      reject(known ? Rejection.NO_SUBSCRIBER : Rejection.UNKNOWN_CHANNEL, message);
-      if (message.content() instanceof Content.PrivateDataMessage) {
-        components.connections.acknowledge(message, "this node does not store private data", now);
-      } else if (message.content() instanceof Content.RemotePrivateDataRequest) {
-        respondWithNothing(message, now);
-      }
-    }
-  }
-
-  private void respondWithNothing(ReceivedMessage request, Now now) {
-    GossipMessage asked = request.signed().message();
-    Content nothing = new Content.RemotePrivateDataResponse(List.of());
-    GossipMessage response =
-        new GossipMessage(asked.nonce(), asked.channel(), TagRules.tagFor(nothing), nothing);
-    components.connections.respond(request.from(), response, now);
-  }
-
-  private void reject(Rejection reason, ReceivedMessage message) {
+  /** Counts a message that the node does not accept. */
+  void reject(Rejection reason, ReceivedMessage message) {
     String kind = message.content().getClass().getSimpleName();
     rejections.add(reason, message.from(), kind + " with tag " + message.signed().message().tag());
   }

@@ -61,6 +61,8 @@ final class NodeComponents {
   final BlockVerificationQueue blockVerifications;
   final StateTransferResponder transferResponder;
   final ChannelState channels;
+  final MessageRouter router;
+  final NegativeAnswers negativeAnswers = new NegativeAnswers(this);
   final OutputBuffer outputs;
   final Subscribers subscribers;
   final PassThroughSubscribers passThrough;
@@ -89,6 +91,7 @@ final class NodeComponents {
     MessageVerifier verifier = new MessageVerifier(ports.crypto(), ports.codec());
     Rejections rejections = new Rejections(ports.metrics());
     NodeEvents events = new NodeEvents(this);
+    router = new MessageRouter(this, rejections);
     outputs = new OutputBuffer(environment.replies()::accept);
     subscribers =
         new Subscribers(
@@ -135,7 +138,7 @@ final class NodeComponents {
                 randomness.fork("connections"),
                 ports.metrics(),
                 identities::peek),
-            new MessageRouter(this, rejections));
+            router);
     acknowledgedSends =
         new AcknowledgedSends(
             connections::sendAcked, randomness.fork("acknowledged-sends"), outputs);

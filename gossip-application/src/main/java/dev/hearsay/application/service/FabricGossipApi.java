@@ -142,6 +142,14 @@ public interface FabricGossipApi extends AutoCloseable {
    * Subscribes to messages from other peers as they arrive, before they are checked. Handshakes,
    * acknowledgments and empty messages are excluded. This is Fabric's {@code Accept} with {@code
    * passThrough} set to true.
+   *
+   * <p>The node still handles these messages itself, with one exception. To take over state
+   * transfer, name {@link Content.RemoteStateRequest}, {@link Content.RemoteStateResponse} or both
+   * in {@link MessageFilter#saying}. The node then leaves messages of that type to the application.
+   *
+   * <p>Peers wait for an answer to private data, and to requests for private data or blocks. If the
+   * node has nothing to offer, it says so, unless a subscription selects the message. In that case,
+   * the application should answer, or else the peer waits for its timeout.
    */
   Subscription<IncomingMessage> acceptPassThrough(MessageFilter<IncomingMessage> filter);
 

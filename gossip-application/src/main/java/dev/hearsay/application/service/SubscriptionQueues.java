@@ -119,7 +119,7 @@ final class SubscriptionQueues {
 
   Subscription<IncomingMessage> acceptPassThrough(MessageFilter<IncomingMessage> filter) {
     return subscribe(
-        filter,
+        new MessageFilter<>(filter.interest(), message -> selectsOrDeclines(filter, message)),
         Command.SubscribePassThrough::new,
         (output, queue, receipts) -> {
           if (output instanceof Output.PassedThrough(long ignored, ReceivedMessage message)) {
@@ -127,6 +127,20 @@ final class SubscriptionQueues {
             queue.put(new IncomingMessage(message, answers), receipt);
           }
         });
+  }
+
+  /** Applies a predicate, and lets the node answer a request that the predicate does not select. */
+  private boolean selectsOrDeclines(
+      MessageFilter<IncomingMessage> filter, IncomingMessage message) {
+    boolean isSelected = false;
+    try {
+      isSelected = filter.predicate().test(message);
+      return isSelected;
+    } finally {
+      if (!isSelected && Command.Decline.appliesTo(message.content())) {
+        commands.send(new Command.Decline(message.received()));
+      }
+    }
   }
 
   private <T> Subscription<T> subscribe(

@@ -253,6 +253,12 @@ public final class StateTransferResponder {
     startReads(now);
   }
 
+  /** Ends a read like {@link #complete}, but leaves the response to the caller. */
+  public void discard(Completed completed, Now now) {
+    reading.remove(new RangeFor(completed.requester(), completed.channel()));
+    startReads(now);
+  }
+
   private void send(RangeReader.Request request, SignedMessage response, Now now) {
     messenger.respond(request.from(), response, now);
     request.first().ifPresent(first -> unsent.put(new Route(request.from()), first));

@@ -150,6 +150,83 @@ class PassedThroughMessagesTest extends SimulatedChannelFixture {
                 7, CHANNEL, Tag.CHAN_ONLY, new Content.RemotePrivateDataResponse(List.of())));
   }
 
+  @Test
+  void privateDataIsRefusedOnceEverySubscriberHasDeclinedIt() {
+    subscribeToEverything(SUBSCRIPTION);
+    subscribeToEverything(SUBSCRIPTION + 1);
+    foreignPeer.send(messages.privateData(7));
+
+    decline();
+    assertThat(acknowledgements(7)).isEmpty();
+    decline();
+
+    assertThat(acknowledgements(7)).containsExactly("this node does not store private data");
+    assertRejected(foreignPeer, Rejection.NO_SUBSCRIBER);
+  }
+
+  @Test
+  void nodeServesItsBlocksAlthoughASubscriberSeesTheRequest() {
+    subscribeToEverything(SUBSCRIPTION);
+    execute(target, new Command.Gossip(channel.block(1)));
+
+    requestBlockOne();
+
+    assertThat(mallory.received(Content.RemoteStateResponse.class))
+        .singleElement()
+        .satisfies(response -> assertThat(response.payloads()).hasSize(1));
+  }
+
+  @Test
+  void nodeLeavesRequestsToASubscriberThatNamesTheirType() {
+    subscribeTo(RemoteStateRequest.class, CHANNEL);
+    execute(target, new Command.Gossip(channel.block(1)));
+
+    requestBlockOne();
+
+    assertThat(mallory.received(Content.RemoteStateResponse.class)).isEmpty();
+  }
+
+  @Test
+  void emptyResponseWaitsUntilTheSubscriberDeclinesTheRequest() {
+    subscribeToEverything(SUBSCRIPTION);
+
+    requestBlockOne();
+    assertThat(mallory.received(Content.RemoteStateResponse.class)).isEmpty();
+    decline();
+
+    assertThat(mallory.received(Content.RemoteStateResponse.class))
+        .containsExactly(new Content.RemoteStateResponse(List.of()));
+  }
+
+  @Test
+  void declinedRequestFromOutsideTheChannelGetsNoResponse() {
+    subscribeToEverything(SUBSCRIPTION);
+    foreignPeer.send(messages.stateRequest(2));
+
+    decline();
+
+    assertThat(foreignPeer.received(Content.RemoteStateResponse.class)).isEmpty();
+  }
+
+  private void requestBlockOne() {
+    mallory.send(messages.of(new RemoteStateRequest(1, 1)));
+    simulation.run(Duration.ofMillis(100));
+  }
+
+  private void subscribeToEverything(long subscription) {
+    target.command(new Command.SubscribePassThrough(subscription, Interest.EVERYTHING));
+  }
+
+  private void decline() {
+    ReceivedMessage request =
+        target.replies().passedThrough().stream()
+            .filter(message -> Command.Decline.appliesTo(message.content()))
+            .toList()
+            .getLast();
+    target.command(new Command.Decline(request));
+    simulation.run(Duration.ofMillis(100));
+  }
+
   private Command toTarget(GossipMessage message) {
     PeerAddress address = new PeerAddress(target.pkiId(), target.self().internalEndpoint());
     return new Command.SendByCriteria(message, List.of(address), 1, 1, Duration.ofSeconds(3));

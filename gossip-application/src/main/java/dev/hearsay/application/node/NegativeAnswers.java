@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.node;
+
+import dev.hearsay.domain.block.serve.StateTransferResponder.Completed;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.limit.BoundedCollections;
+import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.message.ReceivedMessage;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.message.TagRules;
+import dev.hearsay.domain.time.Now;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Tells a peer that this node stores no private data, or has none of the requested blocks. Without
+ * an answer, a Fabric peer would wait for several seconds, and so would that peer's clients.
+ *
+ * <p>The application may have a better answer, and a peer accepts only the first one. The negative
+ * answer is therefore withheld while the message is with pass-through subscribers. It is sent if
+ * all of their predicates {@linkplain Input.Command.Decline decline} the message. Owned by the node
+ * loop.
+ */
+final class NegativeAnswers {
+
+  /** A message that a predicate selects is never declined, so old offers must be forgotten. */
+  private static final int MAX_OFFERS = 4_096;
+
+  /** Identifies both a request and its response. */
+  private record Exchange(PkiId peer, ChannelId channel, long nonce) {
+    Exchange(PkiId peer, GossipMessage message) {
+      this(peer, message.channel(), message.nonce());
+    }
+
+    Exchange(ReceivedMessage received) {
+      this(received.from().peer().pkiId(), received.signed().message());
+    }
+  }
+
+  private static final class Offer {
+    private int undecided;
+    private boolean isAnswerWithheld;
+
+    Offer(int subscribers) {
+      undecided = subscribers;
+    }
+  }
+
+  private final NodeComponents components;
+  private final Map<Exchange, Offer> offers = BoundedCollections.map(MAX_OFFERS);
+
+  NegativeAnswers(NodeComponents components) {
+    this.components = components;
+  }
+
+  /** Records how many subscribers have received a message. */
+  void offered(ReceivedMessage message, int subscribers) {
+    if (Input.Command.Decline.appliesTo(message.content())) {
+      offers.compute(
+          new Exchange(message), (key, former) -> subscribers > 0 ? new Offer(subscribers) : null);
+    }
+  }
+
+  /** Handles a message about private data, which only a subscriber can accept. */
+  void receivePrivateData(ReceivedMessage message, Now now) {
+    if (!withhold(new Exchange(message))) {
+      answer(message, now);
+    }
+  }
+
+  /** Withholds the result of reading blocks if it is a negative answer, and returns whether so. */
+  boolean withholds(Completed read) {
+    return read instanceof Completed.Answered(PkiId requester, var response)
+        && response.content() instanceof Content.RemoteStateResponse(var blocks)
+        && blocks.isEmpty()
+        && withhold(new Exchange(requester, response.message()));
+  }
+
+  private boolean withhold(Exchange exchange) {
+    Offer offer = offers.get(exchange);
+    if (offer != null) {
+      offer.isAnswerWithheld = true;
+    }
+    return offer != null;
+  }
+
+  /** Records that one subscriber has declined a message. */
+  void declined(ReceivedMessage message, Now now) {
+    Exchange exchange = new Exchange(message);
+    Offer offer = offers.get(exchange);
+    if (offer != null && --offer.undecided == 0) {
+      offers.remove(exchange);
+      if (offer.isAnswerWithheld) {
+        answer(message, now);
+      }
+    }
+  }
+
+  private void answer(ReceivedMessage message, Now now) {
+    if (message.content() instanceof Content.RemoteStateRequest) {
+      respond(message, new Content.RemoteStateResponse(List.of()), now);
+      return;
+    }
+    boolean isKnown = components.channels.view(message.signed().message().channel()).isPresent();
+    components.router.reject(
+        isKnown ? Rejection.NO_SUBSCRIBER : Rejection.UNKNOWN_CHANNEL, message);
+    if (message.content() instanceof Content.PrivateDataMessage) {
+      components.connections.acknowledge(message, "this node does not store private data", now);
+    } else if (message.content() instanceof Content.RemotePrivateDataRequest) {
+      respond(message, new Content.RemotePrivateDataResponse(List.of()), now);
+    }
+  }
+
+  private void respond(ReceivedMessage request, Content nothing, Now now) {
+    GossipMessage asked = request.signed().message();
+    GossipMessage response =
+        new GossipMessage(asked.nonce(), asked.channel(), TagRules.tagFor(nothing), nothing);
+    components.connections.respond(request.from(), response, now);
+  }
+}
