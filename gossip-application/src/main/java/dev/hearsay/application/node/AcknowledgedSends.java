@@ -3,6 +3,7 @@ package dev.hearsay.application.node;
 
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.domain.connection.PeerAddress;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Sends a message to several random peers, counts their acknowledgments, and reports the result
@@ -38,9 +40,16 @@ final class AcknowledgedSends {
     this.outputs = outputs;
   }
 
-  void begin(long ticket, Command.SendByCriteria command, Now now) {
+  /** Sends the message to those of its candidates that are still eligible. */
+  void begin(long ticket, Command.SendByCriteria command, Predicate<PkiId> isEligible, Now now) {
+    List<PeerAddress> candidates =
+        command.candidates().stream().filter(each -> isEligible.test(each.peer())).toList();
+    if (candidates.size() < command.minAck()) {
+      outputs.accept(new Output.Replied(ticket, new Reply.TooFewPeers(candidates.size())));
+      return;
+    }
     List<PeerAddress> targets =
-        randomness.choose(command.candidates(), command.maxPeers(), candidate -> true);
+        randomness.choose(candidates, command.maxPeers(), candidate -> true);
     long token = ++lastToken;
     if (targets.isEmpty()) {
       outputs.accept(new Output.Replied(ticket, new Reply.Acked(AckReport.NOBODY)));

@@ -15,6 +15,8 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /** Executes the application's commands and replies to each exactly once. Owned by the node loop. */
 final class CommandHandler {
@@ -24,6 +26,9 @@ final class CommandHandler {
   private final NodeEnvironment environment;
   private final TrustUpdates trust;
   private final Runnable stop;
+
+  /** The channels whose first join is running. They count toward the limit in call order. */
+  private final Set<ChannelId> reserved = new HashSet<>();
 
   /**
    * Creates a handler for one node.
@@ -45,18 +50,7 @@ final class CommandHandler {
         execute(immediate, now);
         done(ticket);
       }
-      case Command.JoinChannel(var config) -> join(ticket, config);
-      case Command.LeaveChannel(var channel) -> trust.leave(ticket, channel);
-      case Command.UpdateLedgerHeight(var channel, long height, var lastHash, long advertised) ->
-          doneIf(
-              components.channels.updateLedgerHeight(channel, height, lastHash, advertised, now),
-              ticket,
-              channel);
-      case Command.UpdateChaincodes(var channel, var chaincodes) ->
-          doneIf(components.channels.updateChaincodes(channel, chaincodes, now), ticket, channel);
-      case Command.Gossip gossip -> gossip(ticket, gossip, now);
-      case Command.SendByCriteria criteria ->
-          components.acknowledgedSends.begin(ticket, criteria, now);
+      case Command.InChannel inChannel -> executeInTurn(ticket, inChannel, now);
       case Command.SubscriberRead read -> {
         components.passThrough.read(read);
         components.subscribers.read(read, now);
@@ -77,6 +71,37 @@ final class CommandHandler {
       case Command.FetchBlocks fetch -> components.blockFetches.send(ticket, fetch, now);
       case Command.ListResponding(var age) ->
           components.blockFetches.listResponding(ticket, age, now);
+    }
+  }
+
+  private void executeInTurn(long ticket, Command.InChannel command, Now now) {
+    ChannelId channel = command.channel();
+    if (components.order.isFull(channel)) {
+      components.outputs.reply(
+          ticket, new Reply.TooManyWaiting(components.order.waitingIn(channel)));
+    } else {
+      components.order.runInTurn(
+          channel, command.directBytes(), later -> execute(ticket, command, later), now);
+    }
+  }
+
+  private void execute(long ticket, Command.InChannel command, Now now) {
+    switch (command) {
+      case Command.JoinChannel(var config) -> join(ticket, config);
+      case Command.LeaveChannel(var channel) -> leave(ticket, channel, now);
+      case Command.UpdateLedgerHeight(var channel, long height, var lastHash, long advertised) ->
+          doneIf(
+              components.channels.updateLedgerHeight(channel, height, lastHash, advertised, now),
+              ticket,
+              channel);
+      case Command.UpdateChaincodes(var channel, var chaincodes) ->
+          doneIf(components.channels.updateChaincodes(channel, chaincodes, now), ticket, channel);
+      case Command.Gossip gossip -> gossip(ticket, gossip, now);
+      case Command.Send(var ignored, var envelope, var lane, var targets) -> {
+        targets.forEach(target -> components.connections.send(target, envelope, lane, now));
+        done(ticket);
+      }
+      case Command.SendByCriteria criteria -> sendByCriteria(ticket, criteria, now);
     }
   }
 
@@ -104,16 +129,13 @@ final class CommandHandler {
       case Command.ListInServiceDiscovery(boolean listed) ->
           components.channels.listInServiceDiscovery(listed, now);
       case Command.StandBy ignored -> components.discovery.advertise(HeartbeatFlags.STANDS_BY);
-      case Command.Send(var envelope, var lane, var targets) ->
-          targets.forEach(target -> components.connections.send(target, envelope, lane, now));
       case Command.Respond(var to, var envelope, var lane) ->
           components.connections.respond(to, envelope, lane, now);
       case Command.Acknowledge(var message, String error) ->
           components.connections.acknowledge(message, error, now);
       case Command.Decline(var message) -> components.negativeAnswers.declined(message, now);
       case Command.Subscribe(long subscription, var interest) ->
-          components.subscribers.add(
-              subscription, interest, components.channels.pastBlocks(interest.channel()));
+          subscribe(subscription, interest, now);
       case Command.SubscribePassThrough(long subscription, var interest) ->
           components.passThrough.add(subscription, interest);
       case Command.Unsubscribe(long subscription) -> {
@@ -121,6 +143,22 @@ final class CommandHandler {
         components.subscribers.remove(subscription, now);
       }
       case Command.Stop end -> stop.run();
+    }
+  }
+
+  /**
+   * Registers a subscriber immediately, so that it misses no message during a configuration update.
+   * If its channel is still being joined, the past blocks depend on the commands that are waiting.
+   */
+  private void subscribe(long subscription, Interest interest, Now now) {
+    ChannelId channel = interest.channel();
+    components.subscribers.add(subscription, interest, now);
+    Consumer<Now> reportPast =
+        later -> components.subscribers.skip(subscription, components.channels.pastBlocks(channel));
+    if (isJoined(channel)) {
+      reportPast.accept(now);
+    } else {
+      components.order.runInTurn(channel, 0, reportPast, now);
     }
   }
 
@@ -136,10 +174,14 @@ final class CommandHandler {
   // ---- Joining a channel: validate, update the crypto and transport adapters, then apply
 
   private void join(long ticket, ChannelConfig config) {
-    Optional<String> error = components.channels.validate(config);
+    Optional<String> error = components.channels.validate(config, reserved.size());
     if (error.isPresent()) {
       rejectConfig(ticket, config, error.get());
     } else {
+      if (!isJoined(config.channel())) {
+        reserved.add(config.channel());
+      }
+      components.order.pause(config.channel());
       trust.accept(ticket, config);
     }
   }
@@ -158,14 +200,23 @@ final class CommandHandler {
       done(ticket);
     } else {
       rejectConfig(ticket, config, error.get());
-      if (!isJoined(config.channel())) {
-        trust.withdraw(ticket, config.channel());
-      }
+      endTrustUnlessJoined(config.channel(), now);
     }
+    endJoin(config.channel(), now);
   }
 
-  /** Reports a configuration that cannot be used. */
-  void rejectConfig(long ticket, ChannelConfig config, String detail) {
+  /** Ends a join whose configuration the crypto or transport adapter has rejected. */
+  void configRefused(long ticket, ChannelConfig config, String detail, Now now) {
+    rejectConfig(ticket, config, detail);
+    endJoin(config.channel(), now);
+  }
+
+  private void endJoin(ChannelId channel, Now now) {
+    reserved.remove(channel);
+    components.order.resume(channel, now);
+  }
+
+  private void rejectConfig(long ticket, ChannelConfig config, String detail) {
     ports
         .metrics()
         .on(new GossipEvent.ChannelConfigRefused(config.channel(), config.sequence(), detail));
@@ -174,10 +225,7 @@ final class CommandHandler {
 
   // ---- Leaving a channel
 
-  /**
-   * Leaves a channel once all earlier configuration commands for that channel have been handled.
-   */
-  void configsSettled(long ticket, ChannelId channel, Now now) {
+  private void leave(long ticket, ChannelId channel, Now now) {
     boolean wasJoined = isJoined(channel);
     components.channels.leave(channel, now);
     components.leaders.release(channel);
@@ -186,18 +234,25 @@ final class CommandHandler {
   }
 
   /**
-   * Stops trusting the organizations of a channel that the node has left. Called once the channel's
-   * peers have had time to notice that the node is gone.
+   * Stops trusting the organizations of a channel, unless the node is in the channel or a running
+   * join succeeds. Called once the peers have had time to notice that the node has left.
    */
-  void channelReleased(ChannelId channel) {
-    trust.forget(channel);
+  void endTrustUnlessJoined(ChannelId channel, Now now) {
+    components.order.runNext(
+        channel,
+        later -> {
+          if (!isJoined(channel)) {
+            components.order.pause(channel);
+            trust.forget(channel);
+          }
+        },
+        now);
   }
 
-  /** Revalidates all identities if any organizations are no longer trusted. */
-  void trustEnded(boolean ended, Now now) {
-    if (ended) {
-      revalidateIdentitiesExcept(List.of(), now);
-    }
+  /** Revalidates all identities, because a channel's organizations are no longer trusted. */
+  void trustEnded(ChannelId channel, Now now) {
+    revalidateIdentitiesExcept(List.of(), now);
+    components.order.resume(channel, now);
   }
 
   private boolean isJoined(ChannelId channel) {
@@ -225,13 +280,32 @@ final class CommandHandler {
 
   // ---- Sending messages to a channel
 
+  /** The candidates were selected on the caller's thread, and may have left the channel since. */
+  private void sendByCriteria(long ticket, Command.SendByCriteria command, Now now) {
+    ChannelId channel = command.among();
+    if (channel.isNone()) {
+      components.acknowledgedSends.begin(ticket, command, peer -> true, now);
+    } else if (isJoined(channel)) {
+      Set<PkiId> peers = new HashSet<>();
+      components
+          .channels
+          .view(channel)
+          .orElseThrow()
+          .peers()
+          .forEach(peer -> peers.add(peer.member().pkiId()));
+      components.acknowledgedSends.begin(ticket, command, peers::contains, now);
+    } else {
+      doneIf(false, ticket, channel);
+    }
+  }
+
   /**
    * Pushes a message. If the message is a block, it is also stored so that other peers can pull it.
    * A block that does not belong to the chain is rejected.
    */
   private void gossip(long ticket, Command.Gossip command, Now now) {
     SignedMessage message = command.message();
-    ChannelId channel = message.message().channel();
+    ChannelId channel = command.channel();
     if (!isJoined(channel)) {
       doneIf(false, ticket, channel);
     } else if (components.backpressure.admits(ticket)) {

@@ -189,10 +189,8 @@ public final class GossipNode implements DrivenNode {
       case Input.ConfigAccepted(long ticket, var config) ->
           commands.configAccepted(ticket, config, now);
       case Input.ConfigRefused(long ticket, var config, String detail) ->
-          commands.rejectConfig(ticket, config, detail);
-      case Input.ConfigsSettled(long ticket, var channel) ->
-          commands.configsSettled(ticket, channel, now);
-      case Input.TrustEnded(var channel, boolean ended) -> commands.trustEnded(ended, now);
+          commands.configRefused(ticket, config, detail, now);
+      case Input.TrustEnded(var channel) -> commands.trustEnded(channel, now);
       case Input.Commanded(long ticket, Command command) -> commands.handle(ticket, command, now);
     }
     if (!stopped) {

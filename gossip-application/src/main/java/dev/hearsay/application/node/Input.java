@@ -128,21 +128,8 @@ public sealed interface Input {
    */
   record ConfigRefused(long ticket, ChannelConfig config, String detail) implements Input {}
 
-  /**
-   * All earlier configuration commands for a channel have been handled, so the node can now leave
-   * the channel.
-   *
-   * @param ticket the ticket of the leave command
-   */
-  record ConfigsSettled(long ticket, ChannelId channel) implements Input {}
-
-  /**
-   * The crypto and transport adapters have processed the removal of a channel's configuration.
-   *
-   * @param ended false if the channel was rejoined in the meantime, in which case its organizations
-   *     remain trusted
-   */
-  record TrustEnded(ChannelId channel, boolean ended) implements Input {}
+  /** The crypto and transport adapters have removed a channel's configuration. */
+  record TrustEnded(ChannelId channel) implements Input {}
 
   // ---- From timers
 
@@ -185,8 +172,20 @@ public sealed interface Input {
   /** A command from the application. */
   sealed interface Command {
 
+    /** Returns the size of the message that the command sends to selected peers, if any. */
+    default int directBytes() {
+      return 0;
+    }
+
     /** A command that always succeeds, within the step that receives it. */
     sealed interface Immediate extends Command {}
+
+    /** A command that takes effect after the earlier commands for its channel. */
+    sealed interface InChannel extends Command {
+
+      /** Returns the channel, or {@link ChannelId#NONE} if the command waits for nothing. */
+      ChannelId channel();
+    }
 
     /** Connects to a bootstrap or anchor peer, retrying until it responds. */
     record Connect(Seed seed) implements Immediate {}
@@ -205,10 +204,15 @@ public sealed interface Input {
     record Suspect(List<PkiId> cleared) implements Immediate {}
 
     /** Joins a channel, or updates its configuration if the given one is newer. */
-    record JoinChannel(ChannelConfig config) implements Command {}
+    record JoinChannel(ChannelConfig config) implements InChannel {
+      @Override
+      public ChannelId channel() {
+        return config.channel();
+      }
+    }
 
     /** Leaves a channel. The channel can be joined again later. */
-    record LeaveChannel(ChannelId channel) implements Command {}
+    record LeaveChannel(ChannelId channel) implements InChannel {}
 
     /**
      * Reports that the application's ledger holds all blocks below {@code height}, which is
@@ -218,7 +222,7 @@ public sealed interface Input {
      * @param advertised the height to publish in the StateInfo
      */
     record UpdateLedgerHeight(ChannelId channel, long height, Bytes lastHash, long advertised)
-        implements Command {
+        implements InChannel {
       /** Creates the command for a node that advertises its whole ledger. */
       public UpdateLedgerHeight(ChannelId channel, long height, Bytes lastHash) {
         this(channel, height, lastHash, height);
@@ -232,7 +236,7 @@ public sealed interface Input {
 
     /** Replaces the chaincodes in this node's StateInfo. */
     record UpdateChaincodes(ChannelId channel, List<Content.Chaincode> chaincodes)
-        implements Command {
+        implements InChannel {
       /** Makes an unmodifiable copy of the chaincodes. */
       public UpdateChaincodes {
         chaincodes = List.copyOf(chaincodes);
@@ -272,7 +276,7 @@ public sealed interface Input {
      * @param acceptedTicket a second ticket, which is answered as soon as the node has accepted the
      *     message, or 0
      */
-    record Gossip(SignedMessage message, BlockLink link, long acceptedTicket) implements Command {
+    record Gossip(SignedMessage message, BlockLink link, long acceptedTicket) implements InChannel {
       /** Creates the command with a single reply. */
       public Gossip(SignedMessage message, BlockLink link) {
         this(message, link, 0);
@@ -285,13 +289,24 @@ public sealed interface Input {
       public Gossip(SignedMessage message) {
         this(message, BlockLink.UNKNOWN);
       }
+
+      @Override
+      public ChannelId channel() {
+        return message.message().channel();
+      }
     }
 
     /** Sends an envelope to each target. */
-    record Send(Envelope envelope, Lane lane, List<PeerAddress> targets) implements Immediate {
+    record Send(ChannelId channel, Envelope envelope, Lane lane, List<PeerAddress> targets)
+        implements InChannel {
       /** Makes an unmodifiable copy of the targets. */
       public Send {
         targets = List.copyOf(targets);
+      }
+
+      @Override
+      public int directBytes() {
+        return envelope.weight();
       }
     }
 
@@ -299,7 +314,9 @@ public sealed interface Input {
      * Sends a message to random peers and collects their acknowledgments.
      *
      * @param message the message, whose nonce will be replaced
+     * @param directBytes the size of the encoded message
      * @param candidates the peers to choose from, in ascending order
+     * @param among the channel that a candidate must still be in, or {@link ChannelId#NONE}
      * @param maxPeers the maximum number of peers to choose
      * @param minAck the number of acknowledgments after which the command completes, or 0 to wait
      *     for all responses
@@ -307,19 +324,31 @@ public sealed interface Input {
      */
     record SendByCriteria(
         GossipMessage message,
+        int directBytes,
         List<PeerAddress> candidates,
+        ChannelId among,
         int maxPeers,
         int minAck,
         Duration timeout)
-        implements Command {
+        implements InChannel {
       /** Makes an unmodifiable copy of the candidates. */
       public SendByCriteria {
         candidates = List.copyOf(candidates);
       }
+
+      @Override
+      public ChannelId channel() {
+        return among.isNone() ? message.channel() : among;
+      }
     }
 
     /** Sends a response over the connection on which the original message arrived. */
-    record Respond(ConnectionInfo to, Envelope envelope, Lane lane) implements Immediate {}
+    record Respond(ConnectionInfo to, Envelope envelope, Lane lane) implements Immediate {
+      @Override
+      public int directBytes() {
+        return envelope.weight();
+      }
+    }
 
     /**
      * Acknowledges a message.

@@ -63,6 +63,7 @@ final class NodeComponents {
   final ChannelState channels;
   final MessageRouter router;
   final NegativeAnswers negativeAnswers = new NegativeAnswers(this);
+  final ChannelOrder order;
   final OutputBuffer outputs;
   final Subscribers subscribers;
   final PassThroughSubscribers passThrough;
@@ -222,6 +223,10 @@ final class NodeComponents {
         new PublishBackpressure(
             settings.service(), unpushed(push, connections), unsplit(channels), now, outputs);
     leaders = new WatchedLeaders(discovery, outputs);
+    order =
+        new ChannelOrder(
+            new Load(
+                settings.service().maxWaitingPublishers(), settings.service().unpushed().bytes()));
     commands = new CommandHandler(this, ports, environment, stop);
     push.start(discovery, channels);
   }

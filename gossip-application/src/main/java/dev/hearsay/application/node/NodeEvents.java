@@ -81,7 +81,7 @@ final class NodeEvents implements DiscoveryListener, IdentityListener, ChannelLi
 
   @Override
   public void released(ChannelId channel, Now now) {
-    components.commands.channelReleased(channel);
+    components.commands.endTrustUnlessJoined(channel, now);
   }
 
   @Override

@@ -21,6 +21,9 @@ public sealed interface Reply {
   /** The acknowledgments that were received. */
   record Acked(AckReport report) implements Reply {}
 
+  /** Nothing was sent, because fewer peers qualify than acknowledgments are needed. */
+  record TooFewPeers(int found) implements Reply {}
+
   /** The number of messages queued for each peer. Peers with no queued messages are omitted. */
   record Queued(Map<PkiId, Integer> messages) implements Reply {
     /** Makes an unmodifiable copy of the counts. */
@@ -60,9 +63,9 @@ public sealed interface Reply {
   record ForkedBlock(ChannelId channel, long number, String detail) implements Refused {}
 
   /**
-   * Too many publishers are already waiting.
+   * Too many calls are already waiting, either for the network or for their channel's join.
    *
-   * @param waiting the number of waiting publishers
+   * @param waiting the number of waiting calls
    */
   record TooManyWaiting(int waiting) implements Refused {}
 

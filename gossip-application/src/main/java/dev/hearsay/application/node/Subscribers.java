@@ -105,18 +105,25 @@ final class Subscribers {
     reportIf(updateShares(formerlyFree), now);
   }
 
-  /**
-   * Registers a subscriber.
-   *
-   * @param past the blocks in the subscriber's channel that were already delivered
-   */
-  void add(long id, Interest interest, List<BlockRange> past) {
+  /** Registers a subscriber. */
+  void add(long id, Interest interest, Now now) {
     Subscriber subscriber = new Subscriber(id, interest);
     subscribers.add(subscriber);
     byHolding.put(subscriber.holding(), subscriber);
-    for (BlockRange range : past) {
-      outputs.accept(new Output.OfBlocks(id, interest.channel(), new BlockEvent.Skipped(range)));
-    }
+    reportIf(subscriber.updateAdmission(), now);
+  }
+
+  /** Tells a subscriber, if it is still registered, which blocks came before its subscription. */
+  void skip(long id, List<BlockRange> past) {
+    subscribers
+        .find(id)
+        .ifPresent(subscriber -> {
+          for (BlockRange range : past) {
+            outputs.accept(
+                new Output.OfBlocks(
+                    id, subscriber.interest.channel(), new BlockEvent.Skipped(range)));
+          }
+        });
   }
 
   /** Removes a subscriber, if it is still registered. */

@@ -100,6 +100,7 @@ public final class CommandSender {
     return switch (reply) {
       case Reply.Done done -> done;
       case Reply.Acked acked -> acked;
+      case Reply.TooFewPeers tooFew -> tooFew;
       case Reply.Queued queued -> queued;
       case Reply.Fetched fetched -> fetched;
       case Reply.Responding responding -> responding;
@@ -114,8 +115,7 @@ public final class CommandSender {
           throw new IllegalStateException("no link to peer " + peer);
       case Reply.TooManyWaiting(int waiting) ->
           throw new RejectedExecutionException(
-              waiting
-                  + " publishers are already waiting: wait for the stages returned by gossip()");
+              waiting + " calls are already waiting: wait for the stages that they returned");
     };
   }
 

@@ -42,7 +42,8 @@ final class DirectMessages {
         throw new IllegalArgumentException("the peer at " + target.endpoint() + " has no PKI-ID");
       }
     }
-    return commands.execute(new Command.Send(unsigned(message), laneOf(message), targets));
+    return commands.execute(
+        new Command.Send(message.channel(), unsigned(message), laneOf(message), targets));
   }
 
   CompletionStage<AckReport> sendByCriteria(GossipMessage message, SendCriteria criteria) {
@@ -53,30 +54,29 @@ final class DirectMessages {
       return CompletableFuture.completedStage(AckReport.NOBODY);
     }
     // Encode here so that an invalid message fails on the caller's thread, not on the node loop.
-    var ignored = codec.encode(message);
-    try {
-      return send(message, criteria, members.apply(criteria.channel()));
-    } catch (UnknownChannelException unknown) {
-      return CompletableFuture.failedStage(unknown);
-    }
-  }
-
-  private CompletionStage<AckReport> send(
-      GossipMessage message, SendCriteria criteria, List<NetworkMember> peers) {
+    int bytes = unsigned(message).weight();
     List<PeerAddress> candidates =
-        peers.stream().filter(criteria.filter()).map(NetworkMember::address).toList();
-    if (candidates.size() < criteria.minAck()) {
-      return CompletableFuture.failedStage(
-          new NotEnoughPeersException(criteria, candidates.size()));
-    }
+        members.apply(criteria.channel()).stream()
+            .filter(criteria.filter())
+            .map(NetworkMember::address)
+            .toList();
     return commands
         .request(
             new Command.SendByCriteria(
-                message, candidates, criteria.maxPeers(), criteria.minAck(), criteria.timeout()))
+                message,
+                bytes,
+                candidates,
+                criteria.channel(),
+                criteria.maxPeers(),
+                criteria.minAck(),
+                criteria.timeout()))
         .thenApply(reply -> enough(criteria, reply));
   }
 
   private static AckReport enough(SendCriteria criteria, Reply reply) {
+    if (reply instanceof Reply.TooFewPeers(int found)) {
+      throw new NotEnoughPeersException(criteria, found);
+    }
     AckReport report = reply instanceof Reply.Acked(AckReport acked) ? acked : AckReport.NOBODY;
     if (report.successes() < criteria.minAck()) {
       throw new NotEnoughAcksException(criteria, report);

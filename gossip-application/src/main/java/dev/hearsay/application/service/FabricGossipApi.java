@@ -155,10 +155,10 @@ public interface FabricGossipApi extends AutoCloseable {
 
   /**
    * Joins a channel or updates its configuration. A configuration with a lower sequence number than
-   * the current one has no effect. This rule does not apply when the node rejoins a channel that it
-   * has left, because that channel no longer has a current configuration. The node trusts the given
-   * configuration. A newly joined channel has no ledger height until {@link #updateLedgerHeight} is
-   * called.
+   * the current one is rejected: the stage fails, and the current one stays in effect. This rule
+   * does not apply when the node rejoins a channel that it has left, because that channel no longer
+   * has a current configuration. The node trusts the given configuration. A newly joined channel
+   * has no ledger height until {@link #updateLedgerHeight} is called.
    *
    * @return a stage that completes when the configuration is in effect; it fails with {@link
    *     IllegalArgumentException} if the configuration cannot be used, for example because of a
@@ -169,8 +169,7 @@ public interface FabricGossipApi extends AutoCloseable {
   /**
    * Leaves a channel and notifies its peers. The channel can be joined again. If it is not rejoined
    * within two StateInfo publish intervals, the node stops trusting the channel's organizations,
-   * except those that also belong to one of the node's other channels. Joins and leaves take effect
-   * in the order in which they were called.
+   * except those that also belong to one of the node's other channels.
    */
   CompletionStage<Void> leaveChan(ChannelId channel);
 

@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
@@ -59,6 +60,10 @@ abstract class NodeApi implements GossipService, CommitService {
   private final int maxMetadataBytes;
   private final int maxChaincodeBytes;
   private final DeliverCallLog deliverCalls = new DeliverCallLog();
+
+  /** The number of each channel's joins that have not completed. */
+  private final Map<ChannelId, Integer> joining = new ConcurrentHashMap<>();
+
   private volatile boolean mayBeListed = true;
 
   NodeApi(NodeSettings settings, NodePorts ports) {
@@ -101,24 +106,35 @@ abstract class NodeApi implements GossipService, CommitService {
 
   @Override
   public List<ChannelPeer> peersOfChannel(ChannelId channel) {
-    return hasEnded() ? List.of() : joined(channel).peers();
+    if (hasEnded()) {
+      return List.of();
+    }
+    requireJoined(channel);
+    return peersOf(channel);
+  }
+
+  private List<ChannelPeer> peersOf(ChannelId channel) {
+    return view().channel(channel).map(ChannelView::peers).orElse(List.of());
   }
 
   /** Returns the peers in a channel, or all live members for {@link ChannelId#NONE}. */
   private List<NetworkMember> members(ChannelId channel) {
     return channel.isNone()
         ? view().alive()
-        : joined(channel).peers().stream().map(ChannelPeer::member).toList();
+        : peersOf(channel).stream().map(ChannelPeer::member).toList();
   }
 
-  private ChannelView joined(ChannelId channel) {
-    return view().channel(channel).orElseThrow(() -> new UnknownChannelException(channel));
+  /** A channel counts as joined, although without peers, as soon as its join has been called. */
+  private void requireJoined(ChannelId channel) {
+    if (!joining.containsKey(channel) && view().channel(channel).isEmpty()) {
+      throw new UnknownChannelException(channel);
+    }
   }
 
   @Override
   public Predicate<NetworkMember> peerFilter(
       ChannelId channel, Predicate<PeerSignature> predicate) {
-    var ignored = joined(channel);
+    requireJoined(channel);
     return member -> signatureOf(member, channel).filter(predicate).isPresent();
   }
 
@@ -178,7 +194,12 @@ abstract class NodeApi implements GossipService, CommitService {
               + config.channel()
               + "' is not a valid channel name: use a to z, 0 to 9, dots, and hyphens");
     }
-    return commands.execute(new Command.JoinChannel(config));
+    joining.merge(config.channel(), 1, Integer::sum);
+    return commands
+        .execute(new Command.JoinChannel(config))
+        .whenComplete((done, failure) ->
+            joining.computeIfPresent(
+                config.channel(), (name, joins) -> joins > 1 ? joins - 1 : null));
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Output.Replied;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
@@ -27,6 +28,7 @@ class AcknowledgedSendsTest {
 
   private final OutputLog recorded = new OutputLog();
   private final List<PeerAddress> asked = new ArrayList<>();
+  private final List<PkiId> gone = new ArrayList<>();
   private long token;
   private boolean refuseAtOnce;
   private final AcknowledgedSends sends =
@@ -103,6 +105,23 @@ class AcknowledgedSendsTest {
     assertThat(recorded.replies()).containsExactly(report(0, "unreachable", 3));
   }
 
+  @Test
+  void candidateThatIsNoLongerEligibleIsNotAsked() {
+    gone.add(new PkiId(Bytes.utf8("peer0")));
+    begin(2, 2, 1);
+
+    assertThat(asked).extracting(PeerAddress::peer).containsExactly(new PkiId(Bytes.utf8("peer1")));
+  }
+
+  @Test
+  void nothingIsSentIfTooFewCandidatesAreEligible() {
+    gone.add(new PkiId(Bytes.utf8("peer0")));
+    begin(2, 2, 2);
+
+    assertThat(asked).isEmpty();
+    assertThat(recorded.replies()).containsExactly(new Replied(9, new Reply.TooFewPeers(1)));
+  }
+
   private void begin(int candidates, int maxPeers, int minAck) {
     List<PeerAddress> addresses =
         IntStream.range(0, candidates)
@@ -112,10 +131,13 @@ class AcknowledgedSendsTest {
         9,
         new Command.SendByCriteria(
             GossipMessage.of(new Content.Empty()),
+            0,
             addresses,
+            ChannelId.NONE,
             maxPeers,
             minAck,
             Duration.ofSeconds(1)),
+        peer -> !gone.contains(peer),
         NOW);
   }
 

@@ -44,7 +44,7 @@ class SharedUnreadLimitTest {
   SharedUnreadLimitTest() {
     subscribers.limit(8L * BLOCK_BYTES, NOW);
     for (int id = 0; id < CHANNELS; id++) {
-      subscribers.add(id, new Interest(List.of(), channel(id)), List.of());
+      subscribers.add(id, new Interest(List.of(), channel(id)), NOW);
     }
   }
 

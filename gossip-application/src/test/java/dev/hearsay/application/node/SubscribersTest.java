@@ -61,10 +61,10 @@ class SubscribersTest {
 
   @Test
   void messageIsDeliveredToInterestedSubscribersOnly() {
-    subscribers.add(1, BLOCKS, List.of());
-    subscribers.add(2, new Interest(List.of(Content.StateInfo.class), ChannelId.NONE), List.of());
-    subscribers.add(3, Interest.EVERYTHING, List.of());
-    subscribers.add(4, new Interest(List.of(), OTHER), List.of());
+    subscribers.add(1, BLOCKS, NOW);
+    subscribers.add(2, new Interest(List.of(Content.StateInfo.class), ChannelId.NONE), NOW);
+    subscribers.add(3, Interest.EVERYTHING, NOW);
+    subscribers.add(4, new Interest(List.of(), OTHER), NOW);
 
     deliver(block(CHANNEL));
     deliver(stateInfo());
@@ -74,7 +74,7 @@ class SubscribersTest {
 
   @Test
   void newBlocksAreNotAdmittedAfterTheLimitIsExceeded() {
-    subscribers.add(1, BLOCKS, List.of());
+    subscribers.add(1, BLOCKS, NOW);
 
     deliverBlocks(4);
     assertThat(subscribers.admission(CHANNEL)).isEqualTo(BlockAdmission.ALL);
@@ -88,7 +88,7 @@ class SubscribersTest {
 
   @Test
   void allBlocksAreAdmittedAgainWhenHalfIsRead() {
-    subscribers.add(1, BLOCKS, List.of());
+    subscribers.add(1, BLOCKS, NOW);
     deliverBlocks(5);
 
     readBlocks(1, 2);
@@ -101,7 +101,7 @@ class SubscribersTest {
 
   @Test
   void missingBlocksAreNotAdmittedFarAboveTheLimit() {
-    subscribers.add(1, BLOCKS, List.of());
+    subscribers.add(1, BLOCKS, NOW);
 
     deliverBlocks(11);
     assertThat(subscribers.admission(CHANNEL)).isEqualTo(BlockAdmission.MISSING);
@@ -119,9 +119,9 @@ class SubscribersTest {
 
   @Test
   void slowestSubscriberDeterminesTheAdmission() {
-    subscribers.add(1, BLOCKS, List.of());
+    subscribers.add(1, BLOCKS, NOW);
     deliverBlocks(7);
-    subscribers.add(2, BLOCKS, List.of());
+    subscribers.add(2, BLOCKS, NOW);
     deliverBlocks(5);
 
     assertThat(subscribers.admission(CHANNEL)).isEqualTo(BlockAdmission.NONE);
@@ -131,8 +131,8 @@ class SubscribersTest {
 
   @Test
   void unreadMessagesAreReportedWithTheirLimits() {
-    subscribers.add(1, BLOCKS, List.of());
-    subscribers.add(2, Interest.EVERYTHING, List.of());
+    subscribers.add(1, BLOCKS, NOW);
+    subscribers.add(2, Interest.EVERYTHING, NOW);
     deliverBlocks(2);
     deliver(stateInfo());
 
@@ -144,7 +144,7 @@ class SubscribersTest {
 
   @Test
   void laggingSubscriberIsReportedRepeatedly() {
-    subscribers.add(1, BLOCKS, List.of());
+    subscribers.add(1, BLOCKS, NOW);
     deliverBlocks(5);
     assertThat(timers).containsExactly(1L);
 
@@ -157,7 +157,7 @@ class SubscribersTest {
 
   @Test
   void subscriberThatReadsInTimeIsNotReported() {
-    subscribers.add(1, BLOCKS, List.of());
+    subscribers.add(1, BLOCKS, NOW);
     deliverBlocks(5);
     readBlocks(1, 5);
     deliverBlocks(5);
@@ -174,7 +174,7 @@ class SubscribersTest {
 
   @Test
   void unreadBytesAreLimited() {
-    subscribers.add(1, BLOCKS, List.of());
+    subscribers.add(1, BLOCKS, NOW);
 
     deliver(new ChannelMessage(CHANNEL, blockOf(CHANNEL, 1_001)));
 
@@ -183,7 +183,7 @@ class SubscribersTest {
 
   @Test
   void laggingSubscriberOfOneChannelDoesNotAffectOthers() {
-    subscribers.add(1, BLOCKS, List.of());
+    subscribers.add(1, BLOCKS, NOW);
     deliverBlocks(5);
 
     assertThat(subscribers.admission(OTHER)).isEqualTo(BlockAdmission.ALL);
@@ -191,7 +191,7 @@ class SubscribersTest {
 
   @Test
   void laggingSubscriberOfAllChannelsAffectsEachChannel() {
-    subscribers.add(1, Interest.EVERYTHING, List.of());
+    subscribers.add(1, Interest.EVERYTHING, NOW);
     deliverBlocks(5);
 
     assertThat(subscribers.admission(OTHER)).isEqualTo(BlockAdmission.MISSING);
@@ -199,7 +199,7 @@ class SubscribersTest {
 
   @Test
   void unsubscribingAdmitsBlocksAgain() {
-    subscribers.add(1, BLOCKS, List.of());
+    subscribers.add(1, BLOCKS, NOW);
     deliverBlocks(5);
 
     subscribers.remove(1, NOW);
@@ -213,7 +213,7 @@ class SubscribersTest {
 
   @Test
   void otherMessagesAboveTheLimitAreDroppedAndCounted() {
-    subscribers.add(1, Interest.EVERYTHING, List.of());
+    subscribers.add(1, Interest.EVERYTHING, NOW);
 
     for (int i = 0; i < 5; i++) {
       deliver(stateInfo());
@@ -229,7 +229,7 @@ class SubscribersTest {
 
   @Test
   void otherMessagesDoNotCountTowardsTheBlockLimit() {
-    subscribers.add(1, Interest.EVERYTHING, List.of());
+    subscribers.add(1, Interest.EVERYTHING, NOW);
     for (int i = 0; i < 5; i++) {
       deliver(stateInfo());
     }
@@ -242,7 +242,8 @@ class SubscribersTest {
 
   @Test
   void newSubscriberGetsTheRangesThatWereDeliveredBefore() {
-    subscribers.add(1, BLOCKS, List.of(new BlockRange(0, 7), new BlockRange(9, 10)));
+    subscribers.add(1, BLOCKS, NOW);
+    subscribers.skip(1, List.of(new BlockRange(0, 7), new BlockRange(9, 10)));
 
     assertThat(recorded.of(Output.OfBlocks.class))
         .containsExactly(
@@ -252,8 +253,8 @@ class SubscribersTest {
 
   @Test
   void skippedBlocksAreReportedToSubscribersOfTheChannel() {
-    subscribers.add(1, BLOCKS, List.of());
-    subscribers.add(2, new Interest(List.of(), OTHER), List.of());
+    subscribers.add(1, BLOCKS, NOW);
+    subscribers.add(2, new Interest(List.of(), OTHER), NOW);
 
     subscribers.onBlocks(CHANNEL, new BlockEvent.Skipped(new BlockRange(3, 5)), NOW);
 
@@ -264,7 +265,7 @@ class SubscribersTest {
 
   @Test
   void messagesAreDeliveredAgainAfterReading() {
-    subscribers.add(1, Interest.EVERYTHING, List.of());
+    subscribers.add(1, Interest.EVERYTHING, NOW);
     for (int i = 0; i < 4; i++) {
       deliver(stateInfo());
     }
@@ -278,7 +279,7 @@ class SubscribersTest {
 
   @Test
   void excessReadReceiptsAreIgnored() {
-    subscribers.add(1, BLOCKS, List.of());
+    subscribers.add(1, BLOCKS, NOW);
     deliverBlocks(5);
 
     readBlocks(1, 100);

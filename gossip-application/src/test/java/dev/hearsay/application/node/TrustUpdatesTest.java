@@ -9,6 +9,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.ChannelConfigurations;
+import dev.hearsay.domain.port.Offload;
 import dev.hearsay.domain.port.TlsTrust;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ class TrustUpdatesTest {
 
   private static final Bytes BROKEN = Bytes.utf8("broken");
 
+  private static final long SURPRISING = 13;
   private static final ChannelId TRADE = ChannelId.of("trade");
 
   private final List<ChannelConfig> accepted = new ArrayList<>();
@@ -55,7 +57,6 @@ class TrustUpdatesTest {
     updates.accept(1, config("trade", 1, "root"));
     assertThat(trusted.getLast()).containsExactly(Bytes.utf8("own"), Bytes.utf8("root"));
 
-    updates.leave(2, TRADE);
     updates.forget(TRADE);
     assertThat(trusted.getLast()).containsExactly(Bytes.utf8("own"));
   }
@@ -87,34 +88,32 @@ class TrustUpdatesTest {
   }
 
   @Test
-  void olderConfigurationIsRejected() {
-    updates.accept(1, config("trade", 5, "new"));
-    updates.accept(2, config("trade", 4, "old"));
-    updates.accept(3, config("trade", 5, "new"));
+  void anyExceptionOfAnAdapterRejectsTheConfiguration() {
+    updates.accept(1, config("trade", 1, "good"));
+    updates.accept(2, config("trade", SURPRISING, "bad"));
 
-    assertThat(accepted).hasSize(2);
-    assertThat(answers.get(1)).isInstanceOf(Input.ConfigRefused.class);
-    assertThat(answers.get(2)).isInstanceOf(Input.ConfigAccepted.class);
+    assertThat(trusted.getLast()).containsExactly(Bytes.utf8("good"));
+    assertThat(answers.getLast())
+        .isInstanceOfSatisfying(
+            Input.ConfigRefused.class,
+            refused -> assertThat(refused.detail()).contains("surprise"));
   }
 
   @Test
-  void channelIsTrustedAfterLeavingUntilItIsForgotten() {
+  void forgottenChannelIsNotTrusted() {
     updates.accept(1, config("trade", 1, "root"));
-    updates.leave(2, TRADE);
-    assertThat(accepted).hasSize(1);
-    assertThat(answers.getLast()).isEqualTo(new Input.ConfigsSettled(2, TRADE));
 
     updates.forget(TRADE);
+
     assertThat(accepted).isEmpty();
     assertThat(trusted.getLast()).isEmpty();
-    assertThat(answers.getLast()).isEqualTo(new Input.TrustEnded(TRADE, true));
+    assertThat(answers.getLast()).isEqualTo(new Input.TrustEnded(TRADE));
   }
 
   @Test
   void rootCertificateOfAnotherChannelStaysTrusted() {
     updates.accept(1, config("trade", 1, "a", "shared"));
     updates.accept(2, config("other", 1, "b", "shared"));
-    updates.leave(3, TRADE);
     updates.forget(TRADE);
 
     assertThat(accepted).containsExactly(config("other", 1, "b", "shared"));
@@ -122,78 +121,16 @@ class TrustUpdatesTest {
   }
 
   @Test
-  void rejoinedChannelIsNotForgotten() {
-    updates.accept(1, config("trade", 1, "root"));
-    updates.leave(2, TRADE);
-    updates.accept(3, config("trade", 1, "root"));
-    updates.forget(TRADE);
-
-    assertThat(trusted.getLast()).containsExactly(Bytes.utf8("root"));
-    assertThat(answers.getLast()).isEqualTo(new Input.TrustEnded(TRADE, false));
-  }
-
-  @Test
-  void rejectedConfigurationDoesNotKeepALeftChannel() {
-    updates.accept(1, config("trade", 1, "root"));
-    updates.leave(2, TRADE);
-    updates.accept(3, unusable("trade", 2));
-    updates.forget(TRADE);
-
-    assertThat(accepted).isEmpty();
-    assertThat(trusted.getLast()).isEmpty();
-  }
-
-  @Test
-  void withdrawnChannelIsNotTrusted() {
-    updates.accept(1, config("other", 1, "root"));
-    updates.accept(2, config("trade", 1, "unused"));
-    updates.withdraw(2, TRADE);
-
-    assertThat(accepted).containsExactly(config("other", 1, "root"));
-    assertThat(trusted.getLast()).containsExactly(Bytes.utf8("root"));
-    assertThat(answers.getLast()).isEqualTo(new Input.TrustEnded(TRADE, true));
-  }
-
-  @Test
-  void laterConfigurationStaysTrustedAfterAWithdrawal() {
-    updates.accept(1, config("trade", 1, "first"));
-    updates.accept(2, config("trade", 1, "second"));
-    updates.withdraw(1, TRADE);
-
-    assertThat(trusted.getLast()).containsExactly(Bytes.utf8("second"));
-    assertThat(answers.getLast()).isEqualTo(new Input.TrustEnded(TRADE, false));
-  }
-
-  @Test
-  void olderConfigurationIsAcceptedAfterLeaving() {
-    updates.accept(1, config("trade", 5, "root"));
-    updates.leave(2, TRADE);
-    updates.accept(3, config("trade", 4, "old"));
-
-    assertThat(answers.getLast()).isInstanceOf(Input.ConfigAccepted.class);
-    assertThat(trusted.getLast()).containsExactly(Bytes.utf8("old"));
-  }
-
-  @Test
-  void olderConfigurationIsAcceptedAfterForgetting() {
-    updates.accept(1, config("trade", 5, "root"));
-    updates.leave(2, TRADE);
-    updates.forget(TRADE);
-    updates.accept(3, config("trade", 4, "old"));
-
-    assertThat(answers.getLast()).isInstanceOf(Input.ConfigAccepted.class);
-  }
-
-  @Test
-  void allUpdatesShareOneLane() {
+  void eachChannelHasItsOwnBlockingLane() {
     List<Object> lanes = new ArrayList<>();
     TrustUpdates queued =
         new TrustUpdates(new FakeConfigurations(), new FakeTls(), (lane, job) -> lanes.add(lane));
     queued.accept(1, config("trade", 1, "root"));
-    queued.leave(2, TRADE);
     queued.forget(TRADE);
+    queued.accept(2, config("other", 1, "root"));
 
-    assertThat(lanes).containsExactly(TrustUpdates.LANE, TrustUpdates.LANE, TrustUpdates.LANE);
+    assertThat(lanes).hasOnlyElementsOfType(Offload.BlockingLane.class);
+    assertThat(lanes.get(0)).isEqualTo(lanes.get(1)).isNotEqualTo(lanes.get(2));
   }
 
   /** Records the trusted certificates. */
@@ -236,6 +173,9 @@ class TrustUpdatesTest {
     public void accept(ChannelConfig config) {
       if (config.applicationOrgs().stream().anyMatch(member -> member.msp().equals(BROKEN))) {
         throw new IllegalArgumentException("no MSP");
+      }
+      if (config.sequence() == SURPRISING) {
+        throw new IndexOutOfBoundsException("surprise");
       }
       accepted.add(config);
     }

@@ -94,6 +94,13 @@ public final class ChannelState implements ChannelAudience.Lookup {
    * the current one, or if there are too many channels.
    */
   public Optional<String> validate(ChannelConfig config) {
+    return validate(config, 0);
+  }
+
+  /**
+   * Validates a configuration, leaving room for {@code reserved} channels that are being joined.
+   */
+  public Optional<String> validate(ChannelConfig config, int reserved) {
     if (stopped) {
       return Optional.of("the node has stopped");
     }
@@ -111,7 +118,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
         .find(config.channel())
         .map(
             known -> known.hasLeft() ? Optional.<String>empty() : olderThan(known.config(), config))
-        .orElseGet(this::noRoom);
+        .orElseGet(() -> noRoom(reserved));
   }
 
   private static Optional<String> olderThan(ChannelConfig current, ChannelConfig config) {
@@ -123,9 +130,9 @@ public final class ChannelState implements ChannelAudience.Lookup {
                 + ", the current sequence");
   }
 
-  private Optional<String> noRoom() {
+  private Optional<String> noRoom(int reserved) {
     int max = node.limits().maxChannels();
-    return directory.unreleased() < max
+    return directory.unreleased() + reserved < max
         ? Optional.empty()
         : Optional.of(max + " channels are already joined");
   }

@@ -22,7 +22,6 @@ class InputNamesTest {
           "Checked",
           "ConfigAccepted",
           "ConfigRefused",
-          "ConfigsSettled",
           "Connect",
           "ConnectionDue",
           "DiscoveryDue",

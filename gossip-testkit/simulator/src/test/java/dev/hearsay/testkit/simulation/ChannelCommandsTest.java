@@ -79,6 +79,29 @@ class ChannelCommandsTest extends SimulatedChannelFixture {
     assertThat(target.view().channels()).hasSize(1);
   }
 
+  @Test
+  void commandsTakeEffectInTheOrderOfTheCalls() {
+    ChannelId other = ChannelId.of("other");
+    List<Long> tickets =
+        Stream.<Command>of(
+                new Command.JoinChannel(channel.config(other, 5)),
+                new Command.Gossip(blockOf(other)),
+                new Command.JoinChannel(channel.config(other, 4)),
+                new Command.LeaveChannel(other),
+                new Command.UpdateLedgerHeight(other, 5),
+                new Command.JoinChannel(channel.config(other, 4)),
+                new Command.UpdateLedgerHeight(other, 5))
+            .map(target::command)
+            .toList();
+
+    await(() -> target.replies().to(tickets.getLast()).isPresent());
+
+    assertThat(tickets)
+        .map(ticket -> target.replies().to(ticket).orElseThrow().getClass().getSimpleName())
+        .containsExactly(
+            "Done", "Done", "UnusableConfig", "Done", "UnknownChannel", "Done", "Done");
+  }
+
   private void assertUnusable(ChannelConfig config, long inForce) {
     assertThat(execute(target, new Command.JoinChannel(config)))
         .isInstanceOf(Reply.UnusableConfig.class);

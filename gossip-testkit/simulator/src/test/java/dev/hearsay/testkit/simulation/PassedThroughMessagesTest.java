@@ -229,7 +229,8 @@ class PassedThroughMessagesTest extends SimulatedChannelFixture {
 
   private Command toTarget(GossipMessage message) {
     PeerAddress address = new PeerAddress(target.pkiId(), target.self().internalEndpoint());
-    return new Command.SendByCriteria(message, List.of(address), 1, 1, Duration.ofSeconds(3));
+    return new Command.SendByCriteria(
+        message, 0, List.of(address), ChannelId.NONE, 1, 1, Duration.ofSeconds(3));
   }
 
   private void subscribeTo(Class<? extends Content> kind, ChannelId where) {

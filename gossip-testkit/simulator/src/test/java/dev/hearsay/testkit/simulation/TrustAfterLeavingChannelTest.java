@@ -89,6 +89,16 @@ class TrustAfterLeavingChannelTest {
     assertThat(organizationsKnownTo(leaver)).containsExactly(ORG1);
   }
 
+  @Test
+  void rejoinedChannelStaysTrusted() {
+    leaver.command(new Command.LeaveChannel(SimulatedChannel.CHANNEL));
+    leaver.command(new Command.JoinChannel(channel.config(1)));
+    simulation.run(Duration.ofMinutes(1));
+
+    assertThat(organizationsKnownTo(leaver)).containsExactly(ORG1, ORG2);
+    assertThat(peersOf(leaver)).hasSize(3);
+  }
+
   private void await(BooleanSupplier condition) {
     assertThat(simulation.runUntil(condition, TIMEOUT)).isPresent();
   }
