@@ -59,6 +59,13 @@
       <type>test-jar</type>
     </dependency>
     <dependency>
+      <!-- Fixtures for in-memory transports and keyless blocks -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-testkit-memory</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
       <!-- Browser fixture for tests -->
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-map</artifactId>

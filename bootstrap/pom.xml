@@ -105,6 +105,10 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-testkit-memory</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
       <artifactId>gossip-testkit-simulator</artifactId>
     </dependency>
     <dependency>

@@ -22,6 +22,7 @@
 
   <modules>
     <module>contracts</module>
+    <module>memory</module>
     <module>simulator</module>
     <module>map</module>
     <module>lab</module>

@@ -109,6 +109,11 @@
       </dependency>
       <dependency>
         <groupId>dev.hearsay</groupId>
+        <artifactId>gossip-testkit-memory</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
         <artifactId>gossip-testkit-simulator</artifactId>
         <version>${project.version}</version>
       </dependency>

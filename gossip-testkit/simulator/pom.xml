@@ -33,6 +33,10 @@
       <artifactId>peer-application</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-testkit-memory</artifactId>
+    </dependency>
+    <dependency>
       <!-- Not used by this module. Applications rely on getting it transitively. -->
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-application</artifactId>
@@ -62,6 +66,14 @@
       <!-- Runs the contract tests against broken adapters to verify that they fail. -->
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Fixtures for in-memory transports and keyless blocks -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-testkit-memory</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -150,6 +150,7 @@
                   </excludes>
                   <includes>
                     <include>ch.qos.logback:*:*:*:test</include>
+                    <include>dev.hearsay:gossip-testkit-memory:*:*:test</include>
                     <include>dev.hearsay:gossip-testkit-simulator:*:*:test</include>
                   </includes>
                 </bannedDependencies>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** The transport in memory against its contract, and the faults it can make. */
+/** Tests of the contracts with broken adapters, and of in-memory adapters in virtual time. */
 @NullMarked
 package dev.hearsay.testkit.memory;
 
