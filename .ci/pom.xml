@@ -66,6 +66,13 @@
       <type>test-jar</type>
     </dependency>
     <dependency>
+      <!-- The fixture that runs nodes on their own threads -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-service</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
       <!-- Browser fixture for tests -->
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-map</artifactId>

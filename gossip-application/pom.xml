@@ -43,5 +43,41 @@
       <artifactId>gossip-proto</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-testkit-memory</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <!-- Shares the fixture of the acceptance tests with the tests of the peer. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>fixtures</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>**/RunningNodes.class</include>
+                <include>**/RunningNodes$*.class</include>
+              </includes>
+              <!-- The reactor needs this jar even when tests are skipped. -->
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -77,6 +77,14 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- The fixture that runs nodes on their own threads -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-service</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- The child process fixture -->
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-pki</artifactId>

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.running;
 
-import static dev.hearsay.testkit.running.RunningNodes.CHANNEL;
-import static dev.hearsay.testkit.running.RunningNodes.TIMEOUT;
-import static dev.hearsay.testkit.running.RunningNodes.awaitUntil;
-import static dev.hearsay.testkit.running.RunningNodes.config;
-import static dev.hearsay.testkit.running.RunningNodes.done;
+import static dev.hearsay.application.acceptance.RunningNodes.CHANNEL;
+import static dev.hearsay.application.acceptance.RunningNodes.TIMEOUT;
+import static dev.hearsay.application.acceptance.RunningNodes.awaitUntil;
+import static dev.hearsay.application.acceptance.RunningNodes.config;
+import static dev.hearsay.application.acceptance.RunningNodes.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.application.acceptance.RunningNodes;
 import dev.hearsay.application.delivery.ElectedDelivery;
 import dev.hearsay.application.delivery.OrdererDelivery;
 import dev.hearsay.application.ledger.BlockLog;

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.running;
 
-import static dev.hearsay.testkit.running.RunningNodes.CHANNEL;
-import static dev.hearsay.testkit.running.RunningNodes.awaitUntil;
-import static dev.hearsay.testkit.running.RunningNodes.done;
-import static dev.hearsay.testkit.running.RunningNodes.follow;
-import static dev.hearsay.testkit.running.RunningNodes.heightOfItsOnlyPeer;
+import static dev.hearsay.application.acceptance.RunningNodes.CHANNEL;
+import static dev.hearsay.application.acceptance.RunningNodes.awaitUntil;
+import static dev.hearsay.application.acceptance.RunningNodes.done;
+import static dev.hearsay.application.acceptance.RunningNodes.heightOfItsOnlyPeer;
+import static dev.hearsay.testkit.running.Followers.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.application.acceptance.RunningNodes;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.ledger.BlockSink;
 import dev.hearsay.application.ledger.LedgerFollower;

@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.running;
 
-import static dev.hearsay.testkit.running.RunningNodes.CHANNEL;
-import static dev.hearsay.testkit.running.RunningNodes.TIMEOUT;
-import static dev.hearsay.testkit.running.RunningNodes.UNKNOWN;
-import static dev.hearsay.testkit.running.RunningNodes.addressOf;
-import static dev.hearsay.testkit.running.RunningNodes.awaitUntil;
-import static dev.hearsay.testkit.running.RunningNodes.done;
+import static dev.hearsay.application.acceptance.RunningNodes.CHANNEL;
+import static dev.hearsay.application.acceptance.RunningNodes.TIMEOUT;
+import static dev.hearsay.application.acceptance.RunningNodes.UNKNOWN;
+import static dev.hearsay.application.acceptance.RunningNodes.addressOf;
+import static dev.hearsay.application.acceptance.RunningNodes.awaitUntil;
+import static dev.hearsay.application.acceptance.RunningNodes.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.application.acceptance.RunningNodes;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.node.AckReport;
 import dev.hearsay.application.node.GossipNode;

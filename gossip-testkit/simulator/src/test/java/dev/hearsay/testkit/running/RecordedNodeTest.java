@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.running;
 
-import static dev.hearsay.testkit.running.RunningNodes.awaitUntil;
-import static dev.hearsay.testkit.running.RunningNodes.done;
+import static dev.hearsay.application.acceptance.RunningNodes.awaitUntil;
+import static dev.hearsay.application.acceptance.RunningNodes.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.application.acceptance.RunningNodes;
 import dev.hearsay.application.ledger.BlockSink;
 import dev.hearsay.application.ledger.LedgerFollower;
 import dev.hearsay.application.node.NodeMaker;
@@ -114,7 +115,7 @@ class RecordedNodeTest {
       nodes.joinChannel();
       owner.serveBlocks(RunningNodes.CHANNEL, number -> Optional.of(nodes.serializedBlock(number)));
       done(owner.updateLedgerHeight(30, RunningNodes.CHANNEL));
-      LedgerFollower ledger = RunningNodes.follow(late, BlockSink.counting(1));
+      LedgerFollower ledger = Followers.follow(late, BlockSink.counting(1));
       awaitUntil(() -> ledger.height() == 30);
     }
 

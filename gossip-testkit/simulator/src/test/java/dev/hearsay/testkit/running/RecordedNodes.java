@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.running;
 
-import static dev.hearsay.testkit.running.RunningNodes.CHANNEL;
-import static dev.hearsay.testkit.running.RunningNodes.awaitUntil;
-import static dev.hearsay.testkit.running.RunningNodes.done;
+import static dev.hearsay.application.acceptance.RunningNodes.CHANNEL;
+import static dev.hearsay.application.acceptance.RunningNodes.awaitUntil;
+import static dev.hearsay.application.acceptance.RunningNodes.done;
 
+import dev.hearsay.application.acceptance.RunningNodes;
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.ServiceSettings;

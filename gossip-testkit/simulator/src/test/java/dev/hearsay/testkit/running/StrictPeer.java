@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.running;
 
-import static dev.hearsay.testkit.running.RunningNodes.CHANNEL;
+import static dev.hearsay.application.acceptance.RunningNodes.CHANNEL;
 
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.service.GossipService;

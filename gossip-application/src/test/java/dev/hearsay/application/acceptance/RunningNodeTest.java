@@ -1,45 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.testkit.running;
+package dev.hearsay.application.acceptance;
 
-import static dev.hearsay.testkit.running.RunningNodes.TIMEOUT;
-import static dev.hearsay.testkit.running.RunningNodes.awaitUntil;
-import static dev.hearsay.testkit.running.RunningNodes.internal;
+import static dev.hearsay.application.acceptance.RunningNodes.TIMEOUT;
+import static dev.hearsay.application.acceptance.RunningNodes.awaitUntil;
+import static dev.hearsay.application.acceptance.RunningNodes.internal;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hearsay.application.node.NodePorts;
-import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.discovery.Seed;
-import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.port.CommException;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.testkit.crypto.KeylessAuthority;
-import dev.hearsay.testkit.crypto.KeylessCrypto;
-import dev.hearsay.testkit.memory.Delivery;
-import dev.hearsay.testkit.memory.MemoryNetwork;
-import dev.hearsay.wire.ProtobufCodec;
 import java.lang.reflect.Proxy;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,24 +35,13 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class RunningNodeTest {
 
-  private static final OrgId ORG = new OrgId("Org1MSP");
-
-  private final KeylessAuthority authority = new KeylessAuthority("running");
-  private final MemoryNetwork network = new MemoryNetwork(Delivery.immediate());
-  private final NodeRuntime runtime = new NodeRuntime();
-  private final RunningNode alice = start("alice");
-  private final RunningNode bob = start("bob");
-
-  @AfterEach
-  void close() {
-    alice.close();
-    bob.close();
-    runtime.close();
-  }
+  @AutoClose private final RunningNodes nodes = new RunningNodes();
+  private final RunningNode alice = nodes.start("alice");
+  private final RunningNode bob = nodes.start("bob");
 
   @Test
   void twoNodesSeeEachOther() {
-    connectAll();
+    nodes.connectAll();
 
     NetworkMember seen = alice.peers().getFirst();
     assertThat(seen.pkiId()).isEqualTo(bob.selfMembershipInfo().pkiId());
@@ -83,7 +59,7 @@ class RunningNodeTest {
 
   @Test
   void closedNodeIsDeclaredDeadByOthers() {
-    connectAll();
+    nodes.connectAll();
 
     bob.close();
 
@@ -93,13 +69,13 @@ class RunningNodeTest {
 
   @Test
   void revokedPeersAreRemovedWhenSuspected() {
-    connectAll();
+    nodes.connectAll();
     ValidatedIdentity revoked =
         alice.identityInfo().stream()
             .filter(known -> !known.pkiId().equals(alice.selfMembershipInfo().pkiId()))
             .findFirst()
             .orElseThrow();
-    authority.revoke(revoked.identity());
+    nodes.authority().revoke(revoked.identity());
 
     CompletionStage<Void> asked = alice.suspectPeers(known -> true);
 
@@ -110,7 +86,7 @@ class RunningNodeTest {
 
   @Test
   void queriesAreEmptyAndCommandsFailAfterClose() {
-    connectAll();
+    nodes.connectAll();
     alice.close();
     alice.close();
 
@@ -126,12 +102,12 @@ class RunningNodeTest {
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("1048576");
 
-    connectAll();
+    nodes.connectAll();
   }
 
   @Test
   void nodeWithAnAddressInUseDoesNotStart() {
-    assertThatThrownBy(() -> start("alice")).isInstanceOf(CommException.class);
+    assertThatThrownBy(() -> nodes.start("alice")).isInstanceOf(CommException.class);
   }
 
   @Test
@@ -139,7 +115,7 @@ class RunningNodeTest {
   void startingAndClosingNodesLeavesNoThreads() {
     Set<String> ended = new HashSet<>();
     for (int i = 0; i < 1_000; i++) {
-      RunningNode node = start("short");
+      RunningNode node = nodes.start("short");
       ended.add(threadOf(node));
       node.close();
     }
@@ -163,7 +139,7 @@ class RunningNodeTest {
   @Test
   void bugInAStepTerminatesTheNodeWithItsCause() {
     IllegalStateException bug = new IllegalStateException("planted");
-    RunningNode carol = start("carol", throwingWhenItDials(bug));
+    RunningNode carol = nodes.node("carol").listener(throwingWhenItDials(bug)).start();
 
     CompletionStage<Void> asked = carol.connect(new Seed.Bootstrap(internal("alice")));
 
@@ -172,12 +148,16 @@ class RunningNodeTest {
     assertThat(asked.toCompletableFuture()).isCompletedExceptionally();
     assertThat(carol.peers()).isEmpty();
     carol.close();
-    start("carol").close();
+    nodes.start("carol").close();
   }
 
   @Test
   void commandsFailAfterABugEndedTheNode() {
-    RunningNode carol = start("carol", throwingWhenItDials(new IllegalStateException("planted")));
+    RunningNode carol =
+        nodes
+            .node("carol")
+            .listener(throwingWhenItDials(new IllegalStateException("planted")))
+            .start();
     var ignored = carol.connect(new Seed.Bootstrap(internal("alice")));
     awaitUntil(() -> carol.termination().toCompletableFuture().isDone());
 
@@ -205,16 +185,16 @@ class RunningNodeTest {
     CountDownLatch asked = new CountDownLatch(1);
     CountDownLatch answer = new CountDownLatch(1);
     RunningNode carol =
-        start(
-            "carol",
-            event -> {},
-            crypto ->
+        nodes
+            .node("carol")
+            .crypto(crypto ->
                 beforeSigning(
                     crypto,
                     () -> {
                       asked.countDown();
                       answer.await();
-                    }));
+                    }))
+            .start();
     carol.connect(new Seed.Bootstrap(internal("alice"))).toCompletableFuture().join();
     asked.await();
 
@@ -256,36 +236,5 @@ class RunningNodeTest {
 
   private static String threadOf(RunningNode node) {
     return "hearsay-node-" + node.selfMembershipInfo().pkiId();
-  }
-
-  private void connectAll() {
-    bob.connect(new Seed.Bootstrap(internal("alice"))).toCompletableFuture().join();
-    awaitUntil(() -> alice.peers().size() == 1 && bob.peers().size() == 1);
-  }
-
-  private RunningNode start(String name) {
-    return start(name, event -> {});
-  }
-
-  private RunningNode start(String name, GossipMetrics metrics) {
-    return start(name, metrics, crypto -> crypto);
-  }
-
-  private RunningNode start(
-      String name, GossipMetrics metrics, UnaryOperator<MessageCryptoService> service) {
-    ValidatedIdentity identity = authority.newIdentity(ORG, name, Instant.MAX);
-    KeylessCrypto crypto = new KeylessCrypto(authority, identity, List.of());
-    return RunningNode.start(
-        NodeSettings.defaults(),
-        new SelfDescription(Endpoint.NONE, internal(name), Bytes.EMPTY, identity),
-        new NodePorts(
-            network.join(name, internal(name)),
-            new ProtobufCodec(),
-            service.apply(crypto),
-            crypto,
-            crypto,
-            certificates -> {},
-            metrics),
-        runtime);
   }
 }

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.testkit.running;
+package dev.hearsay.application.acceptance;
 
-import static dev.hearsay.testkit.running.RunningNodes.CHANNEL;
-import static dev.hearsay.testkit.running.RunningNodes.TIMEOUT;
-import static dev.hearsay.testkit.running.RunningNodes.addressOf;
-import static dev.hearsay.testkit.running.RunningNodes.awaitUntil;
-import static dev.hearsay.testkit.running.RunningNodes.done;
-import static dev.hearsay.testkit.running.RunningNodes.ofChannel;
+import static dev.hearsay.application.acceptance.RunningNodes.CHANNEL;
+import static dev.hearsay.application.acceptance.RunningNodes.TIMEOUT;
+import static dev.hearsay.application.acceptance.RunningNodes.addressOf;
+import static dev.hearsay.application.acceptance.RunningNodes.awaitUntil;
+import static dev.hearsay.application.acceptance.RunningNodes.done;
+import static dev.hearsay.application.acceptance.RunningNodes.ofChannel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
