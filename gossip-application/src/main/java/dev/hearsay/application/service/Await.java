@@ -26,8 +26,12 @@ public final class Await {
    */
   public static <T> T result(CompletionStage<T> stage, Duration timeout)
       throws TimeoutException, InterruptedException {
+    Arguments.requirePresent("stage", stage);
+    Arguments.requirePresent("timeout", timeout);
     try {
-      return stage.toCompletableFuture().get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      return stage
+          .toCompletableFuture()
+          .get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
     } catch (ExecutionException failed) {
       throw unchecked(failed.getCause());
     }

@@ -3,10 +3,12 @@ package dev.hearsay.application.service;
 
 import dev.hearsay.application.node.AckReport;
 import dev.hearsay.application.node.Input.Command;
+import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Lane;
@@ -24,26 +26,29 @@ import java.util.function.Function;
 final class DirectMessages {
 
   private final MessageCodec codec;
+  private final int maxMessageBytes;
   private final CommandSender commands;
   private final Function<ChannelId, List<NetworkMember>> members;
 
   DirectMessages(
-      MessageCodec codec,
-      CommandSender commands,
-      Function<ChannelId, List<NetworkMember>> members) {
-    this.codec = codec;
+      NodePorts ports, CommandSender commands, Function<ChannelId, List<NetworkMember>> members) {
+    this.codec = ports.codec();
+    this.maxMessageBytes = ports.comm().maxMessageBytes();
     this.commands = commands;
     this.members = members;
   }
 
   CompletionStage<Void> send(GossipMessage message, List<PeerAddress> targets) {
-    for (PeerAddress target : targets) {
-      if (target.peer().isNone()) {
-        throw new IllegalArgumentException("the peer at " + target.endpoint() + " has no PKI-ID");
-      }
-    }
+    targets.forEach(target -> requirePkiId("peers", target));
     return commands.execute(
         new Command.Send(message.channel(), unsigned(message), laneOf(message), targets));
+  }
+
+  static void requirePkiId(String name, PeerAddress target) {
+    if (target.peer().isNone()) {
+      throw new IllegalArgumentException(
+          name + ": the peer at " + target.endpoint() + " has no PKI-ID");
+    }
   }
 
   CompletionStage<AckReport> sendByCriteria(GossipMessage message, SendCriteria criteria) {
@@ -89,11 +94,23 @@ final class DirectMessages {
   }
 
   CompletionStage<Void> acknowledge(ReceivedMessage message, String error) {
+    var ignored = encode("error", GossipMessage.of(new Content.Acknowledgement(error)));
     return commands.execute(new Command.Acknowledge(message, error));
   }
 
   private Envelope unsigned(GossipMessage message) {
-    return Envelope.unsigned(codec.encode(message));
+    return encode("message", message);
+  }
+
+  /** Rejects a message for which the transport would close the link, with all that is queued. */
+  private Envelope encode(String name, GossipMessage message) {
+    Envelope envelope = Envelope.unsigned(codec.encode(message));
+    if (envelope.weight() > maxMessageBytes) {
+      throw new IllegalArgumentException(
+          "%s of %s bytes; the transport sends at most %s"
+              .formatted(name, envelope.weight(), maxMessageBytes));
+    }
+    return envelope;
   }
 
   private static Lane laneOf(GossipMessage message) {

@@ -6,6 +6,7 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.ReceivedMessage;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A message exactly as it arrived. Only the sender's identity has been verified. The tag, the
@@ -43,15 +44,17 @@ public final class IncomingMessage {
    * @return a stage that completes when the response is queued for sending
    */
   public CompletionStage<Void> respond(GossipMessage message) {
+    Arguments.requireComplete("message", message);
     return answers.respond(received, message);
   }
 
   /**
-   * Acknowledges the message.
+   * Acknowledges the message. As in Fabric, an acknowledgment without an error text reports
+   * success. To report an exception, pass its {@code toString()}, because its message may be null.
    *
-   * @param error the reason why processing failed, or empty on success
+   * @param error the reason why processing failed; null or empty on success
    */
-  public CompletionStage<Void> acknowledge(String error) {
-    return answers.acknowledge(received, error);
+  public CompletionStage<Void> acknowledge(@Nullable String error) {
+    return answers.acknowledge(received, error == null ? "" : error);
   }
 }

@@ -7,6 +7,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockReader;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -25,8 +26,8 @@ final class Ledgers {
   }
 
   /**
-   * Returns a reader for a channel's ledger. The reader never throws. If the application has not
-   * registered a ledger, the reader does not find any blocks.
+   * Returns a reader for a channel's ledger. The reader throws only if the heap is exhausted. If
+   * the application has not registered a ledger, the reader does not find any blocks.
    */
   BlockReader of(ChannelId channel) {
     BlockReader ledger = readers.getOrDefault(channel, number -> Optional.empty());
@@ -35,14 +36,16 @@ final class Ledgers {
 
   private Optional<Bytes> read(BlockReader ledger, ChannelId channel, long number) {
     try {
-      return ledger.read(number);
-    } catch (RuntimeException unreadable) {
+      return Objects.requireNonNull(ledger.read(number), "the ledger returned null");
+    } catch (OutOfMemoryError fatal) {
+      throw fatal;
+    } catch (Throwable unreadable) {
       if (warnings.tryPass(channel, System.nanoTime()).isPresent()) {
         LOG.warn(
             "cannot serve block {} of channel '{}' to a peer because the block cannot be read",
             Long.toUnsignedString(number),
             channel,
-            unreadable);
+            CallbackFailure.printable(unreadable));
       }
       return Optional.empty();
     }

@@ -5,6 +5,7 @@ import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Interest;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -34,6 +35,7 @@ public record MessageFilter<T>(Interest interest, Predicate<? super T> predicate
    * restricted filter excludes StateInfo messages, because they do not contain a channel name.
    */
   public MessageFilter<T> in(ChannelId channel) {
+    Arguments.requireComplete("channel", channel);
     return new MessageFilter<>(new Interest(interest.contents(), channel), predicate);
   }
 
@@ -41,11 +43,14 @@ public record MessageFilter<T>(Interest interest, Predicate<? super T> predicate
   @SafeVarargs
   @SuppressWarnings("varargs") // The array is only read.
   public final MessageFilter<T> saying(Class<? extends Content>... contents) {
+    Arguments.requirePresent("contents", contents);
+    Arguments.requireComplete("contents", Arrays.asList(contents));
     return new MessageFilter<>(new Interest(List.of(contents), interest.channel()), predicate);
   }
 
   /** Adds a condition to this filter. */
   public MessageFilter<T> where(Predicate<? super T> condition) {
+    Arguments.requirePresent("condition", condition);
     return new MessageFilter<>(
         interest, message -> predicate.test(message) && condition.test(message));
   }

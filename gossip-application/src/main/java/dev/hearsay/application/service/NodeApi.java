@@ -34,6 +34,7 @@ import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,7 +69,7 @@ abstract class NodeApi implements GossipService, CommitService {
 
   NodeApi(NodeSettings settings, NodePorts ports) {
     this.ports = ports;
-    this.sending = new DirectMessages(ports.codec(), commands, this::members);
+    this.sending = new DirectMessages(ports, commands, this::members);
     this.publishing = new MessagePublisher(ports, commands, settings.service().unpushed().bytes());
     this.subscriptions =
         new SubscriptionQueues(settings.service(), ports.metrics(), commands, sending);
@@ -101,11 +102,13 @@ abstract class NodeApi implements GossipService, CommitService {
 
   @Override
   public Optional<SignedMessage> selfChannelInfo(ChannelId channel) {
+    Arguments.requireComplete("channel", channel);
     return view().channel(channel).flatMap(ChannelView::ownStateInfo);
   }
 
   @Override
   public List<ChannelPeer> peersOfChannel(ChannelId channel) {
+    Arguments.requireComplete("channel", channel);
     if (hasEnded()) {
       return List.of();
     }
@@ -134,6 +137,8 @@ abstract class NodeApi implements GossipService, CommitService {
   @Override
   public Predicate<NetworkMember> peerFilter(
       ChannelId channel, Predicate<PeerSignature> predicate) {
+    Arguments.requireComplete("channel", channel);
+    Arguments.requirePresent("predicate", predicate);
     requireJoined(channel);
     return member -> signatureOf(member, channel).filter(predicate).isPresent();
   }
@@ -161,12 +166,14 @@ abstract class NodeApi implements GossipService, CommitService {
 
   @Override
   public boolean isInMyOrg(PkiId peer) {
+    Arguments.requireComplete("peer", peer);
     OrgId own = view().org();
     return view().identityOf(peer).filter(known -> known.org().equals(own)).isPresent();
   }
 
   @Override
   public CompletionStage<Void> updateMetadata(Bytes metadata) {
+    Arguments.requireComplete("metadata", metadata);
     if (metadata.length() > maxMetadataBytes) {
       throw new IllegalArgumentException(
           "metadata of %s bytes; at most %s fit into a heartbeat"
@@ -177,6 +184,7 @@ abstract class NodeApi implements GossipService, CommitService {
 
   @Override
   public CompletionStage<Void> suspectPeers(Predicate<ValidatedIdentity> suspect) {
+    Arguments.requirePresent("suspect", suspect);
     List<PkiId> cleared =
         identityInfo().stream()
             .filter(known -> !suspect.test(known))
@@ -188,9 +196,10 @@ abstract class NodeApi implements GossipService, CommitService {
 
   @Override
   public CompletionStage<Void> joinChan(ChannelConfig config) {
+    Arguments.requireComplete("config", config);
     if (!config.channel().isWellFormed()) {
       throw new IllegalArgumentException(
-          "'"
+          "config: '"
               + config.channel()
               + "' is not a valid channel name: use a to z, 0 to 9, dots, and hyphens");
     }
@@ -204,16 +213,20 @@ abstract class NodeApi implements GossipService, CommitService {
 
   @Override
   public CompletionStage<Void> leaveChan(ChannelId channel) {
+    Arguments.requireComplete("channel", channel);
     return commands.execute(new Command.LeaveChannel(channel));
   }
 
   @Override
   public CompletionStage<Void> updateLedgerHeight(long height, ChannelId channel) {
+    Arguments.requireComplete("channel", channel);
     return commands.execute(new Command.UpdateLedgerHeight(channel, height));
   }
 
   @Override
   public CompletionStage<Void> updateLedgerHeight(long height, Bytes lastHash, ChannelId channel) {
+    Arguments.requireComplete("lastHash", lastHash);
+    Arguments.requireComplete("channel", channel);
     return commands.execute(new Command.UpdateLedgerHeight(channel, height, lastHash));
   }
 
@@ -239,6 +252,8 @@ abstract class NodeApi implements GossipService, CommitService {
   @Override
   public CompletionStage<Void> updateChaincodes(
       List<Content.Chaincode> chaincodes, ChannelId channel) {
+    Arguments.requireComplete("chaincodes", chaincodes);
+    Arguments.requireComplete("channel", channel);
     requireFits(chaincodes);
     return commands.execute(new Command.UpdateChaincodes(channel, chaincodes));
   }
@@ -262,7 +277,15 @@ abstract class NodeApi implements GossipService, CommitService {
 
   @Override
   public CompletionStage<Void> gossip(GossipMessage message) {
+    Arguments.requireComplete("message", message);
     return publishing.gossip(message, null);
+  }
+
+  @Override
+  public CompletionStage<Void> gossipBlock(ChannelId channel, long number, Bytes block) {
+    Arguments.requireComplete("channel", channel);
+    Arguments.requireComplete("block", block);
+    return GossipService.super.gossipBlock(channel, number, block);
   }
 
   @InternalApi
@@ -275,42 +298,54 @@ abstract class NodeApi implements GossipService, CommitService {
 
   @Override
   public CompletionStage<Void> send(GossipMessage message, PeerAddress... peers) {
+    Arguments.requireComplete("message", message);
+    Arguments.requirePresent("peers", peers);
+    Arguments.requireComplete("peers", Arrays.asList(peers));
     return sending.send(message, List.of(peers));
   }
 
   @Override
   public CompletionStage<AckReport> sendByCriteria(GossipMessage message, SendCriteria criteria) {
+    Arguments.requireComplete("message", message);
+    Arguments.requireComplete("criteria", criteria);
     return sending.sendByCriteria(message, criteria);
   }
 
   @Override
   public Subscription<ChannelMessage> accept(MessageFilter<ChannelMessage> filter) {
+    Arguments.requireComplete("filter", filter);
     return subscriptions.accept(filter);
   }
 
   @Override
   public Subscription<BlockNews> acceptBlocks(ChannelId channel) {
+    Arguments.requireComplete("channel", channel);
     return subscriptions.acceptBlocks(channel, BlockNews.class);
   }
 
   @Override
   public Subscription<ChainNews> acceptChain(ChannelId channel) {
+    Arguments.requireComplete("channel", channel);
     return subscriptions.acceptBlocks(channel, ChainNews.class);
   }
 
   @Override
   public void serveBlocks(ChannelId channel, BlockReader ledger) {
+    Arguments.requireComplete("channel", channel);
+    Arguments.requirePresent("ledger", ledger);
     ledgers.put(channel, ledger);
   }
 
   @InternalApi
   @Override
   public void requireEveryBlock(ChannelId channel, boolean required) {
+    Arguments.requireComplete("channel", channel);
     commands.send(new Command.RequireEveryBlock(channel, required));
   }
 
   @Override
   public Subscription<IncomingMessage> acceptPassThrough(MessageFilter<IncomingMessage> filter) {
+    Arguments.requireComplete("filter", filter);
     return subscriptions.acceptPassThrough(filter);
   }
 
@@ -318,6 +353,10 @@ abstract class NodeApi implements GossipService, CommitService {
   @Override
   public CompletionStage<List<Content.Payload>> fetchBlocks(
       ChannelId channel, PeerAddress peer, Content.RemoteStateRequest range) {
+    Arguments.requireComplete("channel", channel);
+    Arguments.requireComplete("peer", peer);
+    Arguments.requireComplete("range", range);
+    DirectMessages.requirePkiId("peer", peer);
     return commands
         .request(new Command.FetchBlocks(channel, peer, range))
         .thenApply(reply -> reply instanceof Reply.Fetched(var blocks) ? blocks : List.of());
@@ -326,6 +365,7 @@ abstract class NodeApi implements GossipService, CommitService {
   @InternalApi
   @Override
   public CompletionStage<List<PkiId>> respondingPeers(Duration requestAge) {
+    Arguments.requireComplete("requestAge", requestAge);
     return commands
         .request(new Command.ListResponding(requestAge))
         .thenApply(reply -> reply instanceof Reply.Responding(var peers) ? peers : List.of());
@@ -346,11 +386,13 @@ abstract class NodeApi implements GossipService, CommitService {
 
   @Override
   public CompletionStage<Void> connect(Seed seed) {
+    Arguments.requireComplete("seed", seed);
     return commands.execute(new Command.Connect(seed));
   }
 
   @Override
   public CompletionStage<Void> contact(Seed peer) {
+    Arguments.requireComplete("peer", peer);
     return commands.execute(new Command.Contact(peer));
   }
 

@@ -264,6 +264,8 @@ public final class RunningNode extends NodeApi implements GossipService {
 
   @Override
   public void ledgerGrew(long height, Bytes lastHash, ChannelId channel) {
+    Arguments.requireComplete("lastHash", lastHash);
+    Arguments.requireComplete("channel", channel);
     ledgerGrew(new Command.UpdateLedgerHeight(channel, height, lastHash));
   }
 

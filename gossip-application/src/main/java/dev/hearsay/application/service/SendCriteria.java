@@ -30,10 +30,13 @@ public record SendCriteria(
   /**
    * Validates the values.
    *
-   * @throws IllegalArgumentException if a number is negative, {@code minAck} exceeds {@code
-   *     maxPeers}, or {@code maxPeers} is positive but the timeout is not
+   * @throws IllegalArgumentException if an argument is null, a number is negative, {@code minAck}
+   *     exceeds {@code maxPeers}, or {@code maxPeers} is positive but the timeout is not
    */
   public SendCriteria {
+    Arguments.requirePresent("timeout", timeout);
+    Arguments.requirePresent("filter", filter);
+    Arguments.requireComplete("channel", channel);
     if (minAck < 0 || maxPeers < 0) {
       throw new IllegalArgumentException(
           "minAck is " + minAck + " and maxPeers " + maxPeers + "; they must be 0 or more");
@@ -52,11 +55,13 @@ public record SendCriteria(
 
   /** Returns a copy that is restricted to the peers in a channel. */
   public SendCriteria in(ChannelId name) {
+    Arguments.requireComplete("name", name);
     return new SendCriteria(timeout, minAck, maxPeers, filter, name);
   }
 
   /** Returns a copy with an additional condition. */
   public SendCriteria matching(Predicate<NetworkMember> predicate) {
+    Arguments.requirePresent("predicate", predicate);
     return new SendCriteria(timeout, minAck, maxPeers, filter.and(predicate), channel);
   }
 

@@ -9,6 +9,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -120,7 +121,8 @@ final class SubscriptionQueue<T> implements Subscription<T> {
 
   @Override
   public Optional<T> poll(Duration timeout) throws InterruptedException {
-    long nanos = timeout.compareTo(FOREVER) < 0 ? timeout.toNanos() : Long.MAX_VALUE;
+    Arguments.requirePresent("timeout", timeout);
+    long nanos = TimeUnit.NANOSECONDS.convert(timeout);
     while (true) {
       Taken<T> taken = take(nanos);
       Entry<T> entry = taken.entry();
@@ -204,6 +206,7 @@ final class SubscriptionQueue<T> implements Subscription<T> {
 
   @Override
   public void consume(Consumer<? super T> consumer) {
+    Arguments.requirePresent("consumer", consumer);
     hasConsumer = true;
     feed(
         consumers,

@@ -150,7 +150,9 @@ final class SubscriptionQueues {
         new SubscriptionQueue<>(
             filter.predicate(),
             consumers,
-            thrown -> metrics.on(new GossipEvent.SubscriberFailed(thrown.toString())),
+            thrown ->
+                metrics.on(
+                    new GossipEvent.SubscriberFailed(CallbackFailure.printable(thrown).toString())),
             () -> unsubscribe(id));
     routes.put(id, new Route<>(feed, queue, receiptsOf(id)));
     commands.send(command.apply(id, filter.interest()));
