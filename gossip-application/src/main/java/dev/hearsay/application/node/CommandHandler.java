@@ -6,7 +6,6 @@ import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.HeartbeatFlags;
 import dev.hearsay.domain.message.SignedMessage;
@@ -23,7 +22,6 @@ final class CommandHandler {
 
   private final NodeComponents components;
   private final NodePorts ports;
-  private final NodeEnvironment environment;
   private final TrustUpdates trust;
   private final Runnable stop;
 
@@ -39,7 +37,6 @@ final class CommandHandler {
       NodeComponents components, NodePorts ports, NodeEnvironment environment, Runnable stop) {
     this.components = components;
     this.ports = ports;
-    this.environment = environment;
     this.trust = new TrustUpdates(ports.channels(), ports.tls(), environment.offload());
     this.stop = stop;
   }
@@ -267,15 +264,10 @@ final class CommandHandler {
     components.verifications.invalidatePending();
     components.blockVerifications.invalidatePending();
     components.connections.invalidatePendingHandshakes();
-    for (ValidatedIdentity identity :
-        components.identities.identitiesToRevalidate(
-            known -> !cleared.contains(known.pkiId()), now)) {
-      environment
-          .offload()
-          .submit(
-              identity.pkiId(),
-              () -> new Input.Revalidated(identity, ports.crypto().validate(identity.identity())));
-    }
+    components
+        .identities
+        .identitiesToRevalidate(known -> !cleared.contains(known.pkiId()), now)
+        .forEach(components.revalidations::request);
   }
 
   // ---- Sending messages to a channel

@@ -184,8 +184,10 @@ public final class GossipNode implements DrivenNode {
           components.discovery.resolved(name, addresses, now);
       case Input.CompressionDone(var completed) -> components.compression.complete(completed, now);
       case Input.MessageSigned(var completed) -> components.signatures.complete(completed, now);
-      case Input.Revalidated(var identity, var verdict) ->
-          components.identities.revalidated(identity, verdict, now);
+      case Input.Revalidated(var identity, var verdict) -> {
+        components.identities.revalidated(identity, verdict, now);
+        components.revalidations.completed(identity.pkiId());
+      }
       case Input.ConfigAccepted(long ticket, var config) ->
           commands.configAccepted(ticket, config, now);
       case Input.ConfigRefused(long ticket, var config, String detail) ->

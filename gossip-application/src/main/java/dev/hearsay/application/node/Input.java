@@ -172,7 +172,7 @@ public sealed interface Input {
   /** A command from the application. */
   sealed interface Command {
 
-    /** Returns the size of the message that the command sends to selected peers, if any. */
+    /** Returns the size of the direct message that the command sends or answers, if any. */
     default int directBytes() {
       return 0;
     }
@@ -355,10 +355,19 @@ public sealed interface Input {
      *
      * @param error the reason why processing failed, or empty on success
      */
-    record Acknowledge(ReceivedMessage message, String error) implements Immediate {}
+    record Acknowledge(ReceivedMessage message, String error) implements Immediate {
+      @Override
+      public int directBytes() {
+        return message.signed().weight() + error.length();
+      }
+    }
 
     /** Reports that a pass-through subscriber's predicate has not selected a message. */
     record Decline(ReceivedMessage message) implements Immediate {
+      @Override
+      public int directBytes() {
+        return message.signed().weight();
+      }
 
       /** Returns whether the node needs to know that such content was declined. */
       public static boolean appliesTo(Content content) {

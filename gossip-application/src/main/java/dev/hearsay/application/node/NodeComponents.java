@@ -51,6 +51,7 @@ final class NodeComponents {
 
   final OrgId ownOrg;
   final IdentityMapper identities;
+  final Revalidations revalidations;
   final MessageVerificationQueue verifications;
   final SigningQueue signatures;
   final CompressionQueue compression;
@@ -112,6 +113,7 @@ final class NodeComponents {
             environment.timers().mapping(Input.IdentityDue::new),
             ports.metrics(),
             events);
+    revalidations = new Revalidations(ports.crypto(), environment.offload());
     verifications =
         new MessageVerificationQueue(
             verifier,

@@ -29,12 +29,12 @@ public final class CommandSender {
   /** Runs the dependent stages, which may block. */
   private final ThreadPool dependents = Threads.applicationPool("reply");
 
-  private final Consumer<Input> inputs;
+  private final Consumer<Input.Commanded> inputs;
   private final BooleanSupplier ended;
   private final AtomicLong lastId = new AtomicLong();
   private final Map<Long, CompletableFuture<Reply>> waiting = new ConcurrentHashMap<>();
 
-  CommandSender(Consumer<Input> inputs, BooleanSupplier ended) {
+  CommandSender(Consumer<Input.Commanded> inputs, BooleanSupplier ended) {
     this.inputs = inputs;
     this.ended = ended;
   }

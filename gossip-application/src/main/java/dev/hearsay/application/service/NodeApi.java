@@ -53,7 +53,7 @@ abstract class NodeApi implements GossipService, CommitService {
   private static final int STATE_INFO_OVERHEAD_BYTES = 1_024;
 
   final NodePorts ports;
-  final CommandSender commands = new CommandSender(this::put, this::hasEnded);
+  final CommandSender commands = new CommandSender(this::submit, this::hasEnded);
   final SubscriptionQueues subscriptions;
   final Ledgers ledgers = new Ledgers();
   private final DirectMessages sending;
@@ -78,8 +78,8 @@ abstract class NodeApi implements GossipService, CommitService {
     this.maxMetadataBytes = settings.discovery().limits().maxMetadataBytes();
   }
 
-  /** Queues an input for the node's thread. */
-  abstract void put(Input input);
+  /** Queues a command for the node's thread. */
+  abstract void submit(Input.Commanded command);
 
   /** Returns whether the node has stopped executing commands. */
   abstract boolean hasEnded();

@@ -26,6 +26,7 @@ import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.port.SecurityCheck;
 import dev.hearsay.platform.TaskLimit;
 import dev.hearsay.platform.Threads;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -59,6 +60,7 @@ public final class RunningNode extends NodeApi implements GossipService {
   private final NodeRuntime runtime;
   private final DrivenNode node;
   private final InputQueue<Input> queue = new InputQueue<>(System::nanoTime);
+  private final CommandBacklog backlog = new CommandBacklog(Duration.ofSeconds(1));
   private final SystemTime clock = new SystemTime();
   private final Thread thread;
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -188,6 +190,7 @@ public final class RunningNode extends NodeApi implements GossipService {
     } finally {
       batch.complete(null);
       queue.close();
+      backlog.close();
     }
   }
 
@@ -205,6 +208,9 @@ public final class RunningNode extends NodeApi implements GossipService {
     Input next = first;
     for (int steps = 1; next != null && !node.view().stopped(); steps++) {
       node.step(externalFailure == null ? next : STOP, clock.get());
+      if (next instanceof Input.Commanded handled) {
+        backlog.remove(handled.command());
+      }
       next = steps < MAX_STEPS_PER_VIEW_UPDATE ? queue.poll() : null;
     }
     node.show();
@@ -252,7 +258,23 @@ public final class RunningNode extends NodeApi implements GossipService {
   }
 
   @Override
-  void put(Input input) {
+  void submit(Input.Commanded command) {
+    admit(command);
+    queue.put(command);
+  }
+
+  private void admit(Input.Commanded command) {
+    if (!isNodeThread()) {
+      backlog.awaitRoom();
+    }
+    backlog.add(command.command());
+  }
+
+  private boolean isNodeThread() {
+    return Thread.currentThread().equals(thread);
+  }
+
+  private void put(Input input) {
     if (input.isUrgent()) {
       queue.putUrgent(input);
     } else if (input instanceof Input.Receiving) {
@@ -272,7 +294,9 @@ public final class RunningNode extends NodeApi implements GossipService {
   @InternalApi
   @Override
   public void ledgerGrew(Command.UpdateLedgerHeight update) {
-    queue.putLazily(new Input.Commanded(0, update));
+    Input.Commanded command = new Input.Commanded(0, update);
+    admit(command);
+    queue.putLazily(command);
   }
 
   // ---- Stopping
