@@ -281,7 +281,8 @@ public final class GrpcComm implements Comm, Comm.Resolver, TlsTrust {
               new LinkEvents(id, listener, () -> links.remove(id)),
               settings.limits().sizes().send(),
               open::decrementAndGet,
-              () -> disconnect(call));
+              new ClientConnection(
+                  server, call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)));
       links.put(id, link);
       ServerCall.Listener<StreamMessage> callListener =
           link.accept(tlsBinding.inbound(call.getAttributes()));
@@ -291,13 +292,30 @@ public final class GrpcComm implements Comm, Comm.Resolver, TlsTrust {
       }
       return callListener;
     }
+  }
 
-    /** Closes a client's connection, unless the connection belongs to the application's server. */
-    private void disconnect(ServerCall<?, ?> call) {
-      GrpcServer own = server;
-      SocketAddress client = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+  /**
+   * The connection of a client.
+   *
+   * @param own the node's server, or null if the client has called the application's server
+   */
+  private record ClientConnection(@Nullable GrpcServer own, @Nullable SocketAddress client)
+      implements InboundLink.Connection {
+
+    @Override
+    public void close() {
       if (own != null && client != null) {
         own.disconnect(client);
+      }
+    }
+
+    /** A peer closes its connection when it has read the end of its stream. */
+    @Override
+    public void afterLastData(Runnable action) {
+      if (own != null && client != null) {
+        own.whenDisconnected(client, action);
+      } else {
+        action.run();
       }
     }
   }

@@ -135,6 +135,18 @@ final class GrpcServer {
     }
   }
 
+  /** Runs an action once the client at this address is no longer connected. */
+  void whenDisconnected(SocketAddress client, Runnable action) {
+    connections.stream()
+        .filter(connection -> client.equals(connection.remoteAddress()))
+        .findAny()
+        .ifPresentOrElse(
+            connection -> {
+              var ignored = connection.closeFuture().addListener(closed -> action.run());
+            },
+            action);
+  }
+
   /** Closes all connections and releases the port, waiting at most five seconds. */
   void stop() {
     server.shutdownNow();

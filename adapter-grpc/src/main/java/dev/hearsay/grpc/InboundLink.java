@@ -10,10 +10,20 @@ import io.grpc.Status;
 /** A stream opened by a remote node. */
 final class InboundLink extends GrpcLink {
 
+  /** The connection that carries the stream. */
+  interface Connection {
+
+    /** Closes the connection, unless it belongs to the application's server. */
+    void close();
+
+    /** Runs an action once closing the transport can no longer discard the connection's data. */
+    void afterLastData(Runnable action);
+  }
+
   private final ServerCall<StreamMessage, StreamMessage> call;
   private final GrpcConnector connector;
   private final Runnable onStreamEnd;
-  private final Runnable disconnect;
+  private final Connection connection;
   private final GossipStreamTracer tracer = GossipStreamTracer.ofCurrentStream();
   private boolean closed;
   private volatile boolean ended;
@@ -24,7 +34,6 @@ final class InboundLink extends GrpcLink {
    *
    * @param onStreamEnd runs once, after gRPC has released the stream; this may happen after the
    *     link has been reported down
-   * @param disconnect closes the stream's connection
    */
   InboundLink(
       ServerCall<StreamMessage, StreamMessage> call,
@@ -32,12 +41,12 @@ final class InboundLink extends GrpcLink {
       LinkEvents events,
       int maxSendBytes,
       Runnable onStreamEnd,
-      Runnable disconnect) {
+      Connection connection) {
     super(events, maxSendBytes);
     this.call = call;
     this.connector = connector;
     this.onStreamEnd = onStreamEnd;
-    this.disconnect = disconnect;
+    this.connection = connection;
   }
 
   /** Accepts the stream and reports the link as up. */
@@ -95,7 +104,9 @@ final class InboundLink extends GrpcLink {
           .down(
               LinkEnd.CLOSED_HERE,
               "finished, but the peer did not read everything within the finish timeout");
-      disconnect.run();
+      connection.close();
+    } else {
+      events().down(LinkEnd.CLOSED_HERE, "finished, but the peer kept its connection open");
     }
   }
 
@@ -122,7 +133,8 @@ final class InboundLink extends GrpcLink {
     @Override
     public void onComplete() {
       end();
-      events().down(LinkEnd.CLOSED_HERE, "finished");
+      // The last messages may still be in the socket's buffer, which a stopping node would discard.
+      connection.afterLastData(() -> events().down(LinkEnd.CLOSED_HERE, "finished"));
     }
 
     @Override

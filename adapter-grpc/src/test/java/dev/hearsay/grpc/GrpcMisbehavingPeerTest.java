@@ -192,6 +192,20 @@ class GrpcMisbehavingPeerTest {
   }
 
   @Test
+  void finishedLinkWaitsForTheClientToDisconnect() throws IOException {
+    CommStation node =
+        nodes.startedPlaintext(settings -> settings.withTimeouts(TestNodes.SHORT_FINISH));
+
+    try (RawHttp2 client = new RawHttp2(node.endpoint())) {
+      client.openStream();
+      LinkId link = node.recorder().awaitInbound().link();
+      node.comm().finish(link);
+
+      assertThat(node.recorder().awaitDown(link).detail()).contains("kept its connection");
+    }
+  }
+
+  @Test
   void finishedLinkGoesDownEvenIfTheClientDoesNotRead() {
     CommStation node =
         nodes.startedPlaintext(settings -> settings.withTimeouts(TestNodes.SHORT_FINISH));

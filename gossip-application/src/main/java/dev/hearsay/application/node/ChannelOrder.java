@@ -84,6 +84,11 @@ final class ChannelOrder {
     return line != null && (line.waiting.size() >= limit.items() || line.bytes > limit.bytes());
   }
 
+  /** Returns whether an action is waiting in any channel. */
+  boolean hasWaiting() {
+    return lines.values().stream().anyMatch(line -> !line.waiting.isEmpty());
+  }
+
   /** Returns the number of a channel's waiting actions. */
   int waitingIn(ChannelId channel) {
     Line line = lines.get(channel);

@@ -23,22 +23,14 @@ final class CommandHandler {
   private final NodeComponents components;
   private final NodePorts ports;
   private final TrustUpdates trust;
-  private final Runnable stop;
 
   /** The channels whose first join is running. They count toward the limit in call order. */
   private final Set<ChannelId> reserved = new HashSet<>();
 
-  /**
-   * Creates a handler for one node.
-   *
-   * @param stop the action that stops the node
-   */
-  CommandHandler(
-      NodeComponents components, NodePorts ports, NodeEnvironment environment, Runnable stop) {
+  CommandHandler(NodeComponents components, NodePorts ports, NodeEnvironment environment) {
     this.components = components;
     this.ports = ports;
     this.trust = new TrustUpdates(ports.channels(), ports.tls(), environment.offload());
-    this.stop = stop;
   }
 
   void handle(long ticket, Command command, Now now) {
@@ -95,6 +87,7 @@ final class CommandHandler {
           doneIf(components.channels.updateChaincodes(channel, chaincodes, now), ticket, channel);
       case Command.Gossip gossip -> gossip(ticket, gossip, now);
       case Command.Send(var ignored, var envelope, var lane, var targets) -> {
+        components.stop.sentData(now);
         targets.forEach(target -> components.connections.send(target, envelope, lane, now));
         done(ticket);
       }
@@ -126,10 +119,14 @@ final class CommandHandler {
       case Command.ListInServiceDiscovery(boolean listed) ->
           components.channels.listInServiceDiscovery(listed, now);
       case Command.StandBy ignored -> components.discovery.advertise(HeartbeatFlags.STANDS_BY);
-      case Command.Respond(var to, var envelope, var lane) ->
-          components.connections.respond(to, envelope, lane, now);
-      case Command.Acknowledge(var message, String error) ->
-          components.connections.acknowledge(message, error, now);
+      case Command.Respond(var to, var envelope, var lane) -> {
+        components.stop.sentData(now);
+        components.connections.respond(to, envelope, lane, now);
+      }
+      case Command.Acknowledge(var message, String error) -> {
+        components.stop.sentData(now);
+        components.connections.acknowledge(message, error, now);
+      }
       case Command.Decline(var message) -> components.negativeAnswers.declined(message, now);
       case Command.Subscribe(long subscription, var interest) ->
           subscribe(subscription, interest, now);
@@ -139,7 +136,7 @@ final class CommandHandler {
         components.passThrough.remove(subscription);
         components.subscribers.remove(subscription, now);
       }
-      case Command.Stop end -> stop.run();
+      case Command.Stop(var timeout) -> components.stop.begin(timeout, now);
     }
   }
 
@@ -274,6 +271,7 @@ final class CommandHandler {
 
   /** The candidates were selected on the caller's thread, and may have left the channel since. */
   private void sendByCriteria(long ticket, Command.SendByCriteria command, Now now) {
+    components.stop.sentData(now);
     ChannelId channel = command.among();
     if (channel.isNone()) {
       components.acknowledgedSends.begin(ticket, command, peer -> true, now);
@@ -310,6 +308,7 @@ final class CommandHandler {
           return;
         }
       }
+      components.stop.gossiped(message.content(), now);
       components.push.add(message, PkiId.NONE, now);
       components.backpressure.published(channel, ticket);
       if (command.acceptedTicket() != 0) {

@@ -31,7 +31,7 @@ import java.util.function.Function;
  * must not be called concurrently. Only {@link #view()} may be called from other threads. A step
  * never blocks: slow work is submitted as an offloaded job, and the result comes back as an input.
  *
- * <p>Inputs after a {@link Command.Stop} are ignored.
+ * <p>Inputs are ignored once a {@link Command.Stop} has stopped the node.
  */
 public final class GossipNode implements DrivenNode {
 
@@ -39,11 +39,11 @@ public final class GossipNode implements DrivenNode {
 
   private final NodeComponents components;
   private final CommandHandler commands;
+  private final GracefulStop stop;
   private Function<ChannelId, BlockReader> ledgers = channel -> number -> Optional.empty();
   private final NodePorts ports;
   private final NodeEnvironment environment;
   private volatile NodeView view;
-  private boolean stopped;
   private Now now;
 
   /**
@@ -112,9 +112,9 @@ public final class GossipNode implements DrivenNode {
             compressor,
             channel -> ledgers.apply(channel),
             created,
-            () -> now,
-            this::stop);
+            () -> now);
     this.commands = components.commands;
+    this.stop = components.stop;
     this.view = snapshot();
   }
 
@@ -147,10 +147,28 @@ public final class GossipNode implements DrivenNode {
    */
   @Override
   public void step(Input input, Now moment) {
-    if (stopped) {
+    if (stop.hasStopped()) {
       return;
     }
     now = moment;
+    if (stop.areComponentsRunning()) {
+      dispatch(input);
+    } else {
+      stop.receive(input, now);
+    }
+    if (stop.areComponentsRunning()) {
+      components.verifications.deliverReady(now);
+      components.blockVerifications.deliverReady(now);
+    }
+    components.backpressure.release();
+    stop.advance(now);
+    if (stop.hasStopped() || !components.outputs.isEmpty()) {
+      show();
+    }
+    components.outputs.flush();
+  }
+
+  private void dispatch(Input input) {
     switch (input) {
       case Input.Received(var link, var message, int bytes) ->
           components.connections.received(link, message, bytes, now);
@@ -161,6 +179,7 @@ public final class GossipNode implements DrivenNode {
       case Input.Receiving(var link, int bytes) ->
           components.connections.receiving(link, bytes, now);
       case Input.Writable(var link) -> {
+        stop.sentData(now);
         components.connections.writable(link, now);
         components.transferResponder.startReads(now);
       }
@@ -195,15 +214,6 @@ public final class GossipNode implements DrivenNode {
       case Input.TrustEnded(var channel) -> commands.trustEnded(channel, now);
       case Input.Commanded(long ticket, Command command) -> commands.handle(ticket, command, now);
     }
-    if (!stopped) {
-      components.verifications.deliverReady(now);
-      components.blockVerifications.deliverReady(now);
-    }
-    components.backpressure.release();
-    if (stopped || !components.outputs.isEmpty()) {
-      show();
-    }
-    components.outputs.flush();
   }
 
   private void timer(Input.TimerDue due) {
@@ -216,6 +226,7 @@ public final class GossipNode implements DrivenNode {
       case Input.IntroductionDue again -> publishIdentity();
       case Input.SubscriberDue(long subscription) -> components.subscribers.due(subscription);
       case Input.PushDue(var buffer) -> components.push.due(buffer, now);
+      case Input.StopDue ignored -> stop.stopNow(now);
     }
   }
 
@@ -226,19 +237,6 @@ public final class GossipNode implements DrivenNode {
   private void publishIdentityLater(String detail, Now failed) {
     ports.metrics().on(new GossipEvent.SigningFailed("own identity: " + detail));
     environment.timers().schedule(IDENTITY_RETRY_DELAY, new Input.IntroductionDue());
-  }
-
-  /**
-   * Stops the components that generate messages, and then the components that transmit messages.
-   */
-  private void stop() {
-    stopped = true;
-    components.channels.stop(now);
-    components.discovery.stop(now);
-    components.certStore.stop();
-    components.identities.stop();
-    components.push.stop();
-    components.connections.stop(now);
   }
 
   @Override
@@ -272,7 +270,7 @@ public final class GossipNode implements DrivenNode {
         components.identities.all(),
         components.channels.views(),
         components.connections.links(),
-        stopped);
+        stop.hasStopped());
   }
 
   /**

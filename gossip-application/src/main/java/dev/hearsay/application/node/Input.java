@@ -160,6 +160,9 @@ public sealed interface Input {
   /** A batch of messages to push has reached its maximum delay. */
   record PushDue(PushGossip.Buffer buffer) implements TimerDue {}
 
+  /** The time for a stopping node's messages to leave has expired. */
+  record StopDue() implements TimerDue {}
+
   // ---- From the application
 
   /**
@@ -433,7 +436,16 @@ public sealed interface Input {
     /** Replies once a channel's leader is no longer alive, or another leader is watched instead. */
     record WatchLeader(ChannelId channel, PkiId leader) implements Command {}
 
-    /** Stops the node and closes its links. */
-    record Stop() implements Immediate {}
+    /**
+     * Stops the node and closes its links. The reply means that the node has begun to stop.
+     *
+     * @param timeout the maximum time for the node's messages to leave
+     */
+    record Stop(Duration timeout) implements Immediate {
+      /** Creates the command that stops the node within its step. */
+      public Stop() {
+        this(Duration.ZERO);
+      }
+    }
   }
 }

@@ -74,6 +74,7 @@ final class NodeComponents {
   final PublishBackpressure backpressure;
 
   final CommandHandler commands;
+  final GracefulStop stop;
 
   NodeComponents(
       NodeSettings settings,
@@ -85,8 +86,7 @@ final class NodeComponents {
       Compressor compressor,
       Function<ChannelId, BlockReader> ledgers,
       Now created,
-      Supplier<Now> now,
-      Runnable stop) {
+      Supplier<Now> now) {
     this.ownOrg = ownOrg(ports);
     Randomness randomness = environment.randomness();
     MessageSigner signer = new MessageSigner(ports.crypto(), ports.codec());
@@ -229,7 +229,8 @@ final class NodeComponents {
         new ChannelOrder(
             new Load(
                 settings.service().maxWaitingPublishers(), settings.service().unpushed().bytes()));
-    commands = new CommandHandler(this, ports, environment, stop);
+    commands = new CommandHandler(this, ports, environment);
+    stop = new GracefulStop(this, environment.timers());
     push.start(discovery, channels);
   }
 

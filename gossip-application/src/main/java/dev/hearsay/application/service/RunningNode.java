@@ -51,6 +51,9 @@ public final class RunningNode extends NodeApi implements GossipService {
   private static final String LOGGER_PREFIX = "hearsay.node.";
   private static final long STOP_MILLIS = 5_000;
 
+  /** How long {@link #close} gives the accepted messages to leave. */
+  private static final Duration SEND_TIMEOUT = Duration.ofSeconds(2);
+
   /** The maximum number of steps between updates of the view. */
   private static final int MAX_STEPS_PER_VIEW_UPDATE = 32;
 
@@ -387,7 +390,7 @@ public final class RunningNode extends NodeApi implements GossipService {
     }
     // Queue the stop command directly, because the command sender rejects all commands once the
     // node is closed.
-    put(STOP);
+    put(new Input.Commanded(0, new Command.Stop(SEND_TIMEOUT)));
     try {
       thread.join(STOP_MILLIS);
     } catch (InterruptedException interrupted) {

@@ -436,6 +436,11 @@ public final class ChannelState implements ChannelAudience.Lookup {
     return joined(channel).map(found -> found.blocks().parts().backlogBytes()).orElse(0L);
   }
 
+  /** Returns whether any channel is distributing a block in parts. */
+  public boolean isSendingParts() {
+    return directory.all().stream().anyMatch(channel -> channel.blocks().parts().isSending());
+  }
+
   /** Returns how a block can reach this node, or empty if the node is not in the channel. */
   public Optional<BlockSupply> supplyOf(ChannelId channel, long number, boolean exists, Now now) {
     return joined(channel).map(found -> found.supplyOf(number, exists, now));

@@ -268,6 +268,23 @@ public final class Connections {
     return context.links().queued().messages(channel);
   }
 
+  /**
+   * Returns whether messages are queued for a peer that is connected, or whose last dial did not
+   * fail.
+   */
+  public boolean hasMessagesForReachablePeers() {
+    return context.links().peers().stream()
+        .anyMatch(peer -> !peer.sendQueues().isEmpty() && peer.failures() == 0);
+  }
+
+  /** Returns the links that this node has finished, and whose end it is waiting for. */
+  public List<LinkId> closingLinks() {
+    return context.links().all().stream()
+        .filter(link -> link.state() instanceof Link.State.Closing)
+        .map(Link::id)
+        .toList();
+  }
+
   /** Returns the number of messages queued for each peer, omitting peers that have none. */
   public Map<PkiId, Integer> queuedMessages() {
     Map<PkiId, Integer> queued = new LinkedHashMap<>();

@@ -252,6 +252,11 @@ public final class BlockParts {
         && assembler.reliableCopiesOf(number, now).anyMatch(copy -> !copy.hasStalled(now));
   }
 
+  /** Returns whether a block is waiting to be sent in parts, or a member has yet to confirm one. */
+  public boolean isSending() {
+    return !dealer.isIdle() || !forwarder.isIdle();
+  }
+
   /** Returns whether this node is about to send the block in parts. */
   public boolean isQueued(long number) {
     return dealer.isQueued(number);

@@ -92,6 +92,9 @@ public interface Comm extends AutoCloseable {
    * Closes a link gracefully after everything written so far has been sent. Either side can finish
    * a link. The local side reports {@link LinkEnd#CLOSED_HERE}. The remote side reports {@link
    * LinkEnd#COMPLETED} after it has requested and received all envelopes.
+   *
+   * <p>A stopping node calls {@link #close()} as soon as its finished links are down. A transport
+   * should therefore delay its local report for as long as closing would lose an envelope.
    */
   void finish(LinkId link);
 

@@ -286,6 +286,11 @@ public final class PushGossip {
         (block, count) -> metrics.on(new BlockPushed(block.channel(), block.number(), count)));
   }
 
+  /** Returns whether nothing but routine heartbeats is waiting to be pushed. */
+  public boolean holdsOnlyHeartbeats() {
+    return blocks.size() == 0 && others.size() == 0;
+  }
+
   /** Returns the number of blocks waiting to be pushed. */
   public int pendingBlocks() {
     return blocks.size();

@@ -100,9 +100,6 @@ final class CodingRulesTest {
           // Exception: an event stream polls on the thread of its HTTP request.
           .and()
           .doNotHaveSimpleName("EventStream")
-          // Exception: a leader that shuts down gives its resignation time to be sent.
-          .and()
-          .doNotHaveSimpleName("FullNode")
           .should()
           .accessTargetWhere(
               describe(

@@ -34,8 +34,9 @@ final class NoOutputAfterStop extends Invariant {
 
   @Override
   public void stepped(SimulatedNode node, Input input) {
-    if (input instanceof Input.Commanded commanded
-        && commanded.command() instanceof Input.Command.Stop) {
+    if ((node.isRunning() && node.view().stopped())
+        || (input instanceof Input.Commanded(long ignored, Input.Command.Stop(var timeout))
+            && timeout.isZero())) {
       stopped.add(node.name());
     }
   }

@@ -21,7 +21,6 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.OrdererClient;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -40,9 +39,6 @@ public final class FullNode implements ChannelHost, AutoCloseable {
 
   /** The number of channels that may backfill at the same time, which limits the memory used. */
   private static final int MAX_BACKFILLS = 2;
-
-  /** The time for sending a leader's resignation. A stopping node discards unsent messages. */
-  private static final Duration RESIGNATION_TIME = Duration.ofMillis(100);
 
   private final RunningNode service;
   private final NodeStartup startup;
@@ -174,20 +170,7 @@ public final class FullNode implements ChannelHost, AutoCloseable {
 
   private void detach() {
     closed = true;
-    boolean wasElected =
-        startup.plan().delivery().leadership() == Leadership.ELECTED && !deliveries().isEmpty();
     services.close();
-    if (wasElected) {
-      awaitResignation();
-    }
-  }
-
-  private static void awaitResignation() {
-    try {
-      Thread.sleep(RESIGNATION_TIME);
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-    }
   }
 
   private void locked(Runnable change) {

@@ -54,8 +54,11 @@ final class PausableNode implements DrivenNode {
   @Override
   public void step(Input input, Now moment) {
     resumed.join();
-    if (!killed || input instanceof Input.Commanded(long ignored, Input.Command.Stop stop)) {
+    if (!killed) {
       node.step(input, moment);
+    } else if (input instanceof Input.Commanded(long ticket, Input.Command.Stop ignored)) {
+      // A killed node does not get the time to send its queued messages.
+      node.step(new Input.Commanded(ticket, new Input.Command.Stop()), moment);
     }
   }
 
