@@ -220,11 +220,11 @@ final class CommandHandler {
   // ---- Leaving a channel
 
   private void leave(long ticket, ChannelId channel, Now now) {
-    boolean wasJoined = isJoined(channel);
-    components.channels.leave(channel, now);
-    components.leaders.release(channel);
-    components.discovery.replaceAnchors(channel, List.of(), now);
-    doneIf(wasJoined, ticket, channel);
+    if (isJoined(channel)) {
+      components.departures.begin(ticket, channel, now);
+    } else {
+      doneIf(false, ticket, channel);
+    }
   }
 
   /**

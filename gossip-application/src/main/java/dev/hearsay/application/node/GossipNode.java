@@ -159,6 +159,7 @@ public final class GossipNode implements DrivenNode {
     if (stop.areComponentsRunning()) {
       components.verifications.deliverReady(now);
       components.blockVerifications.deliverReady(now);
+      components.departures.advance(now);
     }
     components.backpressure.release();
     stop.advance(now);

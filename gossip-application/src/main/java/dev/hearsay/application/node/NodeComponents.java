@@ -65,6 +65,7 @@ final class NodeComponents {
   final MessageRouter router;
   final NegativeAnswers negativeAnswers = new NegativeAnswers(this);
   final ChannelOrder order;
+  final Departures departures = new Departures(this);
   final OutputBuffer outputs;
   final Subscribers subscribers;
   final PassThroughSubscribers passThrough;

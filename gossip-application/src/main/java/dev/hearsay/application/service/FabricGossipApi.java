@@ -167,9 +167,10 @@ public interface FabricGossipApi extends AutoCloseable {
   CompletionStage<Void> joinChan(ChannelConfig config);
 
   /**
-   * Leaves a channel and notifies its peers. The channel can be joined again. If it is not rejoined
-   * within two StateInfo publish intervals, the node stops trusting the channel's organizations,
-   * except those that also belong to one of the node's other channels.
+   * Leaves a channel and notifies its peers. Blocks that were gossiped earlier get up to two
+   * seconds to be sent first. The channel can be joined again. If it is not rejoined within two
+   * StateInfo publish intervals, the node stops trusting the channel's organizations, except those
+   * that also belong to one of the node's other channels.
    */
   CompletionStage<Void> leaveChan(ChannelId channel);
 

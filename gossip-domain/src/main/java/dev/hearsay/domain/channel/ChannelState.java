@@ -438,7 +438,12 @@ public final class ChannelState implements ChannelAudience.Lookup {
 
   /** Returns whether any channel is distributing a block in parts. */
   public boolean isSendingParts() {
-    return directory.all().stream().anyMatch(channel -> channel.blocks().parts().isSending());
+    return directory.all().stream().anyMatch(channel -> isSendingParts(channel.id()));
+  }
+
+  /** Returns whether a channel is distributing a block in parts. */
+  public boolean isSendingParts(ChannelId channel) {
+    return blocksOf(channel).filter(blocks -> blocks.parts().isSending()).isPresent();
   }
 
   /** Returns how a block can reach this node, or empty if the node is not in the channel. */

@@ -67,6 +67,30 @@ class GracefulStopTest {
     assertBlocksArrived();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {100, 1_000_000})
+  void blocksArriveAlthoughTheNodeLeavesTheChannelFirst(int size) {
+    publishThreeBlocks(size);
+    publisher.command(new Command.LeaveChannel(CHANNEL));
+
+    stop();
+
+    assertBlocksArrived();
+  }
+
+  @Test
+  void frozenPeerDelaysLeavingOnlyUntilTheTimeout() {
+    peer.pause();
+    publishThreeBlocks(1_000_000);
+
+    long ticket = publisher.command(new Command.LeaveChannel(CHANNEL));
+
+    assertThat(
+            simulation.runUntil(
+                () -> publisher.replies().to(ticket).isPresent(), TIMEOUT.plusMillis(100)))
+        .isPresent();
+  }
+
   @Test
   void blocksThatWaitForAConfigurationArrive() {
     publisher.command(new Command.JoinChannel(channel.config(2)));

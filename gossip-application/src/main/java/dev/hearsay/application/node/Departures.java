@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.node;
+
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.time.Now;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Leaves channels. Leaving discards the blocks that a channel has not sent yet, so it waits for
+ * those blocks first, for at most two seconds. The channel's later commands wait too. Owned by the
+ * node loop.
+ */
+final class Departures {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  private record Departure(long ticket, ChannelId channel, long calledNanos) {}
+
+  private final NodeComponents components;
+  private final List<Departure> waiting = new ArrayList<>();
+
+  Departures(NodeComponents components) {
+    this.components = components;
+  }
+
+  /** Begins to leave a channel that the node is in. */
+  void begin(long ticket, ChannelId channel, Now now) {
+    components.order.pause(channel);
+    waiting.add(new Departure(ticket, channel, now.elapsedNanos()));
+  }
+
+  /**
+   * Completes the departures that are ready. Called at the end of each step. It needs no timer,
+   * because unsent blocks have timers of their own.
+   */
+  void advance(Now now) {
+    // Resuming a channel can add departures to the list.
+    for (int i = 0; i < waiting.size(); ) {
+      if (isReady(waiting.get(i), now)) {
+        leave(waiting.remove(i), now);
+      } else {
+        i++;
+      }
+    }
+  }
+
+  private boolean isReady(Departure departure, Now now) {
+    return now.hasPassed(TIMEOUT, departure.calledNanos())
+        || (components.push.pendingBlocks() == 0
+            && !components.channels.isSendingParts(departure.channel()));
+  }
+
+  private void leave(Departure departure, Now now) {
+    ChannelId channel = departure.channel();
+    components.channels.leave(channel, now);
+    components.leaders.release(channel);
+    components.discovery.replaceAnchors(channel, List.of(), now);
+    components.outputs.reply(departure.ticket(), new Reply.Done());
+    components.order.resume(channel, now);
+  }
+}
