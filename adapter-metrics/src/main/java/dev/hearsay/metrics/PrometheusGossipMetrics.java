@@ -17,7 +17,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.DeliveryEnd;
-import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.domain.port.Metric;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
@@ -62,7 +62,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>This class is thread-safe. Each event costs a few atomic increments.
  */
-public final class PrometheusGossipMetrics implements GossipMetrics, Metric.Sink {
+public final class PrometheusGossipMetrics implements InlineListener, Metric.Sink {
 
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
   private static final String CHANNEL = "channel";

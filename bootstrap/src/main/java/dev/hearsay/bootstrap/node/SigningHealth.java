@@ -4,7 +4,7 @@ package dev.hearsay.bootstrap.node;
 
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.domain.port.SigningException;
 import dev.hearsay.platform.Threads;
 import java.time.Duration;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * else to sign, and would never notice that its key works again. A healthy key is never probed, and
  * a health check never waits for the key.
  */
-final class SigningHealth implements GossipMetrics, AutoCloseable {
+final class SigningHealth implements InlineListener, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
   private static final Bytes TEST_MESSAGE = Bytes.utf8("hearsay health check");
 

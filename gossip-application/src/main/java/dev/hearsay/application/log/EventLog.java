@@ -15,7 +15,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.domain.message.EnumText;
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.InlineListener;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -35,7 +35,7 @@ import org.slf4j.event.Level;
  * messages and signature checks are not logged; the metrics count them. This class is thread-safe
  * and never blocks unless the appender does.
  */
-public final class EventLog implements GossipMetrics {
+public final class EventLog implements InlineListener {
   /** The maximum number of combinations of peer and reason that are logged per minute. */
   static final int MAX_SUBJECTS = 256;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
+import dev.hearsay.application.base.Deadline;
 import dev.hearsay.application.node.Input.Command;
 import java.time.Duration;
 import java.util.concurrent.locks.Condition;
@@ -17,7 +18,7 @@ final class CommandBacklog {
 
   private static final long MAX_BYTES = 4 << 20;
 
-  private final long maxWaitNanos;
+  private final Duration maxWait;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition hasRoom = lock.newCondition();
   private long bytes;
@@ -29,27 +30,22 @@ final class CommandBacklog {
    * @param maxWait the longest that a caller waits, so that a hung node does not hang its callers
    */
   CommandBacklog(Duration maxWait) {
-    this.maxWaitNanos = maxWait.toNanos();
+    this.maxWait = maxWait;
   }
 
   /** Waits until the backlog has room for another command. An interrupt is deferred. */
   void awaitRoom() {
-    long deadline = System.nanoTime() + maxWaitNanos;
-    boolean wasInterrupted = false;
     lock.lock();
     try {
-      while (bytes >= MAX_BYTES && !isClosed && deadline - System.nanoTime() > 0) {
-        try {
-          var ignored = hasRoom.awaitNanos(deadline - System.nanoTime());
-        } catch (InterruptedException interrupted) {
-          wasInterrupted = true;
-        }
-      }
+      Deadline.after(maxWait)
+          .await(nanos -> {
+            while (bytes >= MAX_BYTES && !isClosed && nanos > 0) {
+              nanos = hasRoom.awaitNanos(nanos);
+            }
+            return true;
+          });
     } finally {
       lock.unlock();
-      if (wasInterrupted) {
-        Thread.currentThread().interrupt();
-      }
     }
   }
 

@@ -2,12 +2,14 @@
 
 package dev.hearsay.application.service;
 
+import dev.hearsay.application.base.Deadline;
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.platform.ThreadPool;
 import dev.hearsay.platform.Threads;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -26,8 +28,13 @@ import java.util.function.LongFunction;
 @InternalApi
 public final class CommandSender {
 
+  private static final Duration FAILURE_TIMEOUT = Duration.ofSeconds(1);
+
   /** Runs the dependent stages, which may block. */
   private final ThreadPool dependents = Threads.applicationPool("reply");
+
+  /** Runs the dependent stages of the commands that fail because the node has stopped. */
+  private final CallbackPool failures = new CallbackPool("reply");
 
   private final Consumer<Input.Commanded> inputs;
   private final BooleanSupplier ended;
@@ -127,10 +134,26 @@ public final class CommandSender {
     }
   }
 
-  /** Fails all pending commands because the node has stopped. */
+  /**
+   * Fails all pending commands because the node has stopped. Their dependent stages run on other
+   * threads, so one that blocks cannot keep the remaining commands from failing.
+   */
   void failAll() {
     dependents.release();
-    List.copyOf(waiting.keySet()).forEach(this::fail);
+    for (long ticket : List.copyOf(waiting.keySet())) {
+      try {
+        failures.execute(() -> fail(ticket));
+      } catch (OutOfMemoryError noThread) {
+        fail(ticket);
+      }
+    }
+    failures.release();
+    failures.awaitTasks(Deadline.after(FAILURE_TIMEOUT));
+  }
+
+  /** See {@link CallbackPool#stopWaitingForCaller}. */
+  void stopWaitingForCaller() {
+    failures.stopWaitingForCaller();
   }
 
   static IllegalStateException stopped() {

@@ -49,7 +49,8 @@ public interface FabricGossipApi extends AutoCloseable {
    * @param peers the recipients, whose PKI-IDs must be known
    * @return a stage that completes when the message is queued for sending, which does not guarantee
    *     delivery
-   * @throws IllegalArgumentException if a peer has no PKI-ID, or part of the message is missing
+   * @throws IllegalArgumentException if a peer has no PKI-ID, or the message is larger than the
+   *     transport allows
    */
   CompletionStage<Void> send(GossipMessage message, PeerAddress... peers);
 
@@ -73,7 +74,8 @@ public interface FabricGossipApi extends AutoCloseable {
    * Returns the live, eligible peers that are currently in a channel, excluding this node. The list
    * is empty after {@link #close()}.
    *
-   * @throws UnknownChannelException if the node has not joined the channel or has left it
+   * @throws UnknownChannelException if the node has left the channel, or has neither joined nor
+   *     begun to join it
    */
   List<ChannelPeer> peersOfChannel(ChannelId channel);
 
@@ -191,8 +193,21 @@ public interface FabricGossipApi extends AutoCloseable {
   boolean isInMyOrg(PkiId peer);
 
   /**
-   * Stops the node and closes its links. Subsequent calls have no effect. This is Fabric's {@code
-   * Stop}.
+   * Stops the node, and releases its port and threads. Any thread may call this method, any number
+   * of times, and an interrupt does not cut it short. This is Fabric's {@code Stop}.
+   *
+   * <p>Messages that were passed to the node earlier get up to two seconds to leave, whether or not
+   * their stages were awaited. Leadership messages get 100 ms. A node that has sent nothing
+   * recently does not wait. The commands that are still pending then fail.
+   *
+   * <p>No listener or consumer is called after this method has returned. It waits up to 20 seconds
+   * for the running ones, and then interrupts a listener, but never a consumer. Each listener has
+   * half a second for its backlog, and five seconds for the events that closing causes. If a
+   * listener calls this method, it returns immediately, and all of this holds for the completion of
+   * {@link GossipService#termination} instead.
+   *
+   * @throws IllegalStateException if the transport could not be closed; everything else has been
+   *     released
    */
   @Override
   void close();

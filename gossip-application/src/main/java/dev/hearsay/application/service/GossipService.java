@@ -29,12 +29,23 @@ import org.slf4j.LoggerFactory;
  * #listInServiceDiscovery} and {@link #queuedMessages} fail, and that of {@link #serveBlocks} only
  * logs a warning.
  *
- * <p>Queries return the state after the node's last step and never block. Commands return a stage
- * that completes once their effect is visible to queries. Use {@link Await} to wait for a stage. A
- * stage fails with {@link IllegalStateException} if the node has stopped, and with {@link
- * UnknownChannelException} if the command refers to a channel that the node has not joined or has
- * left. Invalid arguments are rejected immediately with {@link IllegalArgumentException}.
- * Application code, such as predicates and consumers, never runs on the node's own thread.
+ * <p><b>Results.</b> Queries return the state after the node's last step and never block. Commands
+ * return a stage that completes once their effect is visible to queries. Use {@link Await} to wait
+ * for a stage. A stage fails with {@link IllegalStateException} if the node has stopped, and with
+ * {@link UnknownChannelException} if the command refers to a channel that the node has not joined
+ * or has left.
+ *
+ * <p><b>Order.</b> The commands of one thread take effect in the order of the calls, so there is no
+ * need to wait for one stage before the next call. The only exception is that a slow join or leave
+ * delays just the commands for its own channel. If too many of those are waiting, further ones fail
+ * with {@link java.util.concurrent.RejectedExecutionException}. If an application calls faster than
+ * the node can work, a call blocks for up to a second.
+ *
+ * <p><b>Isolation.</b> No argument or callback can stop the node. An invalid argument, such as a
+ * null anywhere inside it, is rejected on the caller's thread with an {@link
+ * IllegalArgumentException} that names the parameter. Predicates, consumers, {@linkplain
+ * GossipMetrics listeners} and ledgers never run on the node's own thread. They may block, throw
+ * and call the node.
  */
 public interface GossipService extends FabricGossipApi, AutoCloseable {
 
@@ -160,7 +171,8 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
   /**
    * Returns a stage that completes after {@link #close()}, or completes exceptionally with the
    * cause if a bug stopped the node. All pending commands have failed by then. Dependent stages may
-   * run on the node's own thread, so they must finish quickly.
+   * run on the node's own thread, so they must finish quickly. A node that has failed must still be
+   * closed.
    */
   CompletionStage<Void> termination();
 

@@ -52,9 +52,13 @@ abstract class NodeApi implements GossipService, CommitService {
   /** An upper bound on the size of a StateInfo, excluding its chaincodes. */
   private static final int STATE_INFO_OVERHEAD_BYTES = 1_024;
 
+  /** A limit below which the node can calculate in nanoseconds. */
+  private static final Duration MAX_REQUEST_AGE = Duration.ofDays(36_500);
+
   final NodePorts ports;
   final CommandSender commands = new CommandSender(this::submit, this::hasEnded);
   final SubscriptionQueues subscriptions;
+  final CallbackPool consumers = new CallbackPool("subscriber");
   final Ledgers ledgers = new Ledgers();
   private final DirectMessages sending;
   private final MessagePublisher publishing;
@@ -72,7 +76,7 @@ abstract class NodeApi implements GossipService, CommitService {
     this.sending = new DirectMessages(ports, commands, this::members);
     this.publishing = new MessagePublisher(ports, commands, settings.service().unpushed().bytes());
     this.subscriptions =
-        new SubscriptionQueues(settings.service(), ports.metrics(), commands, sending);
+        new SubscriptionQueues(settings.service(), ports.metrics(), commands, sending, consumers);
     this.maxChaincodeBytes =
         settings.channels().limits().maxStateInfoBytes() - STATE_INFO_OVERHEAD_BYTES;
     this.maxMetadataBytes = settings.discovery().limits().maxMetadataBytes();
@@ -366,6 +370,11 @@ abstract class NodeApi implements GossipService, CommitService {
   @Override
   public CompletionStage<List<PkiId>> respondingPeers(Duration requestAge) {
     Arguments.requireComplete("requestAge", requestAge);
+    Require.that(
+        !requestAge.isNegative() && requestAge.compareTo(MAX_REQUEST_AGE) <= 0,
+        "requestAge",
+        requestAge,
+        "be from 0 to 100 years");
     return commands
         .request(new Command.ListResponding(requestAge))
         .thenApply(reply -> reply instanceof Reply.Responding(var peers) ? peers : List.of());

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.base.Deadline;
+import dev.hearsay.application.base.Shutdown;
 import dev.hearsay.application.log.EventLog;
 import dev.hearsay.application.loop.InputQueue;
 import dev.hearsay.application.loop.SystemTime;
@@ -43,13 +46,14 @@ import org.slf4j.LoggerFactory;
  * <p>If a step or an offloaded job throws anything, including an {@link Error}, the node stops. It
  * logs the failure, closes its links, and fails the pending commands. It then completes {@link
  * #termination()} with the failure, even if one of those cleanup actions has thrown an exception.
- * The node never terminates the JVM.
+ * The node never terminates the JVM. The application's arguments and callbacks cannot cause such a
+ * failure, but its adapters can.
  */
 public final class RunningNode extends NodeApi implements GossipService {
 
   private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
   private static final String LOGGER_PREFIX = "hearsay.node.";
-  private static final long STOP_MILLIS = 5_000;
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
   /** How long {@link #close} gives the accepted messages to leave. */
   private static final Duration SEND_TIMEOUT = Duration.ofSeconds(2);
@@ -66,8 +70,11 @@ public final class RunningNode extends NodeApi implements GossipService {
   private final CommandBacklog backlog = new CommandBacklog(Duration.ofSeconds(1));
   private final SystemTime clock = new SystemTime();
   private final Thread thread;
-  private final AtomicBoolean closed = new AtomicBoolean();
+  private final AtomicBoolean isTransportClosed = new AtomicBoolean();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private final EventListeners listeners;
+  private final Shutdown shutdown = new Shutdown(closingSteps(), ended);
+  private volatile boolean closed;
   private volatile boolean failed;
 
   /** Completes when the view reflects the current batch of steps. */
@@ -88,7 +95,10 @@ public final class RunningNode extends NodeApi implements GossipService {
    *
    * <p>A warning is always logged for each {@link SecurityCheck} that the crypto adapter omits.
    *
+   * <p>The node owns the transport in {@code ports}, and also closes it if the start fails.
+   *
    * @param self the node's description of itself
+   * @throws IllegalArgumentException if an argument is null or cannot be used
    * @throws dev.hearsay.domain.port.CommException if the transport cannot start
    */
   public static RunningNode start(
@@ -120,24 +130,75 @@ public final class RunningNode extends NodeApi implements GossipService {
       NodeRuntime runtime,
       NodeMaker maker,
       LoopPorts loop) {
+    Arguments.requirePresent("ports", ports);
+    Arguments.requirePresent("ports.comm", ports.comm());
+    RunningNode running;
+    try {
+      Arguments.requirePresent("settings", settings);
+      Arguments.requireComplete("self", self);
+      Arguments.requireComplete("ports", ports);
+      Arguments.requirePresent("runtime", runtime);
+      Arguments.requirePresent("maker", maker);
+      Arguments.requireComplete("loop", loop);
+      running = create(settings, self, ports, runtime, maker, loop);
+    } catch (RuntimeException | Error refused) {
+      closeAfter(refused, ports.comm());
+      throw refused;
+    }
+    running.begin();
+    return running;
+  }
+
+  private static RunningNode create(
+      NodeSettings settings,
+      SelfDescription self,
+      NodePorts ports,
+      NodeRuntime runtime,
+      NodeMaker maker,
+      LoopPorts loop) {
     for (SecurityCheck missing : SecurityCheck.missingFrom(ports.crypto())) {
       LOG.warn("reduced security: {}", missing.warning());
     }
     HiddenCapabilities.reportForTransport(ports);
     HeapLimits heap = HeapLimits.ofThisProcess();
-    NodePorts logged = ports.metrics().replacesLog() ? ports : logged(ports, self.identity());
+    EventListeners listeners = new EventListeners(withLog(ports, self.identity()));
     RunningNode running =
-        new RunningNode(heap.applyTo(settings), self, logged, runtime, maker, loop);
+        new RunningNode(heap.applyTo(settings), self, ports, listeners, runtime, maker, loop);
     running.commands.send(new Command.LimitStoredBlocks(heap.storedBlocks()));
     running.commands.send(heap.asCommand());
-    ports
-        .comm()
-        .start(new Ingress(ports.codec(), running::put, logged.metrics(), running::onDeliverCall));
-    running.thread.start();
     return running;
   }
 
-  private static NodePorts logged(NodePorts ports, ValidatedIdentity self) {
+  private void begin() {
+    try {
+      ports.comm().start(new Ingress(ports.codec(), this::put, listeners, this::onDeliverCall));
+    } catch (IllegalStateException alreadyStarted) {
+      throw alreadyStarted; // The transport may belong to another node.
+    } catch (RuntimeException | Error refused) {
+      closeAfter(refused, ports.comm());
+      throw refused;
+    }
+    try {
+      thread.start();
+      listeners.start(() -> batch.join(), this::fail);
+    } catch (OutOfMemoryError noThread) {
+      closeAfter(noThread, this);
+      throw noThread;
+    }
+  }
+
+  private static void closeAfter(Throwable failure, AutoCloseable resource) {
+    try (Closer uninterrupted = new Closer()) {
+      uninterrupted.register(resource);
+    } catch (IllegalStateException secondary) {
+      failure.addSuppressed(secondary);
+    }
+  }
+
+  private static GossipMetrics withLog(NodePorts ports, ValidatedIdentity self) {
+    if (ports.metrics().replacesLog()) {
+      return ports.metrics();
+    }
     MessageCryptoService crypto = ports.crypto();
     String name = crypto.nameOf(self.pkiId()).orElseGet(() -> self.pkiId().toString());
     EventLog log =
@@ -145,24 +206,30 @@ public final class RunningNode extends NodeApi implements GossipService {
             LoggerFactory.getLogger(LOGGER_PREFIX + name.replace('.', '-')),
             System::nanoTime,
             crypto::nameOf);
+    return GossipMetrics.all(List.of(ports.metrics(), log));
+  }
+
+  private static NodePorts reportingTo(GossipMetrics listeners, NodePorts ports) {
     return new NodePorts(
         ports.comm(),
         ports.codec(),
-        crypto,
+        ports.crypto(),
         ports.advisor(),
         ports.channels(),
         ports.tls(),
-        GossipMetrics.all(List.of(ports.metrics(), log)));
+        listeners);
   }
 
   private RunningNode(
       NodeSettings settings,
       SelfDescription self,
-      NodePorts ports,
+      NodePorts adapters,
+      EventListeners listeners,
       NodeRuntime runtime,
       NodeMaker maker,
       LoopPorts loop) {
-    super(settings, ports);
+    super(settings, reportingTo(listeners, adapters));
+    this.listeners = listeners;
     this.runtime = runtime;
     NodeInbox inbox = new Inbox(self.identity().pkiId());
     NodeEnvironment environment =
@@ -217,12 +284,6 @@ public final class RunningNode extends NodeApi implements GossipService {
       next = steps < MAX_STEPS_PER_VIEW_UPDATE ? queue.poll() : null;
     }
     node.show();
-  }
-
-  /** Waits until the view reflects every event that has been reported so far. */
-  @InternalApi
-  public void awaitCurrentView() {
-    batch.join();
   }
 
   // ---- Inputs
@@ -305,8 +366,7 @@ public final class RunningNode extends NodeApi implements GossipService {
   // ---- Stopping
 
   /** Stops the node because of a failure on another thread. */
-  @InternalApi
-  public void fail(Throwable bug) {
+  private void fail(Throwable bug) {
     markFailed();
     if (externalFailure == null) {
       externalFailure = bug;
@@ -350,22 +410,27 @@ public final class RunningNode extends NodeApi implements GossipService {
 
   private void closeAfterBug() {
     try {
-      if (closed.compareAndSet(false, true)) {
-        ports.comm().close();
-      }
+      closed = true;
+      closeTransport();
     } finally {
       failWaiting();
     }
   }
 
+  private void closeTransport() {
+    if (isTransportClosed.compareAndSet(false, true)) {
+      ports.comm().close();
+    }
+  }
+
   private void failWaiting() {
-    commands.failAll();
     subscriptions.endAll();
+    commands.failAll();
   }
 
   @Override
   boolean hasEnded() {
-    return closed.get() || node.view().stopped();
+    return closed || node.view().stopped();
   }
 
   @Override
@@ -383,24 +448,57 @@ public final class RunningNode extends NodeApi implements GossipService {
     return failed;
   }
 
+  /** Returns the node's listeners, for a caller that closes other components before the node. */
+  @InternalApi
+  public EventListeners listeners() {
+    return listeners;
+  }
+
+  /**
+   * Keeps {@link #close} from waiting for the consumer or dependent stage that calls this method,
+   * because that callback is about to wait for the node to close.
+   */
+  @InternalApi
+  public void stopWaitingForCaller() {
+    consumers.stopWaitingForCaller();
+    commands.stopWaitingForCaller();
+  }
+
   @Override
   public void close() {
-    if (!closed.compareAndSet(false, true)) {
-      return;
+    if (isNodeThread() || listeners.isCurrentThread()) {
+      shutdown.runInBackground();
+    } else {
+      stopWaitingForCaller();
+      shutdown.run();
     }
-    // Queue the stop command directly, because the command sender rejects all commands once the
-    // node is closed.
+  }
+
+  private Closer closingSteps() {
+    Closer steps = new Closer();
+    List<AutoCloseable> inOrder =
+        List.of(this::stopLoop, this::closeTransport, this::failWaiting, this::awaitCallbacks);
+    inOrder.reversed().forEach(steps::register);
+    return steps;
+  }
+
+  private void stopLoop() {
+    listeners.dropBacklogs(); // Listeners get their last moment while they can still use the node.
+    subscriptions.endConsumers();
+    closed = true;
+    // Queue the stop command directly, because the command sender now rejects all commands.
     put(new Input.Commanded(0, new Command.Stop(SEND_TIMEOUT)));
-    try {
-      thread.join(STOP_MILLIS);
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
+    if (!Deadline.after(STOP_TIMEOUT).awaitEnd(thread)) {
+      batch.complete(null); // An adapter hangs, and the listeners must not wait for the view.
     }
-    try {
-      ports.comm().close();
-    } finally {
-      failWaiting();
-      ended.complete(null);
+  }
+
+  private void awaitCallbacks() {
+    Deadline deadline = Deadline.after(EventListeners.CALLBACK_TIMEOUT);
+    if (!consumers.awaitTasks(deadline)) {
+      EventListeners.warnOfAbandonedCallback(EventListeners.CALLBACK_TIMEOUT);
     }
+    listeners.awaitRunning(deadline);
+    listeners.close();
   }
 }

@@ -58,9 +58,9 @@ public interface Subscription<T> extends Iterable<T>, AutoCloseable {
   /**
    * Passes each message to {@code consumer}, one at a time, until the subscription ends or the node
    * stops. The consumer may block. It runs on one of the node's threads, which can change between
-   * messages. If the consumer throws, the exception is reported as an event and delivery continues
-   * with the next message. An event is also reported if the node closes the subscription because it
-   * was not being read.
+   * messages. If the consumer or the filter's predicate throws, the exception is reported as an
+   * event and delivery continues with the next message. An event is also reported if the node
+   * closes the subscription because it was not being read.
    */
   void consume(Consumer<? super T> consumer);
 

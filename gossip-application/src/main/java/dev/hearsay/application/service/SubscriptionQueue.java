@@ -218,6 +218,10 @@ final class SubscriptionQueue<T> implements Subscription<T> {
         });
   }
 
+  boolean hasConsumer() {
+    return hasConsumer;
+  }
+
   /**
    * Passes the messages to a handler one at a time, and uses no thread while the queue is empty.
    *

@@ -14,8 +14,6 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.port.GossipMetrics;
-import dev.hearsay.platform.ThreadPool;
-import dev.hearsay.platform.Threads;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,7 +26,7 @@ final class SubscriptionQueues {
   private static final List<Class<? extends Content>> DELIVERED =
       List.of(Content.DataMessage.class, Content.StateInfo.class, Content.LeadershipMessage.class);
 
-  private final ThreadPool consumers = Threads.applicationPool("subscriber");
+  private final CallbackPool consumers;
   private final ServiceSettings settings;
   private final GossipMetrics metrics;
   private final CommandSender commands;
@@ -52,7 +50,9 @@ final class SubscriptionQueues {
       ServiceSettings settings,
       GossipMetrics metrics,
       CommandSender commands,
-      DirectMessages answers) {
+      DirectMessages answers,
+      CallbackPool consumers) {
+    this.consumers = consumers;
     this.settings = settings;
     this.metrics = metrics;
     this.commands = commands;
@@ -205,6 +205,14 @@ final class SubscriptionQueues {
       unsubscribe(subscription);
       metrics.on(new GossipEvent.SubscriberCutOff(settings.readerPatience()));
     }
+  }
+
+  /** Ends the subscriptions that have a consumer, because the node no longer accepts its calls. */
+  void endConsumers() {
+    routes.values().stream()
+        .map(Route::queue)
+        .filter(SubscriptionQueue::hasConsumer)
+        .forEach(SubscriptionQueue::end);
   }
 
   /** Ends all subscriptions because the node has stopped. */

@@ -8,24 +8,27 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.discovery.Seed;
-import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.port.CommException;
-import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.testkit.memory.ForwardingComm;
 import java.lang.reflect.Proxy;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -139,7 +142,7 @@ class RunningNodeTest {
   @Test
   void bugInAStepTerminatesTheNodeWithItsCause() {
     IllegalStateException bug = new IllegalStateException("planted");
-    RunningNode carol = nodes.node("carol").listener(throwingWhenItDials(bug)).start();
+    RunningNode carol = nodes.node("carol").ports(throwingWhenItDials(bug)).start();
 
     CompletionStage<Void> asked = carol.connect(new Seed.Bootstrap(internal("alice")));
 
@@ -156,7 +159,7 @@ class RunningNodeTest {
     RunningNode carol =
         nodes
             .node("carol")
-            .listener(throwingWhenItDials(new IllegalStateException("planted")))
+            .ports(throwingWhenItDials(new IllegalStateException("planted")))
             .start();
     var ignored = carol.connect(new Seed.Bootstrap(internal("alice")));
     awaitUntil(() -> carol.termination().toCompletableFuture().isDone());
@@ -226,12 +229,14 @@ class RunningNodeTest {
             });
   }
 
-  private static GossipMetrics throwingWhenItDials(RuntimeException bug) {
-    return event -> {
-      if (event instanceof GossipEvent.DialStarted) {
-        throw bug;
-      }
-    };
+  private static UnaryOperator<NodePorts> throwingWhenItDials(RuntimeException bug) {
+    return WrappedPorts.comm(comm ->
+        new ForwardingComm(comm) {
+          @Override
+          public void dial(LinkId link, Endpoint endpoint) {
+            throw bug;
+          }
+        });
   }
 
   private static String threadOf(RunningNode node) {

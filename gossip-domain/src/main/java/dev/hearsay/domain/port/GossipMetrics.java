@@ -9,15 +9,19 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * A listener that receives all of a node's events, for metrics, logs and live views.
  *
- * <p>It is called on the node loop, on offload threads and on the transport's threads. An
- * implementation must be thread-safe, and must never block or throw. Queries may not reflect an
- * event yet. None of this applies to the listeners of an {@code EmbeddedNode}, each of which has
- * its own thread.
+ * <p>A node calls each listener on a thread of its own, with the events in order. The listener may
+ * block, throw, or call the node, whose queries are never older than the event. An event can
+ * therefore arrive after the stage of the command that caused it has completed. An implementation
+ * must be thread-safe, because nodes and adapters can share it.
+ *
+ * <p>If a listener is 16,384 events behind, the node logs a warning and keeps only membership
+ * events for it. At twice that backlog, the node discards them too, and sends the listener a {@link
+ * GossipEvent.SubscriberFailed} in their place. Only an {@link OutOfMemoryError} in a listener
+ * stops the node.
  */
 @FunctionalInterface
 public interface GossipMetrics {
@@ -84,19 +88,11 @@ public interface GossipMetrics {
     return false;
   }
 
-  /** Returns a listener that passes each event to all of {@code listeners}, in order. */
+  /**
+   * Returns a listener that passes each event to all of {@code listeners}, in order. A node that is
+   * given the result calls them independently of each other.
+   */
   static GossipMetrics all(List<? extends GossipMetrics> listeners) {
-    List<GossipMetrics> each = List.copyOf(listeners);
-    return new ForwardingMetrics() {
-      @Override
-      protected void forward(Consumer<GossipMetrics> report) {
-        each.forEach(report);
-      }
-
-      @Override
-      public boolean replacesLog() {
-        return each.stream().anyMatch(GossipMetrics::replacesLog);
-      }
-    };
+    return new ListenerGroup(listeners);
   }
 }

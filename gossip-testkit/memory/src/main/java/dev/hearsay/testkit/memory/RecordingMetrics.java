@@ -4,7 +4,7 @@ package dev.hearsay.testkit.memory;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.event.GossipEvent;
-import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.InlineListener;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -16,7 +16,7 @@ import java.util.Map;
  * thread-safe.
  */
 @InternalApi
-public final class RecordingMetrics implements GossipMetrics {
+public final class RecordingMetrics implements InlineListener {
   /** The number of events that are kept by default. */
   public static final int DEFAULT_CAPACITY = 10_000;
 

@@ -11,7 +11,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
-import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.platform.ThreadPool;
 import dev.hearsay.platform.Threads;
 import java.time.Duration;
@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * <pre>mychannel #7 3f6b0475691109af 1 transaction, 2101 bytes, pushed by 5ed1bd12fe4a in 1.9 ms
  * </pre>
  */
-public final class BlockTail implements GossipMetrics, CommitListener {
+public final class BlockTail implements InlineListener, CommitListener {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
   /** The limit on unread lines, which take about 8 MB. */

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.embed;
 
+import dev.hearsay.application.base.Deadline;
 import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.eventloop.ThreadLoop;
 import dev.hearsay.application.ledger.ClosingException;
+import dev.hearsay.application.service.EventListeners;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.platform.ThreadPool;
 import dev.hearsay.platform.Threads;
 import java.time.Duration;
 import java.util.List;
@@ -17,46 +20,34 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the application's block consumers and listeners on threads that do nothing else, so that
- * blocking or interrupting those threads cannot affect the node.
+ * The application's block consumers and listeners. Consumers run on threads that do nothing else,
+ * so that blocking or interrupting those threads cannot affect the node. The gossip service does
+ * the same for the listeners.
  *
  * <p>If the application also supplies a channel's ledger, the consumer runs on the ledger's thread,
  * because the two may share a transaction. Thread-safe.
  */
 final class Callbacks implements CommitListener, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
-
-  /** How long closing waits for a callback, which may itself be waiting for the JVM to exit. */
-  static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
-
-  /** How long the listeners may take for the events that closing causes. */
-  private static final Duration LAST_EVENTS_TIMEOUT = Duration.ofSeconds(5);
 
   private final Map<ChannelId, Consumer<LedgerBlock>> consumers;
   private final Set<ChannelId> withOwnLedger;
-  private final List<ListenerQueue> listeners;
+  private final GossipMetrics listeners;
   private final Duration closeTimeout;
-  private final ExecutorService threads = Threads.pool("callback", Threads.MAX_BLOCKED);
-  private final Set<Thread> listening = ConcurrentHashMap.newKeySet();
+  private final ThreadPool threads = Threads.pool("callback", Threads.MAX_BLOCKED);
 
   /**
    * The threads that are running a consumer, with the results that the channels are waiting for.
    */
   private final Map<Thread, CompletableFuture<Void>> consuming = new ConcurrentHashMap<>();
 
-  private final AtomicBoolean isClosing = new AtomicBoolean();
+  private volatile @Nullable RunningNode node;
+  private volatile boolean isClosing;
 
   Callbacks(
       Map<ChannelId, Consumer<LedgerBlock>> consumers,
@@ -64,37 +55,30 @@ final class Callbacks implements CommitListener, AutoCloseable {
       List<GossipMetrics> listeners,
       Duration closeTimeout) {
     this.consumers = Map.copyOf(consumers);
-    this.listeners = listeners.stream().map(ListenerQueue::new).toList();
+    this.listeners = GossipMetrics.all(listeners);
     this.withOwnLedger = Set.copyOf(withOwnLedger);
     this.closeTimeout = closeTimeout;
   }
 
-  /** Returns the queues to which the node reports its events. */
-  List<ListenerQueue> listeners() {
+  /** Returns the listeners to start the node with. */
+  GossipMetrics listeners() {
     return listeners;
   }
 
-  /** Starts passing the events of a node to the listeners, and returns the node. */
-  RunningNode listenTo(RunningNode node) {
-    for (ListenerQueue listener : listeners) {
-      threads.execute(() -> {
-        listening.add(Thread.currentThread());
-        try {
-          listener.deliverUntilClosed(node::awaitCurrentView);
-        } catch (RuntimeException | Error fatal) {
-          node.fail(fatal);
-        } finally {
-          listening.remove(Thread.currentThread());
-        }
-      });
-    }
-    return node;
+  /** Sets and returns the node that calls the listeners. */
+  RunningNode listenTo(RunningNode started) {
+    node = started;
+    return started;
+  }
+
+  RunningNode node() {
+    return Objects.requireNonNull(node);
   }
 
   /** Gives all but slow listeners a moment to handle the events that have been reported so far. */
   void flush() {
     if (!isCurrentThread()) {
-      listeners.stream().filter(ListenerQueue::keepsUp).forEach(ListenerQueue::flush);
+      node().listeners().flush();
     }
   }
 
@@ -133,68 +117,37 @@ final class Callbacks implements CommitListener, AutoCloseable {
 
   /** Returns whether the caller is a block consumer or a listener. */
   boolean isCurrentThread() {
-    return isConsuming() || listening.contains(Thread.currentThread());
+    return isConsuming() || node().listeners().isCurrentThread();
   }
 
-  /**
-   * Starts no more block consumers. A block that is not consumed is not stored either.
-   *
-   * @return false if an earlier call has begun to close the node
-   */
-  boolean beginClosing() {
-    return !isClosing.getAndSet(true);
+  /** Starts no more block consumers. A block that is not consumed is not stored either. */
+  void beginClosing() {
+    isClosing = true;
   }
 
   boolean isClosing() {
-    return isClosing.get();
+    return isClosing;
   }
 
   /**
    * Starts no more consumers, and waits for the running callbacks while they can still use the
-   * node. The listeners receive events until {@link #closeListeners} is called.
+   * node. The listeners receive events until the gossip service is closed.
    */
   @Override
   public void close() {
     beginClosing();
-    long begin = System.nanoTime();
+    Deadline deadline = Deadline.after(closeTimeout);
     consuming.forEach((thread, result) -> {
       // An interrupted consumer may return normally, but its block must not count as consumed.
-      if (!returnsWithin(closeTimeout, begin, result)
-          && result.completeExceptionally(new ClosingException())) {
+      if (!deadline.awaitDone(result) && result.completeExceptionally(new ClosingException())) {
+        EventListeners.warnOfAbandonedCallback(closeTimeout);
         thread.interrupt();
       }
     });
-    for (ListenerQueue listener : listeners) {
-      if (!returnsWithin(closeTimeout, begin, listener.dropBacklog())) {
-        listener.close();
-      }
+    threads.shutdown();
+    RunningNode started = node;
+    if (started != null) {
+      started.listeners().awaitRunning(deadline);
     }
-  }
-
-  private static boolean returnsWithin(
-      Duration timeout, long beginNanos, CompletableFuture<?> callback) {
-    try {
-      callback.get(beginNanos + timeout.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
-    } catch (ExecutionException thrown) {
-      // The channel reports this failure.
-    } catch (TimeoutException stuck) {
-      LOG.warn(
-          "closing the node although a callback has not returned after {} s", timeout.toSeconds());
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-    }
-
-    return callback.isDone();
-  }
-
-  /** Delivers the events that stopping the node has caused, such as the end of its leadership. */
-  void closeListeners() {
-    long begin = System.nanoTime();
-    listeners.stream()
-        .map(ListenerQueue::closeWhenDelivered)
-        .toList()
-        .forEach(delivered -> returnsWithin(LAST_EVENTS_TIMEOUT, begin, delivered));
-    listeners.forEach(ListenerQueue::close);
-    threads.shutdownNow();
   }
 }

@@ -3,6 +3,7 @@
 package dev.hearsay.bootstrap.embed;
 
 import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.base.Shutdown;
 import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.LedgerPublisher;
@@ -31,9 +32,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,12 +59,7 @@ public final class EmbeddedNode implements AutoCloseable {
   private final ChannelManager channels;
   private final Callbacks callbacks;
 
-  private final Closer resources;
-
-  /** The thread that is releasing the resources, which may call the application. */
-  private volatile @Nullable Thread closer;
-
-  private final CountDownLatch released = new CountDownLatch(1);
+  private final Shutdown shutdown;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
   /**
@@ -82,9 +76,9 @@ public final class EmbeddedNode implements AutoCloseable {
     this.publisher = node.publisher();
     this.channels = channels;
     this.callbacks = callbacks;
-    this.resources = resources;
+    this.shutdown = new Shutdown(resources, ended);
     channels.all().forEach(channel -> failWith(channel.refusal()));
-    callbacks.listeners().forEach(listener -> failWith(listener.failure()));
+    failWith(callbacks.node().listeners().overflow());
     var ignored =
         CompletableFuture.anyOf(
                 channels.failure().toCompletableFuture(),
@@ -244,29 +238,25 @@ public final class EmbeddedNode implements AutoCloseable {
    * Stops the node, and releases its port, files and threads. Any thread may call this method, any
    * number of times. No block consumer or listener is called after it has returned.
    *
-   * <p>The method waits for the running callbacks, but interrupts and abandons them after 20
-   * seconds. Blocks that were not consumed are not stored, and each listener has half a second for
-   * its backlog. The listeners then have five seconds for the events that closing causes, such as
-   * the end of the node's leadership. If a callback itself calls this method, it returns
-   * immediately, and all of this holds for the completion of {@link #termination} instead.
+   * <p>The method first waits for the running block consumers and listeners, but interrupts and
+   * abandons them after 20 seconds. Blocks that were not consumed are not stored. It then closes
+   * the gossip service as {@link GossipService#close} describes, so the listeners also receive the
+   * events that closing causes, such as the end of the node's leadership. If a block consumer,
+   * listener or ledger calls this method, it returns immediately, and all of this holds for the
+   * completion of {@link #termination} instead.
    *
-   * <p>A {@code Subscription.consume} callback or a ledger write is never interrupted, and a ledger
-   * stays open until its thread returns.
+   * <p>A ledger write is never interrupted, and a ledger stays open until its thread returns.
    *
    * @throws IllegalStateException if a resource could not be closed; all others have been released
    */
   @Override
   public void close() {
     if (callbacks.isCurrentThread() || isLedgerThread()) {
-
       closeInBackground();
-    } else if (callbacks.beginClosing()) {
-      release();
-    } else if (!Thread.currentThread().equals(closer)) {
-      // The wait is limited, because the caller may hold a lock that the closing thread needs.
-      try (Closer uninterrupted = new Closer()) {
-        uninterrupted.register(() -> released.await(1, TimeUnit.MINUTES));
-      }
+    } else {
+      callbacks.node().stopWaitingForCaller();
+      callbacks.beginClosing();
+      shutdown.run();
     }
   }
 
@@ -275,21 +265,7 @@ public final class EmbeddedNode implements AutoCloseable {
   }
 
   private void closeInBackground() {
-    if (callbacks.beginClosing()) {
-      var ignored = CompletableFuture.runAsync(this::release, BACKGROUND);
-    }
-  }
-
-  private void release() {
-    closer = Thread.currentThread();
-    try {
-      resources.close();
-    } catch (RuntimeException | Error failure) {
-      ended.completeExceptionally(failure);
-      throw failure;
-    } finally {
-      released.countDown();
-      ended.complete(null);
-    }
+    callbacks.beginClosing();
+    shutdown.runInBackground();
   }
 }

@@ -14,6 +14,7 @@ import dev.hearsay.application.node.BuiltInMaker;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.peer.ListenAddress;
+import dev.hearsay.application.service.EventListeners;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.service.RunningNode;
@@ -418,13 +419,9 @@ public final class NodeBuilder {
   // ---- everything else
 
   /**
-   * Adds a listener that receives the node's events in order, on its own thread. It may block,
-   * throw or call the node, whose members and channels are never older than the event. {@link
-   * dev.hearsay.metrics.PrometheusGossipMetrics} is one such listener.
-   *
-   * <p>If a listener is 16,384 events behind, the node logs a warning and keeps only membership
-   * events for it. At twice that backlog, {@link EmbeddedNode#termination()} completes
-   * exceptionally. An {@link OutOfMemoryError} in a listener stops the node.
+   * Adds a listener, such as {@link dev.hearsay.metrics.PrometheusGossipMetrics}. {@link
+   * GossipMetrics} describes what a listener may do. If it is so slow that it loses membership
+   * events, {@link EmbeddedNode#termination()} completes exceptionally.
    */
   public NodeBuilder metrics(GossipMetrics listener) {
     listeners.add(listener);
@@ -525,7 +522,7 @@ public final class NodeBuilder {
             Bytes.EMPTY,
             own.service().self());
     Callbacks callbacks =
-        new Callbacks(consumers, withOwnLedger, listeners, Callbacks.CLOSE_TIMEOUT);
+        new Callbacks(consumers, withOwnLedger, listeners, EventListeners.CALLBACK_TIMEOUT);
     NodePorts ports =
         new NodePorts(
             links.comm(),
@@ -534,7 +531,7 @@ public final class NodeBuilder {
             own.advisor(),
             own.channels(),
             links.tls(),
-            GossipMetrics.all(callbacks.listeners()));
+            callbacks.listeners());
     ChannelManager joined = closer.register(new ChannelManager(files));
 
     LedgerStore store =
@@ -542,11 +539,7 @@ public final class NodeBuilder {
     NodeStartup startup =
         new NodeStartup(
             new StartupPlan(bootstrap, joined, delivery()),
-            nodes -> {
-              RunningNode running = RunningNode.start(settings, self, ports, runtime, nodes);
-              closer.register(callbacks::closeListeners); // This runs after the node has stopped.
-              return callbacks.listenTo(running);
-            },
+            nodes -> callbacks.listenTo(RunningNode.start(settings, self, ports, runtime, nodes)),
             new CommitPorts(own.service(), FORMAT, backfills ? store : store.withoutBackfill()),
             service -> ordererClient(own.service(), service.metrics()),
             (service, resources) -> List.of(callbacks));

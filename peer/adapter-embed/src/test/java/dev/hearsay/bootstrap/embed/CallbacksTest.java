@@ -39,7 +39,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,6 +52,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CallbacksTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
+  private static final int MAX_BACKLOG = 16_384;
   private static SampleChannel network;
 
   @TempDir private Path folder;
@@ -303,7 +303,7 @@ class CallbacksTest {
               }
             })
             .start()) {
-      for (int i = 0; i < 3 * ListenerQueue.MAX_BACKLOG; i++) {
+      for (int i = 0; i < 3 * MAX_BACKLOG; i++) {
         node.service().metrics().on(new GossipEvent.BlocksWaiting(CHANNEL, i));
       }
       node.service().metrics().on(forgotten);
@@ -319,7 +319,7 @@ class CallbacksTest {
     CompletableFuture<Void> gate = new CompletableFuture<>();
     try (EmbeddedNode node = network.first().metrics(event -> gate.join()).start()) {
       node.service().metrics().on(new GossipEvent.BlocksWaiting(CHANNEL, 0));
-      for (int i = 0; i < 3 * ListenerQueue.MAX_BACKLOG; i++) {
+      for (int i = 0; i < 3 * MAX_BACKLOG; i++) {
         node.service()
             .metrics()
             .memberUpdated(PkiId.NONE, Endpoint.NONE, Endpoint.NONE, Bytes.EMPTY);
@@ -417,30 +417,5 @@ class CallbacksTest {
     node.close();
 
     assertThat(leads).containsExactly(false, true, false);
-  }
-
-  @Test
-  void slowListenerSkipsItsBacklogToGetTheLastEvents() {
-    CompletableFuture<Void> gate = new CompletableFuture<>();
-    BlockingQueue<GossipEvent> seen = new LinkedBlockingQueue<>();
-    ListenerQueue queue =
-        new ListenerQueue(event -> {
-          seen.add(event);
-          gate.join();
-        });
-    List<GossipEvent.BlocksWaiting> events =
-        IntStream.range(0, 3).mapToObj(i -> new GossipEvent.BlocksWaiting(CHANNEL, i)).toList();
-    queue.on(events.get(0));
-    queue.on(events.get(1));
-    Thread.startVirtualThread(() -> queue.deliverUntilClosed(() -> {}));
-    await().atMost(TIMEOUT).until(() -> !seen.isEmpty());
-
-    CompletableFuture<?> ready = queue.dropBacklog();
-    gate.complete(null);
-    ready.join();
-    queue.on(events.get(2));
-    queue.closeWhenDelivered().join();
-
-    assertThat(seen).containsExactly(events.get(0), events.get(2));
   }
 }

@@ -9,7 +9,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.EnumText;
-import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.http.map.Observation;
 import dev.hearsay.http.report.MemberHistory.Decision;
 import java.time.Clock;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * decisions about peers. Events of general interest are forwarded to the event feed. This class is
  * thread-safe, and its memory use is bounded.
  */
-public final class NodeObserver implements GossipMetrics {
+public final class NodeObserver implements InlineListener {
   private final EventFeed feed;
   private final Clock clock;
   private final Map<LinkId, OpenLink> links = new ConcurrentHashMap<>();

@@ -21,7 +21,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.DeliveryEnd;
-import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * thread-safe.
  */
 @InternalApi
-public final class StallDetector implements GossipMetrics {
+public final class StallDetector implements InlineListener {
 
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 

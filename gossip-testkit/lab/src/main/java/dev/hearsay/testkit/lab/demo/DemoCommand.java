@@ -12,6 +12,7 @@ import dev.hearsay.cli.support.Quantity;
 import dev.hearsay.cli.support.Termination;
 import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.http.admin.MapRoutes;
 import dev.hearsay.http.admin.MapServer;
 import dev.hearsay.http.report.EventFeed;
@@ -137,7 +138,7 @@ public final class DemoCommand extends BaseCommand {
   }
 
   /** Returns a listener that logs events, except while the nodes are being shut down one by one. */
-  private static GossipMetrics log(NodeSlot slot, AtomicBoolean finished) {
+  private static InlineListener log(NodeSlot slot, AtomicBoolean finished) {
     EventLog log =
         new EventLog(LoggerFactory.getLogger("hearsay." + slot.name()), System::nanoTime);
     return event -> {

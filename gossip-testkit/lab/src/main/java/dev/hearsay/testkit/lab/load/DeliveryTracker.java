@@ -5,6 +5,7 @@ package dev.hearsay.testkit.lab.load;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.testkit.lab.load.DeliverySums.Delivery;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -129,19 +130,20 @@ public final class DeliveryTracker {
    */
   public GossipMetrics listenerOf(String node) {
     NodeBlocks receiver = find(node);
-    return event -> {
-      if (event instanceof GossipEvent.BlockDelivered delivered
-          && delivered.route() != BlockRoute.PUBLISHED
-          && delivered.number() >= firstUnsettled) {
-        receiver.deliveries.merge(delivered.number(), 1, Integer::sum);
-        if (delivered.route() == BlockRoute.PULLED) {
-          receiver.pulled.add(delivered.number());
-        }
-      } else if (event instanceof GossipEvent.ChannelConfigured) {
-        // A restarted node must receive the blocks again that it was killed before storing.
-        receiver.deliveries.keySet().retainAll(receiver.received.keySet());
-      }
-    };
+    return (InlineListener)
+        event -> {
+          if (event instanceof GossipEvent.BlockDelivered delivered
+              && delivered.route() != BlockRoute.PUBLISHED
+              && delivered.number() >= firstUnsettled) {
+            receiver.deliveries.merge(delivered.number(), 1, Integer::sum);
+            if (delivered.route() == BlockRoute.PULLED) {
+              receiver.pulled.add(delivered.number());
+            }
+          } else if (event instanceof GossipEvent.ChannelConfigured) {
+            // A restarted node must receive the blocks again that it was killed before storing.
+            receiver.deliveries.keySet().retainAll(receiver.received.keySet());
+          }
+        };
   }
 
   /** Returns the latency of the last block that a node received, or empty if there is none. */

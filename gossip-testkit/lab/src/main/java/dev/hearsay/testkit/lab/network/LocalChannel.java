@@ -13,6 +13,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.testkit.lab.load.DeliveryTracker;
 import java.util.Collection;
 import java.util.List;
@@ -46,7 +47,7 @@ final class LocalChannel {
   }
 
   private record Commits(String node, DeliveryTracker deliveries)
-      implements GossipMetrics, CommitListener {
+      implements InlineListener, CommitListener {
     @Override
     public void on(GossipEvent event) {}
 

@@ -4,14 +4,14 @@ package dev.hearsay.testkit.lab.network;
 
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.InlineListener;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts one node's activity across restarts. This class is thread-safe. */
-public final class NodeStatistics implements GossipMetrics {
+public final class NodeStatistics implements InlineListener {
   private final LongAdder messages = new LongAdder();
   private final LongAdder dials = new LongAdder();
   private final LongAdder bytesSent = new LongAdder();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.bootstrap.embed;
+package dev.hearsay.application.service;
 
+import dev.hearsay.application.base.Deadline;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
@@ -10,10 +11,7 @@ import dev.hearsay.domain.port.GossipMetrics;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -22,8 +20,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The events that one of the application's listeners has not handled yet. Adding an event never
  * blocks. If the listener falls far behind, only membership events are kept, because the
- * application may be mirroring the members. If even those overflow, the listener has failed.
- * Thread-safe.
+ * application may be mirroring the members. If even those overflow, the listener is told that it
+ * has lost them. Thread-safe.
  */
 final class ListenerQueue extends ForwardingMetrics {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
@@ -32,20 +30,33 @@ final class ListenerQueue extends ForwardingMetrics {
   /** The backlog at which events are dropped. Membership events may use the same room again. */
   static final int MAX_BACKLOG = 16_384;
 
-  private final GossipMetrics listener;
+  /** An action that runs when the listener gets to its place in the queue, and is never dropped. */
+  private record Marker(Runnable action) implements Consumer<GossipMetrics> {
+    @Override
+    public void accept(GossipMetrics listener) {
+      action.run();
+    }
+  }
+
+  private final IsolatedListener listener;
+  private final Consumer<Throwable> onOverflow;
   private final BlockingQueue<Consumer<GossipMetrics>> reports = new LinkedBlockingQueue<>();
-  private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
   private final AtomicLong dropped = new AtomicLong();
-  private long exceptions;
 
   /** The last flush that timed out. */
-  private volatile CountDownLatch overdue = new CountDownLatch(0);
+  private volatile CompletableFuture<Void> overdue = CompletableFuture.completedFuture(null);
 
   private volatile boolean isClosed;
 
-  ListenerQueue(GossipMetrics listener) {
-    this.listener = listener;
+  /**
+   * Creates an empty queue.
+   *
+   * @param onOverflow receives the reason if membership events are lost; must not block
+   */
+  ListenerQueue(GossipMetrics listener, Consumer<Throwable> onOverflow) {
+    this.listener = new IsolatedListener(listener);
+    this.onOverflow = onOverflow;
   }
 
   @Override
@@ -65,28 +76,29 @@ final class ListenerQueue extends ForwardingMetrics {
   }
 
   @Override
-  public boolean replacesLog() {
-    return listener.replacesLog();
-  }
-
-  @Override
   protected void forward(Consumer<GossipMetrics> report) {
     if (reports.size() < MAX_BACKLOG) {
       add(report);
-    } else if (isWorthLogging(dropped.incrementAndGet())) {
-      LOG.warn("listener {} is too slow; events dropped so far: {}", name(), dropped);
+    } else if (IsolatedListener.isWorthLogging(dropped.incrementAndGet())) {
+      LOG.warn("listener {} is too slow; events dropped so far: {}", listener.name(), dropped);
     }
   }
 
   private void add(Consumer<GossipMetrics> report) {
     if (reports.size() >= 2 * MAX_BACKLOG) {
-      close();
-      failure.complete(
-          new IllegalStateException(
-              "listener " + name() + " is too slow for the membership events"));
-    } else if (!isClosed) {
+      String problem = "listener " + listener.name() + " is too slow for the membership events";
+      LOG.error("{}; discarded its backlog", problem);
+      dropEvents();
+      reports.add(to -> to.on(new GossipEvent.SubscriberFailed(problem)));
+      onOverflow.accept(new IllegalStateException(problem));
+    }
+    if (!isClosed) {
       reports.add(report);
     }
+  }
+
+  private void dropEvents() {
+    reports.removeIf(report -> !(report instanceof Marker));
   }
 
   /**
@@ -104,6 +116,7 @@ final class ListenerQueue extends ForwardingMetrics {
         }
       }
     } finally {
+      isClosed = true;
       stopped.complete(null);
     }
   }
@@ -113,46 +126,21 @@ final class ListenerQueue extends ForwardingMetrics {
     awaitView.run();
     for (var next = first; next != null && !isClosed; next = others-- > 0 ? reports.poll() : null) {
       Thread.interrupted();
-      try {
-        next.accept(listener);
-      } catch (OutOfMemoryError fatal) {
-        throw fatal;
-      } catch (Throwable thrown) {
-        if (isWorthLogging(++exceptions)) {
-          LOG.warn(
-              "listener {} threw an exception; exceptions so far: {}", name(), exceptions, thrown);
-        }
-      }
+      next.accept(listener);
     }
-  }
-
-  /** Selects the powers of two, so that a persistent problem does not flood the log. */
-  private static boolean isWorthLogging(long count) {
-    return Long.bitCount(count) == 1;
-  }
-
-  private String name() {
-    return listener.getClass().getName();
   }
 
   /** Returns whether the listener has caught up since the last {@link #flush} that timed out. */
   boolean keepsUp() {
-    return overdue.getCount() == 0;
+    return overdue.isDone();
   }
 
   /** Waits briefly until the listener has handled the queued events. */
   void flush() {
-    if (isClosed) {
-      return;
-    }
-    CountDownLatch reached = new CountDownLatch(1);
-    add(ignored -> reached.countDown());
-    try {
-      if (!reached.await(FLUSH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-        overdue = reached;
-      }
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
+    CompletableFuture<Void> reached = new CompletableFuture<>();
+    add(new Marker(() -> reached.complete(null)));
+    if (!isClosed && !Deadline.after(FLUSH_TIMEOUT).awaitDone(reached)) {
+      overdue = reached;
     }
   }
 
@@ -164,32 +152,27 @@ final class ListenerQueue extends ForwardingMetrics {
    */
   CompletableFuture<?> dropBacklog() {
     flush();
-    if (isClosed) {
-      return stopped;
-    }
-    if (keepsUp()) {
-      return CompletableFuture.completedFuture(null);
-    }
     CompletableFuture<Void> ready = new CompletableFuture<>();
-    reports.clear();
-    reports.add(ignored -> {
-      reports.clear();
+    if (keepsUp()) {
       ready.complete(null);
-    });
+    } else {
+      dropEvents();
+      add(
+          new Marker(() -> {
+            dropEvents();
+            ready.complete(null);
+          }));
+    }
     return CompletableFuture.anyOf(ready, stopped);
   }
 
-  /**
-   * Closes the queue after the queued events, and returns a future that completes at that point.
-   */
-  CompletableFuture<?> closeWhenDelivered() {
-    add(ignored -> close());
-    return isClosed ? CompletableFuture.completedFuture(null) : stopped;
+  /** Closes the queue after the queued events. */
+  void closeWhenDelivered() {
+    add(new Marker(this::close));
   }
 
-  /** Returns a stage with the reason if membership events are lost. */
-  CompletionStage<Throwable> failure() {
-    return failure;
+  boolean isClosed() {
+    return isClosed;
   }
 
   /** Drops all events, and wakes the delivering thread. */

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.base;
+
+import dev.hearsay.domain.InternalApi;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * The end of one or more waits. An interrupt does not cut a wait short, but remains set for the
+ * caller, so that an interrupted thread can still close a node completely.
+ *
+ * @param nanos a value of {@link System#nanoTime}
+ */
+@InternalApi
+public record Deadline(long nanos) {
+
+  /** A wait that an interrupt can end. */
+  @FunctionalInterface
+  public interface TimedWait {
+    /** Waits for at most the given time, and returns whether the awaited condition holds. */
+    boolean await(long timeoutNanos) throws InterruptedException;
+  }
+
+  /** Returns the deadline that expires after a timeout. */
+  public static Deadline after(Duration timeout) {
+    return new Deadline(System.nanoTime() + timeout.toNanos());
+  }
+
+  /** Returns whether the wait has succeeded by this deadline. */
+  public boolean await(TimedWait wait) {
+    boolean wasInterrupted = false;
+    try {
+      while (true) {
+        try {
+          return wait.await(nanos - System.nanoTime());
+        } catch (InterruptedException interrupted) {
+          wasInterrupted = true;
+        }
+      }
+    } finally {
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  /** Returns whether a future has completed, normally or not, by this deadline. */
+  public boolean awaitDone(Future<?> future) {
+    return await(timeoutNanos -> {
+      try {
+        future.get(timeoutNanos, TimeUnit.NANOSECONDS);
+        return true;
+      } catch (ExecutionException | TimeoutException failedOrLate) {
+        return future.isDone();
+      }
+    });
+  }
+
+  /** Returns whether a thread has ended by this deadline, or was never started. */
+  public boolean awaitEnd(Thread thread) {
+    return await(timeoutNanos -> !thread.isAlive() || thread.join(Duration.ofNanos(timeoutNanos)));
+  }
+}

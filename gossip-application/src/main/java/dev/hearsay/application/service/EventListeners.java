@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.service;
+
+import dev.hearsay.application.base.Deadline;
+import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.port.ForwardingMetrics;
+import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.InlineListener;
+import dev.hearsay.domain.port.ListenerGroup;
+import dev.hearsay.platform.Threads;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes a node's events to its listeners. Each of the application's listeners has a queue and a
+ * thread of its own, so nothing that it does can affect the node or another listener. Thread-safe.
+ */
+@InternalApi
+public final class EventListeners extends ForwardingMetrics {
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+
+  /** How long closing waits for a callback, which may itself be waiting for the JVM to exit. */
+  public static final Duration CALLBACK_TIMEOUT = Duration.ofSeconds(20);
+
+  /** How long the listeners may take for the events that closing causes. */
+  private static final Duration LAST_EVENTS_TIMEOUT = Duration.ofSeconds(5);
+
+  private record Delivery(ListenerQueue queue, Thread thread) {}
+
+  private final List<GossipMetrics> targets = new ArrayList<>();
+  private final List<ListenerQueue> queues = new ArrayList<>();
+  private final List<Delivery> deliveries = new CopyOnWriteArrayList<>();
+  private final CompletableFuture<Throwable> overflow = new CompletableFuture<>();
+
+  /** For each listener, completes when it has returned from its backlog. Used only for closing. */
+  private final Map<Delivery, CompletableFuture<?>> closing = new LinkedHashMap<>();
+
+  EventListeners(GossipMetrics listeners) {
+    for (GossipMetrics listener : ListenerGroup.membersOf(listeners)) {
+      if (listener instanceof InlineListener) {
+        targets.add(new IsolatedListener(listener));
+      } else {
+        queues.add(new ListenerQueue(listener, overflow::complete));
+        targets.add(queues.getLast());
+      }
+    }
+  }
+
+  /**
+   * Starts the listeners' threads.
+   *
+   * @param awaitView waits until the node's queries reflect the events that have been reported
+   * @param onFatal receives an error that must stop the node
+   */
+  void start(Runnable awaitView, Consumer<Throwable> onFatal) {
+    for (ListenerQueue queue : queues) {
+      Thread thread =
+          Threads.unstarted(
+              "callback",
+              () -> {
+                try {
+                  queue.deliverUntilClosed(awaitView);
+                } catch (RuntimeException | Error fatal) {
+                  onFatal.accept(fatal);
+                }
+              });
+      deliveries.add(new Delivery(queue, thread));
+      thread.start();
+    }
+  }
+
+  @Override
+  public void on(GossipEvent event) {
+    Arguments.requirePresent("event", event);
+    super.on(event);
+  }
+
+  @Override
+  protected void forward(Consumer<GossipMetrics> report) {
+    targets.forEach(report);
+  }
+
+  /** The node's log is one of the listeners, unless another one replaces it. */
+  @Override
+  public boolean replacesLog() {
+    return true;
+  }
+
+  /** Returns whether the caller is a listener. */
+  public boolean isCurrentThread() {
+    return deliveries.stream().anyMatch(each -> each.thread().equals(Thread.currentThread()));
+  }
+
+  /**
+   * Returns a stage with the reason if a listener loses membership events. Dependent stages may run
+   * on the node's thread.
+   */
+  public CompletionStage<Throwable> overflow() {
+    return overflow;
+  }
+
+  /** Gives all but slow listeners a moment to handle the events that have been reported so far. */
+  public void flush() {
+    queues.stream().filter(ListenerQueue::keepsUp).forEach(ListenerQueue::flush);
+  }
+
+  /**
+   * Gives each listener a moment for its backlog, and drops the rest. Called by the closing thread.
+   * Only the first call has an effect, so that the events which closing causes are never dropped.
+   */
+  void dropBacklogs() {
+    deliveries.forEach(each -> closing.computeIfAbsent(each, first -> each.queue().dropBacklog()));
+  }
+
+  /** Drops the backlogs, and abandons each listener that has not returned by the deadline. */
+  public void awaitRunning(Deadline deadline) {
+    dropBacklogs();
+    closing.forEach((delivery, returned) -> {
+      if (!delivery.queue().isClosed() && !deadline.awaitDone(returned)) {
+        abandon(delivery, CALLBACK_TIMEOUT);
+      }
+    });
+  }
+
+  /** Delivers the events that stopping the node has caused, and ends the listeners' threads. */
+  void close() {
+    List<Delivery> open = deliveries.stream().filter(each -> !each.queue().isClosed()).toList();
+    queues.forEach(ListenerQueue::closeWhenDelivered);
+    Deadline deadline = Deadline.after(LAST_EVENTS_TIMEOUT);
+    for (Delivery delivery : open) {
+      if (!deadline.awaitEnd(delivery.thread())) {
+        abandon(delivery, LAST_EVENTS_TIMEOUT);
+      }
+    }
+  }
+
+  private static void abandon(Delivery delivery, Duration timeout) {
+    warnOfAbandonedCallback(timeout);
+    delivery.queue().close();
+    delivery.thread().interrupt();
+  }
+
+  /** Logs that a node is being closed although a listener or consumer is still running. */
+  public static void warnOfAbandonedCallback(Duration timeout) {
+    LOG.warn(
+        "closing the node although a callback has not returned after {} s", timeout.toSeconds());
+  }
+}
