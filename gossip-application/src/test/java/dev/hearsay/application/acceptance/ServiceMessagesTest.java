@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.node.AckReport;
 import dev.hearsay.application.node.ChannelMessage;
+import dev.hearsay.application.service.Await;
 import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.NotEnoughAcksException;
@@ -31,10 +32,13 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.testkit.contracts.MessageGenerator;
+import dev.hearsay.testkit.memory.ForwardingComm;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -177,6 +181,74 @@ class ServiceMessagesTest {
       AckReport report = done(alice.sendByCriteria(ofChannel(PRIVATE_DATA), criteria(1)));
 
       assertThat(report.toJson()).isEqualTo("{\"successes\":1}");
+    }
+  }
+
+  @Test
+  void acknowledgmentWithoutAnErrorReportsSuccess() {
+    try (var pushed = bob.acceptPassThrough(MessageFilter.everything())) {
+      pushed.consume(message -> {
+        if (message.content().equals(PRIVATE_DATA)) {
+          done(message.acknowledge(null));
+        }
+      });
+
+      assertThat(done(alice.sendByCriteria(ofChannel(PRIVATE_DATA), criteria(1))).successes())
+          .isEqualTo(1);
+    }
+  }
+
+  @Test
+  void privateDataThatNoPredicateSelectsIsStillRefused() {
+    try (var nothing =
+        bob.acceptPassThrough(
+            MessageFilter.<IncomingMessage>everything().where(message -> false))) {
+      nothing.consume(message -> {});
+
+      assertThatThrownBy(() -> done(alice.sendByCriteria(ofChannel(PRIVATE_DATA), criteria(1))))
+          .hasMessageContaining("does not store private data");
+    }
+  }
+
+  @Test
+  void nullInsideAnArgumentIsRejectedWithItsPath() {
+    @SuppressWarnings("NullAway") // An application may not use a null checker.
+    PeerAddress incomplete = new PeerAddress(addressOf(bob).peer(), null);
+
+    assertThatThrownBy(() -> alice.send(ofChannel(PRIVATE_DATA), addressOf(bob), incomplete))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessage("peers[1].endpoint must not be null");
+  }
+
+  @Test
+  void messageThatTheTransportCannotSendIsRejected() {
+    RunningNode carol =
+        nodes
+            .node("carol")
+            .ports(
+                WrappedPorts.comm(comm ->
+                    new ForwardingComm(comm) {
+                      @Override
+                      public int maxMessageBytes() {
+                        return 10_000;
+                      }
+                    }))
+            .start();
+
+    assertThatThrownBy(() -> carol.send(nodes.block(1, 20_000), addressOf(bob)))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("at most 10000");
+  }
+
+  @Test
+  void timeoutsOfAnyLengthAreAccepted() throws InterruptedException, TimeoutException {
+    Duration forever = ChronoUnit.FOREVER.getDuration();
+    try (var blocks = bob.accept(MessageFilter.blocksOf(CHANNEL))) {
+      assertThat(blocks.poll(Duration.ofSeconds(Long.MIN_VALUE))).isEmpty();
+
+      Await.result(alice.gossip(nodes.block(1)), forever);
+
+      assertThat(blocks.poll(forever)).isPresent();
     }
   }
 
