@@ -17,10 +17,23 @@ public record GrpcSettings(
     GrpcKeepalive keepalive,
     GrpcLimits limits) {
 
-  /** Returns settings with defaults for everything except the listen address and TLS. */
+  /** The ratio of the heap to the largest received message, as in {@code HeapLimits}. */
+  private static final int HEAP_PER_MESSAGE = 4;
+
+  /**
+   * Returns settings with defaults for everything except the listen address and TLS. A received
+   * message is limited to 25% of the heap, because a larger one could exhaust the heap.
+   */
   public static GrpcSettings defaults(Listen listen, TransportSecurity security) {
+    return defaults(listen, security, Runtime.getRuntime().maxMemory());
+  }
+
+  static GrpcSettings defaults(Listen listen, TransportSecurity security, long heapBytes) {
+    GrpcLimits limits =
+        GrpcLimits.DEFAULTS.capReceive(
+            bytes -> (int) Math.min(bytes, heapBytes / HEAP_PER_MESSAGE));
     return new GrpcSettings(
-        listen, security, GrpcTimeouts.DEFAULTS, GrpcKeepalive.DEFAULTS, GrpcLimits.DEFAULTS);
+        listen, security, GrpcTimeouts.DEFAULTS, GrpcKeepalive.DEFAULTS, limits);
   }
 
   /** Returns a copy of these settings with the given timeouts. */
