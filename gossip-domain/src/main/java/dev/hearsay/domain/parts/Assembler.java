@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *              │        ├─ block arrived another way ───┤
  *              │        ├─ evicted to free memory ──────┘
  *              │        └─ expired → forgotten
- *              └→ not needed (acknowledged)
+ *              └→ not needed, or too large (acknowledged)
  * </pre>
  *
  * <p>A complete block stays open while verification or a subscriber is behind, because a rejected
@@ -116,12 +116,14 @@ final class Assembler {
 
   /**
    * Starts tracking a partial block for a new manifest, or acknowledges the block if this node
-   * already has it.
+   * already has it or cannot accept its size. Without an acknowledgment, the block would hold up
+   * the source's later blocks.
    */
   void begin(Announcement announcement, Reachable source, Now now) {
     Manifest manifest = announcement.manifest();
     PartialBlock partial = new PartialBlock(services, announcement, source, now);
-    if (!isNeeded.test(manifest.number())) {
+    if (!isNeeded.test(manifest.number())
+        || owner.rejectsSize(manifest.number(), manifest.layout().size(), manifest.source())) {
       remember(manifest, new Finished(weightOf(partial), null));
       services.sendStatus(source, manifest, new BitSet(), now);
     } else if (of(source.pkiId()).containsKey(manifest.number())) {

@@ -51,6 +51,9 @@ public final class BlockParts {
     /** Returns whether this node already has the block or has skipped it. */
     boolean isPast(long number);
 
+    /** Returns whether an announced block is too large. If it is, the owner reports it. */
+    boolean rejectsSize(long number, int bytes, PkiId source);
+
     /** Returns whether an assembled block can be accepted now, or should wait. */
     boolean hasRoomFor(long number, PkiId source);
 
@@ -177,7 +180,7 @@ public final class BlockParts {
         dealer.receive(status, from, now);
         advance(now);
       }
-      case null -> services.rejections().add(Rejection.BAD_PART, from, "malformed or too large");
+      case null -> services.rejections().add(Rejection.BAD_PART, from, "malformed");
     }
   }
 

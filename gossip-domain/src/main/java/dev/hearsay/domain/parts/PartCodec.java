@@ -121,7 +121,7 @@ final class PartCodec {
 
   // ---- decoding
 
-  /** Decodes a message. Returns empty if it is malformed or announces a block that is too large. */
+  /** Decodes a message. Returns empty if it is malformed. */
   Optional<? extends PartMessage> decode(SignedMessage signed) {
     long kind = signed.message().nonce();
     return switch (signed.content()) {
@@ -187,7 +187,7 @@ final class PartCodec {
     }
     ByteBuffer numbers = fields.get(2).asByteBuffer();
     Layout layout = new Layout(numbers.getInt(), numbers.getInt(), numbers.getInt());
-    return layout.isValid() && layout.size() <= maxBlockBytes
+    return layout.isValid()
         ? Optional.of(
             new Manifest(
                 number, new PkiId(fields.get(0)), fields.get(1), layout, fields.size() == 4))

@@ -351,6 +351,18 @@ final class MisbehaviorTest {
     assertThat(b.delivered).containsExactly(1L);
   }
 
+  @Test
+  void blockThatIsTooLargeIsNotAwaited() {
+    Layout tooLarge = Layout.of(PartsFixture.MAX_BYTES + 1, 4);
+    Manifest manifest = new Manifest(1, liar.self(), Bytes.EMPTY, tooLarge, false);
+
+    b.receive(liar, liar.signed(fixture.codec.draft(manifest)));
+    fixture.advanceMillis(10);
+
+    assertThat(b.parts.isInTransit(1)).isFalse();
+    assertThat(fixture.time.pending()).isZero();
+  }
+
   // ---- malformed messages
 
   @Test
@@ -359,7 +371,6 @@ final class MisbehaviorTest {
     Manifest manifest = part.announcement().manifest();
     List<Envelope> fields = ((Content.DataUpdate) fixture.codec.encode(part).content()).data();
     PartCodec otherChannel = new PartCodec(ChannelId.of("other"), fixture.messages, 1);
-    Layout tooLarge = Layout.of(PartsFixture.MAX_BYTES + 1, 4);
     List<GossipMessage> malformed =
         List.of(
             message(1, new Content.DataDigest(1, List.of(), PullType.BLOCK)),
@@ -374,7 +385,6 @@ final class MisbehaviorTest {
                 4, new Content.DataRequest(1, List.of(Bytes.EMPTY, part.bytes()), PullType.BLOCK)),
             message(5, new Content.DataRequest(1, List.of(), PullType.BLOCK)),
             otherChannel.draft(manifest),
-            fixture.codec.draft(new Manifest(1, liar.self(), manifest.root(), tooLarge, false)),
             fixture.codec.draft(
                 new Manifest(1, liar.self(), manifest.root(), new Layout(1, 0, 0), false)));
 

@@ -313,6 +313,11 @@ final class PartsFixture {
     }
 
     @Override
+    public boolean rejectsSize(long number, int bytes, PkiId source) {
+      return bytes > MAX_BYTES;
+    }
+
+    @Override
     public void abandoned(Now now) {
       abandoned++;
     }

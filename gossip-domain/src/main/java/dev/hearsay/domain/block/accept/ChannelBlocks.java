@@ -19,6 +19,7 @@ import dev.hearsay.domain.block.state.BlockContext;
 import dev.hearsay.domain.block.state.BlockGate;
 import dev.hearsay.domain.block.state.BlockStore;
 import dev.hearsay.domain.block.state.DeliveredBlocks;
+import dev.hearsay.domain.block.state.OversizedBlocks;
 import dev.hearsay.domain.block.state.PendingBlocks;
 import dev.hearsay.domain.block.state.PendingBlocks.Copy;
 import dev.hearsay.domain.compression.BlockCompression;
@@ -147,7 +148,8 @@ public final class ChannelBlocks {
     this.memory = memory;
     memory.channelJoined();
     this.chain = new HashChain(delivered);
-    this.gate = new BlockGate(settings.checks().maxBlockBytes(), delivered, pending, store, memory);
+    OversizedBlocks oversized = new OversizedBlocks(channel, settings.checks().maxBlockBytes());
+    this.gate = new BlockGate(oversized, delivered, pending, store, memory);
     this.peers = peers;
     this.parts =
         new BlockParts(
@@ -294,7 +296,7 @@ public final class ChannelBlocks {
       lazyPush.pushed(number, from, now);
       admit(copyOf(message.signed(), from, BlockRoute.PUSHED, false), message.signed(), now)
           .ifPresent(reason -> {
-            reports.rejected(reason, from, number);
+            reports.rejected(reason, from, gate.detailOf(reason, from, number));
             pushedAgain(number, message.signed(), from, now);
             if (reason == Rejection.KNOWN_BLOCK) {
               duplicatePushes.add();
@@ -584,6 +586,16 @@ public final class ChannelBlocks {
     }
 
     @Override
+    public boolean rejectsSize(long number, int bytes, PkiId source) {
+      boolean isOversized = gate.oversized().rejects(source, number, bytes);
+      if (isOversized) {
+        reports.rejected(
+            Rejection.OVERSIZED_MESSAGE, source, gate.oversized().explain(source, number));
+      }
+      return isOversized;
+    }
+
+    @Override
     public boolean hasRoomFor(long number, PkiId source) {
       return (delivered.isPast(number) || gate.wants(number)) && !pending.isBusyWith(source);
     }
@@ -594,7 +606,7 @@ public final class ChannelBlocks {
       fetcher.assembled(copy.number(), source, now);
       admit(copy, block, now)
           .ifPresent(reason -> {
-            reports.rejected(reason, source, copy.number());
+            reports.rejected(reason, source, gate.detailOf(reason, source, copy.number()));
             fetcher.resume(now);
           });
     }

@@ -104,7 +104,7 @@ public final class BlockFetcher {
     this.requests = new BlockRequests(gate.lookAhead(), services.messenger());
     this.largePushes = new LargePushDetector(context, requests);
     this.missing = new MissingBlocks(context, requests, largePushes, this::gapTimeout);
-    TransferPeers ranges = new TransferPeers(peers, services.randomness());
+    TransferPeers ranges = new TransferPeers(peers, gate.oversized(), services.randomness());
     this.lost = new LostBlockDetector(context, ranges);
     this.stateTransfer = new StateTransfer(context, ranges, missing, requests, receiver);
     PullTopic topic = PullTopic.blocksOf(context.channel());
@@ -370,7 +370,7 @@ public final class BlockFetcher {
      * request stays open until that verification completes.
      */
     private void notAdmitted(long number, Rejection reason, PkiId from, Now now) {
-      reports.rejected(reason, from, number);
+      reports.rejected(reason, from, gate.detailOf(reason, from, number));
       if (reason != Rejection.KNOWN_BLOCK || delivered.isPast(number)) {
         pull.dropped(BlockName.of(number), now);
       }

@@ -10,6 +10,7 @@ import dev.hearsay.domain.block.state.BlockContext;
 import dev.hearsay.domain.block.state.BlockStore;
 import dev.hearsay.domain.block.state.DeliveredBlocks;
 import dev.hearsay.domain.block.state.LookAhead;
+import dev.hearsay.domain.block.state.OversizedBlocks;
 import dev.hearsay.domain.block.state.PendingBlocks;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.connection.Rejections;
@@ -74,6 +75,7 @@ final class BlockPull implements PullMediator {
 
   private final ChannelId channel;
   private final int maxBlockBytes;
+  private final OversizedBlocks oversized;
   private final int maxNames;
   private final int inFlightLimit;
   private final MessageCodec codec;
@@ -99,6 +101,7 @@ final class BlockPull implements PullMediator {
       Receiver receiver) {
     this.channel = context.channel();
     this.maxBlockBytes = context.settings().checks().maxBlockBytes();
+    this.oversized = context.gate().oversized();
     this.maxNames = context.settings().pull().limits().maxDigests();
     this.inFlightLimit = Math.max(1, context.settings().checks().maxNumbers() / 2);
     this.codec = context.services().codec();
@@ -151,8 +154,21 @@ final class BlockPull implements PullMediator {
       return false;
     }
     return receiver.wants(number.getAsLong(), now)
+        && !rejectIfOversized(owner.peer().pkiId(), number.getAsLong())
         && !requests.hasFailed(owner.peer().pkiId(), number.getAsLong(), now)
         && ++offered <= lookAhead.offers();
+  }
+
+  /**
+   * Reports a copy that is known to be too large. Each offer of such a copy is reported, so that
+   * the rejections last as long as the block is missing.
+   */
+  private boolean rejectIfOversized(PkiId peer, long number) {
+    boolean isOversized = oversized.contains(peer, number);
+    if (isOversized) {
+      rejections.add(Rejection.OVERSIZED_MESSAGE, peer, oversized.explain(peer, number));
+    }
+    return isOversized;
   }
 
   @Override
@@ -242,7 +258,13 @@ final class BlockPull implements PullMediator {
   @Override
   public Optional<PullItem> open(Envelope envelope, ConnectionInfo from, Now now) {
     if (envelope.weight() > maxBlockBytes) {
-      rejections.add(Rejection.OVERSIZED_MESSAGE, from, envelope.weight() + " bytes");
+      PkiId peer = from.peer().pkiId();
+      String detail =
+          firstNumberIn(List.of(envelope))
+              .filter(number -> oversized.rejects(peer, number, envelope.weight()))
+              .map(number -> oversized.explain(peer, number))
+              .orElse(envelope.weight() + " bytes");
+      rejections.add(Rejection.OVERSIZED_MESSAGE, from, detail);
       return Optional.empty();
     }
     // A block that waits for the ledger must not retain the whole update.

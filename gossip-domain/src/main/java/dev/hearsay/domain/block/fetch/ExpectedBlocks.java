@@ -21,6 +21,7 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -192,9 +193,9 @@ final class ExpectedBlocks {
    * Returns the requests that are due, as a map from each peer to the block numbers to request from
    * it, in ascending order.
    *
-   * @param fallbackPeer a function that chooses a peer outside the given set
+   * @param fallbackPeer a function that chooses a peer that satisfies the given predicate
    */
-  Map<PkiId, List<Long>> ask(Function<Set<PkiId>, Optional<PkiId>> fallbackPeer, Now now) {
+  Map<PkiId, List<Long>> ask(Function<Predicate<PkiId>, Optional<PkiId>> fallbackPeer, Now now) {
     Map<PkiId, List<Long>> due = new LinkedHashMap<>();
     byNumber.keySet().removeIf(number -> !gate.wants(number));
     long free = MAX_IN_FLIGHT - byNumber.values().stream().filter(b -> b.isInFlight(now)).count();
@@ -212,7 +213,7 @@ final class ExpectedBlocks {
         wait(block, RECHECK, now);
         continue;
       }
-      Optional<PkiId> owner = nextOwner(block, fallbackPeer);
+      Optional<PkiId> owner = nextOwner(number, block, fallbackPeer);
       if (owner.isEmpty()) {
         byNumber.remove(number);
       } else {
@@ -226,13 +227,16 @@ final class ExpectedBlocks {
     return due;
   }
 
-  private static Optional<PkiId> nextOwner(
-      Expected block, Function<Set<PkiId>, Optional<PkiId>> fallbackPeer) {
+  private Optional<PkiId> nextOwner(
+      long number, Expected block, Function<Predicate<PkiId>, Optional<PkiId>> fallbackPeer) {
     if (block.asked.size() == MAX_ATTEMPTS) {
       return Optional.empty();
     }
-    Optional<PkiId> owner = block.owners.stream().findFirst();
-    return owner.isPresent() || !block.proven ? owner : fallbackPeer.apply(block.asked);
+    Predicate<PkiId> mayFit = peer -> !gate.oversized().contains(peer, number);
+    Optional<PkiId> owner = block.owners.stream().filter(mayFit).findFirst();
+    return owner.isPresent() || !block.proven
+        ? owner
+        : fallbackPeer.apply(mayFit.and(peer -> !block.asked.contains(peer)));
   }
 
   /** Returns the time until {@link #ask} may have work to do, or empty if no block is expected. */

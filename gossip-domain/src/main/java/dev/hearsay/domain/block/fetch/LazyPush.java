@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Detects and fetches blocks that the {@link dev.hearsay.domain.routing.PrefixTree} failed to
@@ -242,7 +243,7 @@ public final class LazyPush {
   private void ask(Now now) {
     List<Reachable> tree = peers.inTree();
     expected
-        .ask(asked -> randomPeerExcept(asked, tree), now)
+        .ask(isSuitable -> randomPeer(isSuitable, tree), now)
         .forEach((owner, numbers) -> {
           List<Bytes> names = numbers.stream().map(BlockName::of).toList();
           pull.onRequest(owner, names, now);
@@ -253,8 +254,8 @@ public final class LazyPush {
     scheduleRequest(now);
   }
 
-  private Optional<PkiId> randomPeerExcept(Set<PkiId> asked, List<Reachable> tree) {
-    return randomness.choose(tree, 1, peer -> !asked.contains(peer.pkiId())).stream()
+  private Optional<PkiId> randomPeer(Predicate<PkiId> isSuitable, List<Reachable> tree) {
+    return randomness.choose(tree, 1, peer -> isSuitable.test(peer.pkiId())).stream()
         .map(Reachable::pkiId)
         .findFirst();
   }

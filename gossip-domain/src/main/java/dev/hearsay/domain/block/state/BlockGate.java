@@ -3,6 +3,7 @@ package dev.hearsay.domain.block.state;
 
 import dev.hearsay.domain.block.BlockAdmission;
 import dev.hearsay.domain.block.BlockMemory;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.time.Now;
 import java.util.Optional;
@@ -14,7 +15,7 @@ import java.util.Optional;
  */
 public final class BlockGate {
 
-  private final int maxBlockBytes;
+  private final OversizedBlocks oversized;
   private final DeliveredBlocks delivered;
   private final PendingBlocks pending;
   private final BlockStore store;
@@ -22,12 +23,12 @@ public final class BlockGate {
   private BlockAdmission admission = BlockAdmission.ALL;
 
   public BlockGate(
-      int maxBlockBytes,
+      OversizedBlocks oversized,
       DeliveredBlocks delivered,
       PendingBlocks pending,
       BlockStore store,
       BlockMemory memory) {
-    this.maxBlockBytes = maxBlockBytes;
+    this.oversized = oversized;
     this.delivered = delivered;
     this.pending = pending;
     this.store = store;
@@ -49,6 +50,18 @@ public final class BlockGate {
    */
   public LookAhead lookAhead() {
     return lookAhead;
+  }
+
+  /** Returns the copies that are too large, and should not be requested again. */
+  public OversizedBlocks oversized() {
+    return oversized;
+  }
+
+  /** Returns the detail with which to report a peer's copy that was not admitted. */
+  public String detailOf(Rejection reason, PkiId from, long number) {
+    return reason == Rejection.OVERSIZED_MESSAGE
+        ? oversized.explain(from, number)
+        : Long.toUnsignedString(number);
   }
 
   /** Returns whether a block with this number would currently be accepted. */
@@ -77,7 +90,7 @@ public final class BlockGate {
     if (rejection.isPresent() && !(copy.isAssembled() && delivered.isPast(copy.number()))) {
       return rejection;
     }
-    if (copy.size() > maxBlockBytes) {
+    if (oversized.rejects(copy.from(), copy.number(), copy.size())) {
       return Optional.of(Rejection.OVERSIZED_MESSAGE);
     }
     return pending.admit(copy, now);

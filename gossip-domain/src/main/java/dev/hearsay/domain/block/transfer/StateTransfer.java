@@ -177,19 +177,26 @@ public final class StateTransfer {
     return missing.missingFrom(number).filter(range -> gate.wants(range.from()));
   }
 
-  /** Returns the same range as {@link #wantedFrom}, but excluding blocks that are in transit. */
+  /**
+   * Returns the same range as {@link #wantedFrom}, but excluding blocks that are in transit or too
+   * large.
+   */
   private Optional<BlockRange> requestableFrom(long number, Now now) {
     Optional<BlockRange> range = wantedFrom(number);
-    while (range.isPresent() && missing.isInTransit(range.get().from(), now)) {
+    while (range.isPresent() && isExcluded(range.get().from(), now)) {
       range = wantedFrom(range.get().from() + 1);
     }
-    return range.map(free -> endBeforeTransit(free, now));
+    return range.map(free -> endBeforeExcluded(free, now));
+  }
+
+  private boolean isExcluded(long number, Now now) {
+    return missing.isInTransit(number, now) || peers.haveOnlyOversized(number);
   }
 
   /** Needed by {@code StateTransferTest}. */
-  private BlockRange endBeforeTransit(BlockRange range, Now now) {
+  private BlockRange endBeforeExcluded(BlockRange range, Now now) {
     for (long step = 1; step <= MAX_SPAN && isBelow(range.from() + step, range.to()); step++) {
-      if (missing.isInTransit(range.from() + step, now)) {
+      if (isExcluded(range.from() + step, now)) {
         return new BlockRange(range.from(), range.from() + step);
       }
     }
@@ -306,7 +313,9 @@ public final class StateTransfer {
             ? receiver.admit(block, request.peer(), now)
             : Optional.of(Rejection.UNEXPECTED_ELEMENT);
     rejection.ifPresentOrElse(
-        reason -> reports.rejected(reason, request.peer(), payload.number()),
+        reason ->
+            reports.rejected(
+                reason, request.peer(), gate.detailOf(reason, request.peer(), payload.number())),
         () -> admitted.put(payload.number(), request.peer()));
   }
 

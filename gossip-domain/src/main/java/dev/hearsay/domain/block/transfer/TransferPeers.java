@@ -6,6 +6,7 @@ import static dev.hearsay.domain.id.BlockNumbers.lower;
 
 import dev.hearsay.domain.block.BlockPeers;
 import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.block.state.OversizedBlocks;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
 public final class TransferPeers {
 
   private final BlockPeers peers;
+  private final OversizedBlocks oversized;
   private final Randomness randomness;
   private final Map<PkiId, TransferPeer> known = new LinkedHashMap<>();
 
@@ -49,8 +51,9 @@ public final class TransferPeers {
   /** A request to send. */
   record Target(Reachable peer, RemoteStateRequest range) {}
 
-  public TransferPeers(BlockPeers peers, Randomness randomness) {
+  public TransferPeers(BlockPeers peers, OversizedBlocks oversized, Randomness randomness) {
     this.peers = peers;
+    this.oversized = oversized;
     this.randomness = randomness;
   }
 
@@ -101,6 +104,16 @@ public final class TransferPeers {
         });
   }
 
+  /** Returns whether peers claim to have the block, but all of their copies are too large. */
+  boolean haveOnlyOversized(long number) {
+    if (oversized.isEmpty()) {
+      return false;
+    }
+    List<Reachable> owners = above(number);
+    return !owners.isEmpty()
+        && owners.stream().allMatch(peer -> oversized.contains(peer.pkiId(), number));
+  }
+
   /** Returns the peers that claim to have the block, with peers in the local organization first. */
   private List<Reachable> above(long number) {
     List<Reachable> all = new ArrayList<>(peers.ofOwnOrgAbove(number));
@@ -122,6 +135,7 @@ public final class TransferPeers {
     List<Reachable> ranked =
         above(gap.from()).stream()
             .filter(peer -> mayHaveBelow(end, peer, now) && of(peer).pauseLeft(now).isZero())
+            .filter(peer -> !oversized.contains(peer.pkiId(), gap.from()))
             .sorted(rank)
             .toList();
     return ranked.stream().filter(peer -> rank.compare(peer, ranked.getFirst()) == 0).toList();

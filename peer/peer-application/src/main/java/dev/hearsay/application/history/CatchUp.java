@@ -224,7 +224,7 @@ public final class CatchUp implements FetchTarget {
     if (!isBeforeJoinBlock() && !hasLateStart) {
       return "if no peer or orderer has it, or this node cannot verify it, pass a newer"
           + " configuration block to 'hearsay channel join' or, in an application, to"
-          + " NodeBuilder.channel";
+          + " NodeBuilder.channel; if the log reports an oversized message, increase the heap";
     }
     String awaited =
         denials.entrySet().stream()
