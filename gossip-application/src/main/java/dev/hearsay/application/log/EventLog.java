@@ -145,10 +145,7 @@ public final class EventLog implements InlineListener {
       }
       case GossipEvent.DuplicateIdentity e -> duplicate(e);
       case GossipEvent.InvisibleAbroad e ->
-          log(
-              INFO,
-              "no external endpoint (peer.gossip.externalEndpoint) is set: other organizations"
-                  + " cannot see this node");
+          log(INFO, "no external endpoint is set: other organizations cannot see this node");
       case GossipEvent.IdentityLearned e -> {
         names.learn(e.peer());
         log(DEBUG, "learned identity of %s of %s".formatted(named(e.peer()), e.org()));

@@ -209,13 +209,12 @@ class EventLogTest {
   }
 
   @Test
-  void effectsOfSettingsAreLoggedWithTheirKey() {
+  void effectsOfSettingsAreLogged() {
     log.on(new GossipEvent.InvisibleAbroad());
     log.on(new GossipEvent.DuplicateIdentity(ENDPOINT));
 
     assertThat(lines.texts().getFirst())
-        .startsWith("INFO")
-        .contains("peer.gossip.externalEndpoint");
+        .isEqualTo("INFO no external endpoint is set: other organizations cannot see this node");
     assertThat(lines.texts().getLast())
         .isEqualTo("WARN another node at peer0.org1:7051 uses this node's identity");
   }

@@ -244,7 +244,7 @@ public final class ChannelBlocks {
     }
     Optional<String> problem = chain.problemWith(number, link);
     if (problem.isPresent()) {
-      reports.forked("the embedder", named(number, problem.get()));
+      reports.forked("the local publisher", named(number, problem.get()));
       return problem;
     }
     parts.offer(message, number, PkiId.NONE, peers.inTree().size(), now);
