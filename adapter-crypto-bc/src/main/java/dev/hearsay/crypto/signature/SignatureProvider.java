@@ -3,6 +3,7 @@ package dev.hearsay.crypto.signature;
 
 import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
 import dev.hearsay.crypto.base.CryptoConfigurationException;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.wire.HashFunction;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -48,13 +49,18 @@ public final class SignatureProvider {
   /** The custom algorithms, most recently added first. */
   private final List<CustomAlgorithm> customAlgorithms;
 
+  /** How to select another crypto adapter, in parentheses, or empty. */
+  private final String adapterHint;
+
   private SignatureProvider(
       List<CryptoLibrary> libraries,
       Map<Scheme, Optional<CryptoLibrary>> selected,
-      List<CustomAlgorithm> customAlgorithms) {
+      List<CustomAlgorithm> customAlgorithms,
+      String adapterHint) {
     this.libraries = libraries;
     this.selected = selected;
     this.customAlgorithms = customAlgorithms;
+    this.adapterHint = adapterHint;
   }
 
   /**
@@ -85,7 +91,7 @@ public final class SignatureProvider {
             LOG.debug("Signature provider {} is not used: {}", name, reason);
       }
     });
-    return new SignatureProvider(List.copyOf(libraries), new ConcurrentHashMap<>(), List.of());
+    return new SignatureProvider(List.copyOf(libraries), new ConcurrentHashMap<>(), List.of(), "");
   }
 
   private static void requireUsable(
@@ -122,7 +128,16 @@ public final class SignatureProvider {
     }
     CustomAlgorithm tested = CustomAlgorithm.test(algorithm, generatorFor(algorithm));
     return new SignatureProvider(
-        libraries, selected, Stream.concat(Stream.of(tested), customAlgorithms.stream()).toList());
+        libraries,
+        selected,
+        Stream.concat(Stream.of(tested), customAlgorithms.stream()).toList(),
+        adapterHint);
+  }
+
+  /** Returns a provider whose error for an unsupported key says how to select another adapter. */
+  @InternalApi
+  public SignatureProvider withAdapterHint(String hint) {
+    return new SignatureProvider(libraries, selected, customAlgorithms, " (" + hint + ")");
   }
 
   /** Returns the hash function for PKI-IDs and blocks. */
@@ -283,8 +298,9 @@ public final class SignatureProvider {
         where,
         "its %s is not supported; the supported keys are %s"
             .formatted(KeyKind.of(key), supportedKeys()),
-        "set hearsay.crypto to an adapter that supports this key, or obtain a certificate for a"
-            + " supported key");
+        "use a crypto adapter that supports this key"
+            + adapterHint
+            + ", or obtain a certificate for a supported key");
   }
 
   /** Returns a list of the supported identity key types, formatted for error messages. */

@@ -258,7 +258,10 @@ final class AdapterModules {
     CryptoSettings own = CryptoSettings.of(settings.msp().folder(), settings.msp().id());
     CompletableFuture<BcCrypto> opened =
         CompletableFuture.supplyAsync(
-            () -> open(own, SignatureProvider.select(preference)),
+            () ->
+                open(
+                    own,
+                    SignatureProvider.select(preference).withAdapterHint("set hearsay.crypto")),
             task -> Threads.start("startup", task));
     return () -> {
       try {

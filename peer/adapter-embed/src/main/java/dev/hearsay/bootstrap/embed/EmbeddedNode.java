@@ -127,7 +127,9 @@ public final class EmbeddedNode implements AutoCloseable {
       @Nullable PrivateKeySource keys,
       @Nullable SignatureAlgorithm algorithm) {
     CryptoSettings settings = CryptoSettings.of(folder, mspId);
-    SignatureProvider fabricProvider = SignatureProvider.select(ProviderPreference.AUTO);
+    SignatureProvider fabricProvider =
+        SignatureProvider.select(ProviderPreference.AUTO)
+            .withAdapterHint("call NodeBuilder.algorithm, the equivalent of hearsay.crypto");
     SignatureProvider provider =
         algorithm == null ? fabricProvider : fabricProvider.with(algorithm);
     BcCrypto crypto =
