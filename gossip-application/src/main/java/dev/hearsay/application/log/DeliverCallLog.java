@@ -14,17 +14,25 @@ public final class DeliverCallLog {
   private final RepeatFilter<String> repeats =
       new RepeatFilter<>(Duration.ofMinutes(1), MAX_HOSTS_PER_MINUTE);
 
+  private volatile String hint = "";
+
   /** Creates a log for one node. */
   public DeliverCallLog() {}
+
+  /** Adds to the warning how a user who does not call the service applies the fix. */
+  public void addHint(String text) {
+    hint = " (" + text + ")";
+  }
 
   /** Logs a Deliver call to a listed node, unless the same host has called recently. */
   public void warn(String remoteHost) {
     if (repeats.tryPass(remoteHost, System.nanoTime()).isPresent()) {
       LOG.warn(
           "refused a Deliver call from {}: service discovery lists this node, so an application may"
-              + " be waiting for commit events from it; remove peer.gossip.externalEndpoint or set"
-              + " hearsay.listInServiceDiscovery: false, and then restart the application",
-          remoteHost);
+              + " be waiting for commit events from it; remove this node's external endpoint or"
+              + " call listInServiceDiscovery(false){}, and then restart that application",
+          remoteHost,
+          hint);
     }
   }
 }

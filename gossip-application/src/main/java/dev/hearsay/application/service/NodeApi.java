@@ -246,6 +246,12 @@ abstract class NodeApi implements GossipService, CommitService {
     return commands.execute(new Command.ListInServiceDiscovery(listed));
   }
 
+  /** Returns the log that warns about Deliver calls. */
+  @InternalApi
+  public DeliverCallLog deliverCallLog() {
+    return deliverCalls;
+  }
+
   /** Warns if an SDK mistakes this node for a Fabric peer because service discovery lists it. */
   void onDeliverCall(String remoteHost) {
     if (mayBeListed && !selfMembershipInfo().externalEndpoint().isNone()) {

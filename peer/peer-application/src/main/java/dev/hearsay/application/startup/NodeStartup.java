@@ -70,7 +70,13 @@ public record NodeStartup(
    */
   @InternalApi
   public FullNode serve(NodeMaker maker) {
-    FullNode node = new FullNode(gossip.apply(maker), this);
+    RunningNode service = gossip.apply(maker);
+    service
+        .deliverCallLog()
+        .addHint(
+            "in core.yaml, remove peer.gossip.externalEndpoint or set"
+                + " hearsay.listInServiceDiscovery: false");
+    FullNode node = new FullNode(service, this);
     closeOnFailure(
         node,
         () -> plan.bootstrap().forEach(peer -> node.service().connect(new Seed.Bootstrap(peer))));
