@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -22,6 +24,28 @@ final class SourceRules {
 
   private static final List<String> FORBIDDEN =
       List.of("TODO", "FIXME", "@Disabled", "Thread.sleep(", "org.mockito", "@SuppressFBWarnings");
+
+  /** The modules that a user of the gossip service needs, without the peer or the CLI. */
+  private static final List<String> SERVICE_MODULES =
+      List.of(
+          "gossip-domain",
+          "gossip-application",
+          "adapter-grpc",
+          "adapter-crypto-bc",
+          "adapter-metrics",
+          "proto",
+          "libraries");
+
+  /** A comment, a text block, a character literal or a string literal. */
+  private static final Pattern COMMENT_OR_LITERAL =
+      Pattern.compile(
+          "//[^\\n]*+|(?s:/\\*.*?\\*/|\"\"\".*?\"\"\")|'(?:[^'\\\\]|\\\\.)*+'|\"(?:[^\"\\\\]|\\\\.)*+\"");
+
+  /** Matches no logger name that begins with {@code hearsay.node}. */
+  private static final Pattern PEER_TERM =
+      Pattern.compile(
+          "(?i:embedder)|core\\.yaml|\\bCORE_"
+              + "|(?<![\\w.])(?:peer|operations|metrics|hearsay(?!\\.node\\b))\\.[A-Za-z]");
 
   private final SourceTree tree;
 
@@ -60,6 +84,23 @@ final class SourceRules {
                 .filter(word -> !word.equals("Thread.sleep(") || !SourceTree.isProduction(file))
                 .filter(tree.text(file)::contains)
                 .map(word -> file + ": " + word))
+        .toList();
+  }
+
+  /**
+   * The string literals of the gossip service that mention "embedder", {@code core.yaml} or one of
+   * its keys. An application that uses only the service has no such file.
+   */
+  List<String> serviceTextsWithPeerTerms() {
+    return tree.production().stream()
+        .filter(file -> SERVICE_MODULES.stream().anyMatch(file::startsWith))
+        .flatMap(file ->
+            COMMENT_OR_LITERAL
+                .matcher(tree.text(file))
+                .results()
+                .map(MatchResult::group)
+                .filter(text -> text.startsWith("\"") && PEER_TERM.matcher(text).find())
+                .map(text -> file.getFileName() + ": " + text))
         .toList();
   }
 

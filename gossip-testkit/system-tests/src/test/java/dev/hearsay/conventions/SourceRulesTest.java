@@ -41,6 +41,11 @@ class SourceRulesTest {
     }
 
     @Test
+    void serviceMentionsNothingThatOnlyThePeerHas() {
+      assertThat(rules.serviceTextsWithPeerTerms()).isEmpty();
+    }
+
+    @Test
     void noNameBelongsToTwoPublicTypes() {
       assertThat(rules.duplicateNames()).isEmpty();
     }
@@ -81,6 +86,25 @@ class SourceRulesTest {
       assertThat(rules().withForbiddenWords())
           .containsExactly(
               "a/src/test/java/x/Later.java: TODO", "a/src/test/java/x/Sleepy.java: Thread.sleep(");
+    }
+
+    @Test
+    void reportsPeerTermsInTheServicesStrings() throws IOException {
+      write(
+          "gossip-domain/src/main/java/x/A.java",
+          """
+          /** Like "peer.id". */ // See "core.yaml".
+          log('"', "hearsay.node", "no peer. Retry", "the embedder");
+          log("edit \\"core.yaml\\"", "set peer.id", "hearsay.crypto");
+          """);
+      write("bootstrap/src/main/java/x/B.java", "log(\"set peer.id\");");
+
+      assertThat(rules().serviceTextsWithPeerTerms())
+          .containsExactly(
+              "A.java: \"the embedder\"",
+              "A.java: \"edit \\\"core.yaml\\\"\"",
+              "A.java: \"set peer.id\"",
+              "A.java: \"hearsay.crypto\"");
     }
 
     @Test
