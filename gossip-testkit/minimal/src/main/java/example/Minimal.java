@@ -162,8 +162,9 @@ public final class Minimal {
       Endpoint endpointOfA = a.selfMembershipInfo().externalEndpoint();
       Await.result(b.connect(new Seed.Bootstrap(endpointOfA)), TIMEOUT);
 
-      // The tag keeps the block within the channel and the organization. If the nodes have not met
-      // yet, b pulls the block afterward.
+      // The tag limits the push to the organization's peers in the channel. Other organizations in
+      // the channel can fetch the block by state transfer. If the nodes have not met yet, b pulls
+      // the block afterward.
       var block = new DataMessage(nextBlock(orderers.nodes().getFirst()));
       var message = new GossipMessage(/* nonce= */ 0, CHANNEL, Tag.CHAN_AND_ORG, block);
       Await.result(a.gossip(message), TIMEOUT);

@@ -253,7 +253,10 @@ public sealed interface GossipEvent {
    */
   record Verified(Lane lane, Duration elapsed) implements GossipEvent {}
 
-  /** A subscriber's callback threw an exception. Delivery continues with the next message. */
+  /**
+   * A subscriber's callback threw an exception, or the listener that receives this event was so
+   * slow that it has lost membership events. Delivery continues with the next message.
+   */
   record SubscriberFailed(String detail) implements GossipEvent {}
 
   /**
