@@ -2,12 +2,16 @@
 package dev.hearsay.application.service;
 
 import dev.hearsay.application.base.Deadline;
+import dev.hearsay.application.log.EventLog;
+import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.ForwardingMetrics;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.domain.port.ListenerGroup;
+import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.platform.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,7 +49,19 @@ public final class EventListeners extends ForwardingMetrics {
   /** For each listener, completes when it has returned from its backlog. Used only for closing. */
   private final Map<Delivery, CompletableFuture<?>> closing = new LinkedHashMap<>();
 
-  EventListeners(GossipMetrics listeners) {
+  /** Returns the listeners in {@code ports}, and the node's log unless one of them replaces it. */
+  static EventListeners of(NodePorts ports, PkiId self) {
+    if (ports.metrics().replacesLog()) {
+      return new EventListeners(ports.metrics());
+    }
+    MessageCryptoService crypto = ports.crypto();
+    String name = crypto.nameOf(self).orElseGet(self::toString);
+    Logger logger = LoggerFactory.getLogger("hearsay.node." + name.replace('.', '-'));
+    EventLog log = new EventLog(logger, System::nanoTime, crypto::nameOf);
+    return new EventListeners(GossipMetrics.all(List.of(ports.metrics(), log)));
+  }
+
+  private EventListeners(GossipMetrics listeners) {
     for (GossipMetrics listener : ListenerGroup.membersOf(listeners)) {
       if (listener instanceof InlineListener) {
         targets.add(new IsolatedListener(listener));
@@ -54,6 +70,18 @@ public final class EventListeners extends ForwardingMetrics {
         targets.add(queues.getLast());
       }
     }
+  }
+
+  /** Returns a copy of {@code ports} that reports its events to this object. */
+  NodePorts installIn(NodePorts ports) {
+    return new NodePorts(
+        ports.comm(),
+        ports.codec(),
+        ports.crypto(),
+        ports.advisor(),
+        ports.channels(),
+        ports.tls(),
+        this);
   }
 
   /**

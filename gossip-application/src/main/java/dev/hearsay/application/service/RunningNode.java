@@ -4,7 +4,6 @@ package dev.hearsay.application.service;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.Deadline;
 import dev.hearsay.application.base.Shutdown;
-import dev.hearsay.application.log.EventLog;
 import dev.hearsay.application.loop.InputQueue;
 import dev.hearsay.application.loop.SystemTime;
 import dev.hearsay.application.node.DrivenNode;
@@ -22,9 +21,7 @@ import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.port.GossipMetrics;
-import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.port.SecurityCheck;
 import dev.hearsay.platform.TaskLimit;
@@ -52,7 +49,6 @@ import org.slf4j.LoggerFactory;
 public final class RunningNode extends NodeApi implements GossipService {
 
   private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
-  private static final String LOGGER_PREFIX = "hearsay.node.";
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
   /** How long {@link #close} gives the accepted messages to leave. */
@@ -161,7 +157,7 @@ public final class RunningNode extends NodeApi implements GossipService {
     }
     HiddenCapabilities.reportForTransport(ports);
     HeapLimits heap = HeapLimits.ofThisProcess();
-    EventListeners listeners = new EventListeners(withLog(ports, self.identity()));
+    EventListeners listeners = EventListeners.of(ports, self.identity().pkiId());
     RunningNode running =
         new RunningNode(heap.applyTo(settings), self, ports, listeners, runtime, maker, loop);
     running.commands.send(new Command.LimitStoredBlocks(heap.storedBlocks()));
@@ -195,31 +191,6 @@ public final class RunningNode extends NodeApi implements GossipService {
     }
   }
 
-  private static GossipMetrics withLog(NodePorts ports, ValidatedIdentity self) {
-    if (ports.metrics().replacesLog()) {
-      return ports.metrics();
-    }
-    MessageCryptoService crypto = ports.crypto();
-    String name = crypto.nameOf(self.pkiId()).orElseGet(() -> self.pkiId().toString());
-    EventLog log =
-        new EventLog(
-            LoggerFactory.getLogger(LOGGER_PREFIX + name.replace('.', '-')),
-            System::nanoTime,
-            crypto::nameOf);
-    return GossipMetrics.all(List.of(ports.metrics(), log));
-  }
-
-  private static NodePorts reportingTo(GossipMetrics listeners, NodePorts ports) {
-    return new NodePorts(
-        ports.comm(),
-        ports.codec(),
-        ports.crypto(),
-        ports.advisor(),
-        ports.channels(),
-        ports.tls(),
-        listeners);
-  }
-
   private RunningNode(
       NodeSettings settings,
       SelfDescription self,
@@ -228,7 +199,7 @@ public final class RunningNode extends NodeApi implements GossipService {
       NodeRuntime runtime,
       NodeMaker maker,
       LoopPorts loop) {
-    super(settings, reportingTo(listeners, adapters));
+    super(settings, listeners.installIn(adapters));
     this.listeners = listeners;
     this.runtime = runtime;
     NodeInbox inbox = new Inbox(self.identity().pkiId());
