@@ -206,6 +206,7 @@ final class CommandHandler {
   }
 
   private void endJoin(ChannelId channel, Now now) {
+    trust.completed();
     reserved.remove(channel);
     components.order.resume(channel, now);
   }
@@ -245,6 +246,7 @@ final class CommandHandler {
 
   /** Revalidates all identities, because a channel's organizations are no longer trusted. */
   void trustEnded(ChannelId channel, Now now) {
+    trust.completed();
     revalidateIdentitiesExcept(List.of(), now);
     components.order.resume(channel, now);
   }

@@ -8,7 +8,10 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Offload;
 import dev.hearsay.domain.port.TlsTrust;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
+import java.util.function.Supplier;
 
 /**
  * Applies the configurations of the joined channels to the crypto and transport adapters.
@@ -21,11 +24,16 @@ import java.util.List;
  */
 final class TrustUpdates {
 
+  /** Each running job needs a thread. Further jobs wait, at most one for each channel. */
+  static final int MAX_RUNNING = 16;
+
   private record ConfigurationOf(ChannelId channel) implements Offload.BlockingLane {}
 
   private final ChannelConfigurations crypto;
   private final TrustedRoots roots;
   private final Offload<Input> offload;
+  private final Queue<Runnable> waiting = new ArrayDeque<>();
+  private int running;
 
   TrustUpdates(ChannelConfigurations crypto, TlsTrust transport, Offload<Input> offload) {
     this.crypto = crypto;
@@ -38,8 +46,8 @@ final class TrustUpdates {
    * Input.ConfigRefused}.
    */
   void accept(long ticket, ChannelConfig config) {
-    offload.submit(
-        new ConfigurationOf(config.channel()),
+    submit(
+        config.channel(),
         () -> {
           try {
             apply(config);
@@ -70,12 +78,30 @@ final class TrustUpdates {
    * that also belong to other channels remain trusted.
    */
   void forget(ChannelId channel) {
-    offload.submit(
-        new ConfigurationOf(channel),
+    submit(
+        channel,
         () -> {
           crypto.forget(channel);
           roots.replace(channel, List.of());
           return new Input.TrustEnded(channel);
         });
+  }
+
+  private void submit(ChannelId channel, Supplier<Input> job) {
+    waiting.add(() -> offload.submit(new ConfigurationOf(channel), job));
+    startNext();
+  }
+
+  /** Records that the result of a job has arrived. */
+  void completed() {
+    running--;
+    startNext();
+  }
+
+  private void startNext() {
+    if (running < MAX_RUNNING && !waiting.isEmpty()) {
+      running++;
+      waiting.remove().run();
+    }
   }
 }

@@ -93,6 +93,16 @@ class CallOrderTest {
   }
 
   @Test
+  void manyChannelsCanBeJoinedInARow() {
+    IntStream.range(0, 50)
+        .mapToObj(i -> alice.joinChan(config(ChannelId.of("channel" + i), 1, GUEST)))
+        .toList()
+        .forEach(RunningNodes::done);
+
+    assertThat(alice.view().channels()).hasSize(50);
+  }
+
+  @Test
   void channelThatIsBeingJoinedHasNoPeers() {
     var ignored = alice.joinChan(config(SLOW));
 

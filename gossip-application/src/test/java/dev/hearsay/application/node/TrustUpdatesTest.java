@@ -133,6 +133,18 @@ class TrustUpdatesTest {
     assertThat(lanes.get(0)).isEqualTo(lanes.get(1)).isNotEqualTo(lanes.get(2));
   }
 
+  @Test
+  void jobAboveTheLimitWaitsForAResult() {
+    for (int i = 0; i <= TrustUpdates.MAX_RUNNING; i++) {
+      updates.accept(i, config("channel" + i, 1));
+    }
+    assertThat(answers).hasSize(TrustUpdates.MAX_RUNNING);
+
+    updates.completed();
+
+    assertThat(answers).hasSize(TrustUpdates.MAX_RUNNING + 1);
+  }
+
   /** Records the trusted certificates. */
   private final class FakeTls implements TlsTrust {
     @Override
