@@ -26,8 +26,8 @@ final class Ledgers {
   }
 
   /**
-   * Returns a reader for a channel's ledger. The reader throws only if the heap is exhausted. If
-   * the application has not registered a ledger, the reader does not find any blocks.
+   * Returns a reader for a channel's ledger. The reader never throws. If the application has not
+   * registered a ledger, the reader does not find any blocks.
    */
   BlockReader of(ChannelId channel) {
     BlockReader ledger = readers.getOrDefault(channel, number -> Optional.empty());
@@ -37,8 +37,6 @@ final class Ledgers {
   private Optional<Bytes> read(BlockReader ledger, ChannelId channel, long number) {
     try {
       return Objects.requireNonNull(ledger.read(number), "the ledger returned null");
-    } catch (OutOfMemoryError fatal) {
-      throw fatal;
     } catch (Throwable unreadable) {
       if (warnings.tryPass(channel, System.nanoTime()).isPresent()) {
         LOG.warn(
