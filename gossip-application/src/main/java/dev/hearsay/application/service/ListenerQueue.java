@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,14 +81,20 @@ final class ListenerQueue extends ForwardingMetrics {
     if (reports.size() < MAX_BACKLOG) {
       add(report);
     } else if (IsolatedListener.isWorthLogging(dropped.incrementAndGet())) {
-      LOG.warn("listener {} is too slow; events dropped so far: {}", listener.name(), dropped);
+      warnOfDroppedEvents();
     }
+  }
+
+  private void warnOfDroppedEvents() {
+    LOG.warn("listener {} is too slow; events dropped so far: {}", listener.name(), dropped);
   }
 
   private void add(Consumer<GossipMetrics> report) {
     if (reports.size() >= 2 * MAX_BACKLOG) {
       String problem = "listener " + listener.name() + " is too slow for the membership events";
-      LOG.error("{}; discarded its backlog", problem);
+      LOG.error(
+          "listener {} is too slow for the membership events; discarded its backlog",
+          listener.name());
       dropEvents();
       reports.add(to -> to.on(new GossipEvent.SubscriberFailed(problem)));
       onOverflow.accept(new IllegalStateException(problem));
@@ -97,8 +104,11 @@ final class ListenerQueue extends ForwardingMetrics {
     }
   }
 
-  private void dropEvents() {
-    reports.removeIf(report -> !(report instanceof Marker));
+  /** Drops the queued events, and returns whether there were any. */
+  private boolean dropEvents() {
+    Predicate<Consumer<GossipMetrics>> isEvent = report -> !(report instanceof Marker);
+    dropped.addAndGet(reports.stream().filter(isEvent).count());
+    return reports.removeIf(isEvent);
   }
 
   /**
@@ -156,7 +166,9 @@ final class ListenerQueue extends ForwardingMetrics {
     if (keepsUp()) {
       ready.complete(null);
     } else {
-      dropEvents();
+      if (dropEvents()) {
+        warnOfDroppedEvents();
+      }
       add(
           new Marker(() -> {
             dropEvents();
