@@ -200,11 +200,12 @@ public interface FabricGossipApi extends AutoCloseable {
    * their stages were awaited. Leadership messages get 100 ms. A node that has sent nothing
    * recently does not wait. The commands that are still pending then fail.
    *
-   * <p>No listener or consumer is called after this method has returned. It waits up to 20 seconds
-   * for the running ones, and then interrupts a listener, but never a consumer. Each listener has
-   * half a second for its backlog, and five seconds for the events that closing causes. If a
-   * listener calls this method, it returns immediately, and all of this holds for the completion of
-   * {@link GossipService#termination} instead.
+   * <p>No listener or consumer is called after this method has returned. A running consumer can use
+   * the node for another second, and is abandoned after five, but never interrupted. Each listener
+   * has half a second for its backlog, and five seconds for the events that closing causes. A
+   * listener that does not return is interrupted after 20 seconds. If a listener calls this method,
+   * it returns immediately, and all of this holds for the completion of {@link
+   * GossipService#termination} instead.
    *
    * @throws IllegalStateException if the transport could not be closed; everything else has been
    *     released

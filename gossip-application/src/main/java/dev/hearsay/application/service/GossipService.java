@@ -173,6 +173,10 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
    * cause if a bug stopped the node. All pending commands have failed by then. Dependent stages may
    * run on the node's own thread, so they must finish quickly. A node that has failed must still be
    * closed.
+   *
+   * <p>As with any stage, each dependent stage and each result of {@code toCompletableFuture()}
+   * stays in memory until this one completes. A health check should therefore call {@link
+   * #hasFailed}.
    */
   CompletionStage<Void> termination();
 

@@ -54,6 +54,12 @@ public final class RunningNode extends NodeApi implements GossipService {
   /** How long {@link #close} gives the accepted messages to leave. */
   private static final Duration SEND_TIMEOUT = Duration.ofSeconds(2);
 
+  /** How long a running consumer can still use a closing node, for example to acknowledge. */
+  private static final Duration CONSUMER_GRACE = Duration.ofSeconds(1);
+
+  /** The further wait for a consumer. It is short, because a consumer is never interrupted. */
+  private static final Duration CONSUMER_TIMEOUT = Duration.ofSeconds(4);
+
   /** The maximum number of steps between updates of the view. */
   private static final int MAX_STEPS_PER_VIEW_UPDATE = 32;
 
@@ -68,6 +74,7 @@ public final class RunningNode extends NodeApi implements GossipService {
   private final Thread thread;
   private final AtomicBoolean isTransportClosed = new AtomicBoolean();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private final CompletionStage<Void> termination = ended.minimalCompletionStage();
   private final EventListeners listeners;
   private final Shutdown shutdown = new Shutdown(closingSteps(), ended);
   private volatile boolean closed;
@@ -411,7 +418,7 @@ public final class RunningNode extends NodeApi implements GossipService {
 
   @Override
   public CompletionStage<Void> termination() {
-    return ended.minimalCompletionStage();
+    return termination;
   }
 
   @Override
@@ -454,8 +461,10 @@ public final class RunningNode extends NodeApi implements GossipService {
   }
 
   private void stopLoop() {
-    listeners.dropBacklogs(); // Listeners get their last moment while they can still use the node.
+    // Callbacks get their last moment while they can still use the node.
     subscriptions.endConsumers();
+    consumers.awaitTasks(Deadline.after(CONSUMER_GRACE));
+    listeners.dropBacklogs();
     closed = true;
     // Queue the stop command directly, because the command sender now rejects all commands.
     put(new Input.Commanded(0, new Command.Stop(SEND_TIMEOUT)));
@@ -466,8 +475,8 @@ public final class RunningNode extends NodeApi implements GossipService {
 
   private void awaitCallbacks() {
     Deadline deadline = Deadline.after(EventListeners.CALLBACK_TIMEOUT);
-    if (!consumers.awaitTasks(deadline)) {
-      EventListeners.warnOfAbandonedCallback(EventListeners.CALLBACK_TIMEOUT);
+    if (!consumers.awaitTasks(Deadline.after(CONSUMER_TIMEOUT))) {
+      EventListeners.warnOfAbandonedCallback(CONSUMER_GRACE.plus(CONSUMER_TIMEOUT));
     }
     listeners.awaitRunning(deadline);
     listeners.close();

@@ -207,7 +207,7 @@ final class SubscriptionQueues {
     }
   }
 
-  /** Ends the subscriptions that have a consumer, because the node no longer accepts its calls. */
+  /** Ends the subscriptions that have a consumer, so that no further callback starts. */
   void endConsumers() {
     routes.values().stream()
         .map(Route::queue)

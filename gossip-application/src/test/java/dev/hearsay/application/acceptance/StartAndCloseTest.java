@@ -12,7 +12,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.service.BlockNews;
-import dev.hearsay.application.service.EventListeners;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.RunningNode;
@@ -98,10 +97,10 @@ class StartAndCloseTest {
   }
 
   @Test
-  void consumerMayCloseTheNodeWithoutWaitingForItself() {
+  void consumerMayCloseTheNode() {
     RunningNode alice = consuming(RunningNode::close);
 
-    assertThat(alice.termination()).succeedsWithin(EventListeners.CALLBACK_TIMEOUT.minusSeconds(1));
+    assertThat(alice.termination()).succeedsWithin(TIMEOUT);
   }
 
   @Test

@@ -61,6 +61,7 @@ public final class EmbeddedNode implements AutoCloseable {
 
   private final Shutdown shutdown;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private final CompletionStage<Void> termination = ended.minimalCompletionStage();
 
   /**
    * Wraps a running node that has joined its channels. Closing {@code resources} stops the node.
@@ -233,7 +234,7 @@ public final class EmbeddedNode implements AutoCloseable {
    * reject. The node must still be closed afterward.
    */
   public CompletionStage<Void> termination() {
-    return ended.minimalCompletionStage();
+    return termination;
   }
 
   /**
