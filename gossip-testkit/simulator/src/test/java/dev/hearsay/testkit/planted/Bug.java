@@ -153,7 +153,11 @@ enum Bug {
 
   /** A node goes on after it was stopped. */
   TIMERS_AFTER_STOP(
-      "application.node.GossipNode", "stop", toNothing(), "nothing runs after a node stops", 5),
+      "application.node.GracefulStop",
+      "stopNow",
+      toNothing(),
+      "nothing runs after a node stops",
+      5),
 
   /** Send queues have no bound. */
   LANE_WITHOUT_BOUND(

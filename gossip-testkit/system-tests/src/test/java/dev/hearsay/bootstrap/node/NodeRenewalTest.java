@@ -17,7 +17,7 @@ import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.testkit.memory.RecordingMetrics;
 import dev.hearsay.wire.ProtobufCodec;
@@ -200,10 +200,11 @@ class NodeRenewalTest extends NodeFixture {
   @Test
   void processEndsWithTheReasonIfTheNewNodeCannotStart() throws Exception {
     AtomicInteger joins = new AtomicInteger();
-    GossipMetrics failing =
+    // Only this error stops a node, and only an inline listener throws it during the join.
+    InlineListener failing =
         event -> {
           if (event instanceof GossipEvent.ChannelConfigured && joins.incrementAndGet() == 2) {
-            throw new IllegalStateException("planted");
+            throw new OutOfMemoryError("planted");
           }
         };
     try (NodeProcess node = start(NodeOptions.joining(folder.channels("mychannel")), failing)) {
