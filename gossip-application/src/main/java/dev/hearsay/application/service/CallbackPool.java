@@ -14,46 +14,51 @@ import java.util.concurrent.Executor;
 /** Runs tasks that call the application, and lets a closing node wait for them. Thread-safe. */
 final class CallbackPool implements Executor {
 
+  /** A task that is queued or running. */
+  private final class Task {
+    private final CompletableFuture<Void> finished = new CompletableFuture<>();
+
+    void finish() {
+      unfinished.remove(this);
+      finished.complete(null);
+    }
+  }
+
   private final ThreadPool threads;
-  private final Set<CompletableFuture<Void>> unfinished = ConcurrentHashMap.newKeySet();
-  private final Map<Thread, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
+  private final Set<Task> unfinished = ConcurrentHashMap.newKeySet();
+  private final Map<Thread, Task> running = new ConcurrentHashMap<>();
 
   CallbackPool(String role) {
     this.threads = Threads.applicationPool(role);
   }
 
   @Override
-  public void execute(Runnable task) {
-    CompletableFuture<Void> finished = new CompletableFuture<>();
-    unfinished.add(finished);
+  public void execute(Runnable work) {
+    Task task = new Task();
+    unfinished.add(task);
     try {
-      threads.execute(() -> run(task, finished));
+      threads.execute(() -> run(task, work));
     } catch (OutOfMemoryError noThread) {
-      finish(finished);
+      task.finish();
       throw noThread;
     }
   }
 
-  private void run(Runnable task, CompletableFuture<Void> finished) {
-    running.put(Thread.currentThread(), finished);
+  private void run(Task task, Runnable work) {
+    running.put(Thread.currentThread(), task);
     try {
-      task.run();
+      work.run();
     } finally {
       running.remove(Thread.currentThread());
-      finish(finished);
+      task.finish();
     }
-  }
-
-  private void finish(CompletableFuture<Void> finished) {
-    unfinished.remove(finished);
-    finished.complete(null);
   }
 
   /** Counts the caller's task as finished, because the task is about to wait for the node. */
   void stopWaitingForCaller() {
-    CompletableFuture<Void> finished = running.get(Thread.currentThread());
-    if (finished != null) {
-      finish(finished);
+    Task task = running.get(Thread.currentThread());
+    if (task != null) {
+      task.finish();
     }
   }
 
@@ -64,6 +69,6 @@ final class CallbackPool implements Executor {
 
   /** Waits for the tasks that were submitted so far, and returns whether all have finished. */
   boolean awaitTasks(Deadline deadline) {
-    return List.copyOf(unfinished).stream().allMatch(deadline::awaitDone);
+    return List.copyOf(unfinished).stream().allMatch(task -> deadline.awaitDone(task.finished));
   }
 }

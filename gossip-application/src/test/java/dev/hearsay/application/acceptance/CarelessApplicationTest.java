@@ -102,7 +102,7 @@ class CarelessApplicationTest {
     targets.addAll(List.of(alice, alice.metrics()));
     callEverything(arguments, random);
     nodes.joinChannel();
-    obtainMessages(alice, bob, arguments);
+    obtainMessages(alice, bob);
 
     Subscription<ChannelMessage> blocks = bob.accept(MessageFilter.blocksOf(CHANNEL));
     for (long round = 1; round <= ROUNDS; round++) {
@@ -128,8 +128,7 @@ class CarelessApplicationTest {
   }
 
   /** Adds the objects that only a received message provides to the targets. */
-  private void obtainMessages(RunningNode alice, RunningNode bob, CarelessArguments arguments)
-      throws InterruptedException {
+  private void obtainMessages(RunningNode alice, RunningNode bob) throws InterruptedException {
     var ignored = alice.leaveChan(CarelessArguments.PLAYGROUND);
     done(alice.joinChan(CarelessArguments.playground(0)));
     done(bob.joinChan(CarelessArguments.playground(0)));

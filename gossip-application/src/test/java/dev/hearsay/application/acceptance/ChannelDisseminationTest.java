@@ -198,7 +198,7 @@ class ChannelDisseminationTest {
                 new Class<?>[] {MessageCryptoService.class},
                 (proxy, method, arguments) ->
                     method.getName().equals("verifyByChannel") && excluded.equals(arguments[1])
-                        ? Boolean.FALSE
+                        ? (Object) false
                         : method.invoke(crypto, arguments));
   }
 

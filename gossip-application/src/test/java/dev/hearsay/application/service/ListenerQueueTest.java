@@ -65,7 +65,8 @@ class ListenerQueueTest {
     assertThat(overflows).singleElement().asString().contains("too slow");
     assertThat(seen)
         .containsExactly(
-            new GossipEvent.SubscriberFailed(overflows.getFirst().getMessage()), FORGOTTEN);
+            new GossipEvent.SubscriberFailed(String.valueOf(overflows.getFirst().getMessage())),
+            FORGOTTEN);
   }
 
   @Test
