@@ -5,6 +5,7 @@ package dev.hearsay.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.inject.Module;
 import dev.hearsay.bootstrap.Main;
 import dev.hearsay.bootstrap.wiring.ListenerModule;
 import dev.hearsay.cli.node.NodeCommand;
@@ -38,7 +39,11 @@ final class CommandInThread implements AutoCloseable {
 
   /** Runs {@code hearsay node} with an additional listener for the node's events. */
   static CommandInThread nodeWith(GossipMetrics listener, String config) {
-    ListenerModule added = new ListenerModule(List.of(listener));
+    return nodeOverriding(new ListenerModule(List.of(listener)), config);
+  }
+
+  /** Runs {@code hearsay node} with a module that overrides its bindings. */
+  static CommandInThread nodeOverriding(Module added, String config) {
     NodeCommand command =
         new NodeCommand(
             new CoreYamlLauncher(

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import com.google.inject.Module;
+import dev.hearsay.application.node.Input;
+import dev.hearsay.application.service.LoopPorts;
 import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.TestPorts;
-import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.process.ChildProcess;
 import java.io.IOException;
@@ -122,17 +124,20 @@ class NodeCommandTest extends NodeFixture {
   @Test
   void exitsWithOneAfterABug() {
     folder.with("peer.gossip.bootstrap", "localhost:" + TestPorts.next());
-    try (CommandInThread node = CommandInThread.nodeWith(NodeCommandTest::throwOnDial, config())) {
+    LoopPorts.SchedulerFactory throwingOnDial =
+        inbox ->
+            (delay, timer) -> {
+              if (timer instanceof Input.ConnectionDue) {
+                throw new IllegalStateException("planted\ntwice");
+              }
+              inbox.timers().schedule(delay, timer);
+            };
+    Module bug = binder -> binder.bind(LoopPorts.SchedulerFactory.class).toInstance(throwingOnDial);
+    try (CommandInThread node = CommandInThread.nodeOverriding(bug, config())) {
       assertThat(node.awaitEnd()).isEqualTo(1);
       assertThat(node.err())
           .containsOnlyOnce("\n")
           .contains("the node has stopped: this is a bug", "IllegalStateException: planted twice");
-    }
-  }
-
-  private static void throwOnDial(GossipEvent event) {
-    if (event instanceof GossipEvent.DialStarted) {
-      throw new IllegalStateException("planted\ntwice");
     }
   }
 
