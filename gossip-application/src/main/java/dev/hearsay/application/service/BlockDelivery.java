@@ -38,7 +38,10 @@ public final class BlockDelivery implements BlockNews {
     return block;
   }
 
-  /** Marks the block as processed. Subsequent calls have no effect. */
+  /**
+   * Marks the block as processed, as the node does if a consumer throws. Subsequent calls have no
+   * effect.
+   */
   public void done() {
     receipt.run();
   }

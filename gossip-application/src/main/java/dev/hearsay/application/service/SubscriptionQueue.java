@@ -210,12 +210,24 @@ final class SubscriptionQueue<T> implements Subscription<T> {
     hasConsumer = true;
     feed(
         consumers,
-        consumer,
+        message -> pass(message, consumer),
         () -> {},
         thrown -> {
           onFailure.accept(thrown);
           return !(thrown instanceof SubscriptionCutOffException);
         });
+  }
+
+  /** A block on which the consumer fails must not stay unread, or its channel would stall. */
+  private void pass(T message, Consumer<? super T> consumer) {
+    try {
+      consumer.accept(message);
+    } catch (Throwable thrown) {
+      if (message instanceof BlockDelivery block) {
+        block.done();
+      }
+      throw thrown;
+    }
   }
 
   boolean hasConsumer() {

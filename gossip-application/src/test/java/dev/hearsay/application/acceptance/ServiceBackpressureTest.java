@@ -81,6 +81,24 @@ class ServiceBackpressureTest {
     }
   }
 
+  @Test
+  void consumerThatThrowsBeforeItIsDoneDoesNotStallTheChannel() throws InterruptedException {
+    RunningNode alice = nodes.start("alice");
+    RunningNode bob = nodes.start("bob", SMALL_BUFFERS);
+    nodes.joinChannel();
+    bob.acceptBlocks(CHANNEL)
+        .consume(news -> {
+          throw new IllegalStateException("a bug in the consumer");
+        });
+    try (Subscription<ChannelMessage> healthy = bob.accept(MessageFilter.blocksOf(CHANNEL))) {
+      for (long number = 1; number <= 3 * SMALL.items(); number++) {
+        done(alice.gossip(nodes.block(number)));
+
+        assertThat(read(healthy, 1)).containsExactly(number);
+      }
+    }
+  }
+
   /** One block more than the subscriber may leave unread, and the others when these are there. */
   private void publishToSlowSubscriber(RunningNode publisher, RunningNode subscriber) {
     int enough = SMALL.items() + 1;
