@@ -137,6 +137,18 @@ final class MessageSender {
     if (!blocks.isEmpty() && blocks.stream().allMatch(block -> isSending(peer, block))) {
       return true;
     }
+    // Every empty queue accepts one message, and an application can address any number of peers.
+    if (message.lane() == Lane.BLOCKS
+        && !peer.isConnected()
+        && context.links().queued().isFarAboveLimit()) {
+      SendQueues.countDrop(
+          context.ports().metrics(),
+          peer.id(),
+          Lane.BLOCKS,
+          Rejection.LANE_FULL,
+          "too many bytes are queued");
+      return false;
+    }
     QueuedMessage described = new QueuedMessage(message.lane(), message.envelope(), blocks);
     boolean accepted = peer.sendQueues().offer(described, isResponse);
     flush(peer);

@@ -242,6 +242,11 @@ final class SendQueues {
       maxHeldBytes = maxBytes;
     }
 
+    /** Returns whether the block queues hold more than twice their share of the heap. */
+    boolean isFarAboveLimit() {
+      return heldBytes / 2 > maxHeldBytes;
+    }
+
     private void add(QueuedMessage message, int change) {
       if (message.lane() == Lane.BLOCKS) {
         Bytes payload = message.envelope().payload();

@@ -9,8 +9,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.event.GossipEvent.ChannelConfigRefused;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.message.SignedMessage;
 import java.util.List;
 import java.util.stream.Stream;
@@ -100,6 +105,23 @@ class ChannelCommandsTest extends SimulatedChannelFixture {
         .map(ticket -> target.replies().to(ticket).orElseThrow().getClass().getSimpleName())
         .containsExactly(
             "Done", "Done", "UnusableConfig", "Done", "UnknownChannel", "Done", "Done");
+  }
+
+  @Test
+  void messagesForManyUnconnectedPeersAreBounded() {
+    long unlimited = Long.MAX_VALUE;
+    target.command(new Command.LimitMemory(unlimited, unlimited, 10_000, Integer.MAX_VALUE));
+    for (int i = 0; i < 10; i++) {
+      PeerAddress stranger =
+          new PeerAddress(new PkiId(Bytes.utf8("stranger " + i)), Endpoint.of("nowhere", 1 + i));
+      target.command(
+          new Command.Send(
+              CHANNEL, channel.block(i, 10_000).envelope(), Lane.BLOCKS, List.of(stranger)));
+    }
+
+    assertThat(execute(target, new Command.CountQueued()))
+        .isInstanceOfSatisfying(
+            Reply.Queued.class, queued -> assertThat(queued.messages()).hasSize(2));
   }
 
   private void assertUnusable(ChannelConfig config, long inForce) {
