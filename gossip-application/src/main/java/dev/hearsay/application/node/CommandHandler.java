@@ -70,7 +70,7 @@ final class CommandHandler {
           ticket, new Reply.TooManyWaiting(components.order.waitingIn(channel)));
     } else {
       components.order.runInTurn(
-          channel, command.directBytes(), later -> execute(ticket, command, later), now);
+          channel, command.dataBytes(), later -> execute(ticket, command, later), now);
     }
   }
 

@@ -175,8 +175,8 @@ public sealed interface Input {
   /** A command from the application. */
   sealed interface Command {
 
-    /** Returns the size of the direct message that the command sends or answers, if any. */
-    default int directBytes() {
+    /** Returns the size of the command's data, except for a block, which has its own limit. */
+    default int dataBytes() {
       return 0;
     }
 
@@ -234,6 +234,11 @@ public sealed interface Input {
       /** Creates the command for a ledger whose last block hash is unknown. */
       public UpdateLedgerHeight(ChannelId channel, long height) {
         this(channel, height, Bytes.EMPTY);
+      }
+
+      @Override
+      public int dataBytes() {
+        return lastHash.length();
       }
     }
 
@@ -308,7 +313,7 @@ public sealed interface Input {
       }
 
       @Override
-      public int directBytes() {
+      public int dataBytes() {
         return envelope.weight();
       }
     }
@@ -317,7 +322,7 @@ public sealed interface Input {
      * Sends a message to random peers and collects their acknowledgments.
      *
      * @param message the message, whose nonce will be replaced
-     * @param directBytes the size of the encoded message
+     * @param dataBytes the size of the encoded message
      * @param candidates the peers to choose from, in ascending order
      * @param among the channel that a candidate must still be in, or {@link ChannelId#NONE}
      * @param maxPeers the maximum number of peers to choose
@@ -327,7 +332,7 @@ public sealed interface Input {
      */
     record SendByCriteria(
         GossipMessage message,
-        int directBytes,
+        int dataBytes,
         List<PeerAddress> candidates,
         ChannelId among,
         int maxPeers,
@@ -348,7 +353,7 @@ public sealed interface Input {
     /** Sends a response over the connection on which the original message arrived. */
     record Respond(ConnectionInfo to, Envelope envelope, Lane lane) implements Immediate {
       @Override
-      public int directBytes() {
+      public int dataBytes() {
         return envelope.weight();
       }
     }
@@ -360,7 +365,7 @@ public sealed interface Input {
      */
     record Acknowledge(ReceivedMessage message, String error) implements Immediate {
       @Override
-      public int directBytes() {
+      public int dataBytes() {
         return message.signed().weight() + error.length();
       }
     }
@@ -368,7 +373,7 @@ public sealed interface Input {
     /** Reports that a pass-through subscriber's predicate has not selected a message. */
     record Decline(ReceivedMessage message) implements Immediate {
       @Override
-      public int directBytes() {
+      public int dataBytes() {
         return message.signed().weight();
       }
 

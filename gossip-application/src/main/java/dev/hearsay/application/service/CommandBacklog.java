@@ -60,7 +60,7 @@ final class CommandBacklog {
   }
 
   private static long weightOf(Command command) {
-    return (long) COMMAND_BYTES + command.directBytes();
+    return (long) COMMAND_BYTES + command.dataBytes();
   }
 
   private void change(long difference) {

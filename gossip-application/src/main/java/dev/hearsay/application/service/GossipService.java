@@ -41,9 +41,9 @@ import org.slf4j.LoggerFactory;
  * with {@link java.util.concurrent.RejectedExecutionException}. If an application calls faster than
  * the node can work, a call blocks for up to a second.
  *
- * <p><b>Isolation.</b> No argument or callback can stop the node. An invalid argument, such as a
- * null anywhere inside it, is rejected on the caller's thread with an {@link
- * IllegalArgumentException} that names the parameter. Predicates, consumers, {@linkplain
+ * <p><b>Isolation.</b> No argument or callback can stop the node, unless it exhausts the heap. An
+ * invalid argument, such as a null anywhere inside it, is rejected on the caller's thread with an
+ * {@link IllegalArgumentException} that names the parameter. Predicates, consumers, {@linkplain
  * GossipMetrics listeners} and ledgers never run on the node's own thread. They may block, throw
  * and call the node.
  */

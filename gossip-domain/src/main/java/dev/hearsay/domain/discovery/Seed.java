@@ -22,7 +22,7 @@ public sealed interface Seed {
      *     endpoint
      */
     public Bootstrap {
-      if (!endpoint.isDialable()) {
+      if (endpoint == null || !endpoint.isDialable()) {
         throw new IllegalArgumentException(
             "the bootstrap endpoint is '" + endpoint + "'; it must be host:port");
       }
