@@ -5,6 +5,7 @@ import static dev.hearsay.testkit.simulation.Networks.blocksAt;
 import static dev.hearsay.testkit.simulation.SimulatedChannel.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.message.Content;
@@ -12,6 +13,7 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.testkit.condition.Blackhole;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +101,25 @@ class GracefulStopTest {
     stop();
 
     assertBlocksArrived();
+  }
+
+  @Test
+  void nodeStopsOnlyWhenItsLinksHaveEnded() {
+    List<Input> inputs = new ArrayList<>();
+    simulation.listen(
+        new SimulationListener() {
+          @Override
+          public void stepped(SimulatedNode node, Input input) {
+            if (node.equals(publisher)) {
+              inputs.add(input);
+            }
+          }
+        });
+    publishThreeBlocks(100);
+
+    stop();
+
+    assertThat(inputs).filteredOn(Input.LinkDown.class::isInstance).hasSizeGreaterThanOrEqualTo(2);
   }
 
   @Test
