@@ -91,7 +91,7 @@ class ServiceBackpressureTest {
           throw new IllegalStateException("a bug in the consumer");
         });
     try (Subscription<ChannelMessage> healthy = bob.accept(MessageFilter.blocksOf(CHANNEL))) {
-      for (long number = 1; number <= 3 * SMALL.items(); number++) {
+      for (long number = 1; number <= 3L * SMALL.items(); number++) {
         done(alice.gossip(nodes.block(number)));
 
         assertThat(read(healthy, 1)).containsExactly(number);
