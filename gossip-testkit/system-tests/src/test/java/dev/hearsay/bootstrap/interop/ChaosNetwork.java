@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongUnaryOperator;
 import java.util.function.ObjLongConsumer;
 import org.awaitility.core.ConditionFactory;
@@ -208,6 +209,20 @@ final class ChaosNetwork implements NetworkPerClass.TestNetwork {
       ordering.sender().sendEnvelope(channel, bytes);
       orderedBytes += bytes;
     }
+  }
+
+  /**
+   * Kills the orderer once its heights have stopped growing. A Fabric orderer cannot restart if it
+   * was killed while it was writing a large block to its Raft log.
+   */
+  void killOrderer() {
+    AtomicReference<List<Long>> previous = new AtomicReference<>(List.of());
+    awaitNodes("the orderer has written its blocks")
+        .pollInterval(Duration.ofSeconds(1))
+        .until(
+            () -> CHANNELS.stream().map(orderer()::height).toList(),
+            heights -> heights.equals(previous.getAndSet(heights)));
+    orderer().kill();
   }
 
   long orderedBytes() {

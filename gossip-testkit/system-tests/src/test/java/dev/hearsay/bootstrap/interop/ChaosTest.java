@@ -107,7 +107,7 @@ class ChaosTest {
         victim.process().start();
       }
       case KILL_WITH_ORDERER -> {
-        network.orderer().kill();
+        network.killOrderer();
         victim.process().kill();
         victim.process().start();
         repeatFor(seconds, network::assertNodesAreRunning);
