@@ -122,7 +122,7 @@ enum Bug {
       "no node is declared dead in a healthy network"),
 
   /** Dead members are never dialled. */
-  NO_RECONNECTION("domain.discovery.Reconnector", "probe", toNothing(), "membership converges", 8),
+  NO_RECONNECTION("domain.discovery.Reconnector", "probe", toNothing(), "membership converges", 33),
 
   /** Changes of the StateInfo are not published. */
   STATE_INFO_NOT_PUBLISHED(
@@ -283,7 +283,7 @@ enum Bug {
       "domain.delivery.BlockStream", "requestNext", toNothing(), CommitInvariants.KEEPS_GROWING),
 
   /** Followers wait for an election, however long the leader's blocks fail to arrive. */
-  NO_STANDBY("domain.election.Standby", "start", toNothing(), FailoverInvariant.BLOCKS_FLOW, 7);
+  NO_STANDBY("domain.election.Standby", "start", toNothing(), FailoverInvariant.BLOCKS_FLOW, 11);
 
   private static final int SEEDS = 5;
 
@@ -372,7 +372,8 @@ enum Bug {
             "application.history.",
             "application.ledger.",
             "domain.configupdate.",
-            "domain.delivery.")
+            "domain.delivery.",
+            "domain.election.")
         .anyMatch(owner::startsWith);
   }
 
