@@ -63,7 +63,7 @@ class InvalidIdentitiesTest {
   @Test
   void expiredPeerIsIsolatedAutomatically() {
     AtomicReference<Instant> date = new AtomicReference<>(START);
-    // The expiry is always imminent, so the nodes keep checking while the date stands still.
+    // The expiry is always imminent, so the nodes keep checking while the date does not advance.
     Instant expiry = START.plusMillis(20);
     List<GossipService> others =
         List.of(
