@@ -50,4 +50,16 @@ public final class Closer implements AutoCloseable {
       throw new IllegalStateException("a resource could not be closed", failure);
     }
   }
+
+  /**
+   * Closes all resources after {@code failure}, which the caller goes on to throw. An exception
+   * from closing is added to {@code failure} as suppressed, so that it does not hide the cause.
+   */
+  public void closeAfter(Throwable failure) {
+    try {
+      close();
+    } catch (IllegalStateException secondary) {
+      failure.addSuppressed(secondary);
+    }
+  }
 }

@@ -191,11 +191,9 @@ public final class RunningNode extends NodeApi implements GossipService {
   }
 
   private static void closeAfter(Throwable failure, AutoCloseable resource) {
-    try (Closer uninterrupted = new Closer()) {
-      uninterrupted.register(resource);
-    } catch (IllegalStateException secondary) {
-      failure.addSuppressed(secondary);
-    }
+    Closer closer = new Closer();
+    closer.register(resource);
+    closer.closeAfter(failure);
   }
 
   private RunningNode(

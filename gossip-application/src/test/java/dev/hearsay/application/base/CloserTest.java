@@ -50,4 +50,20 @@ class CloserTest {
     assertThatThrownBy(closer::close).isSameAs(error);
     assertThat(closed).containsExactly("threads");
   }
+
+  @Test
+  void failureToCloseDoesNotHideTheEarlierFailure() {
+    RuntimeException earlier = new RuntimeException("could not start");
+    RuntimeException whileClosing = new RuntimeException("could not close");
+    Closer afterFailure = new Closer();
+    afterFailure.<AutoCloseable>register(() -> {
+      throw whileClosing;
+    });
+
+    afterFailure.closeAfter(earlier);
+
+    assertThat(earlier.getSuppressed())
+        .extracting(Throwable::getCause)
+        .containsExactly(whileClosing);
+  }
 }

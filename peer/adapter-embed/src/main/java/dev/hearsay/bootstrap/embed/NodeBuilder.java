@@ -476,20 +476,12 @@ public final class NodeBuilder {
     try {
       return start(endpoint);
     } catch (SetupException e) {
-      closeAfter(e);
+      closer.closeAfter(e);
       throw new ConfigurationException(
           String.valueOf(e.getMessage()), Objects.requireNonNullElse(e.getCause(), e));
     } catch (RuntimeException | Error e) {
-      closeAfter(e);
+      closer.closeAfter(e);
       throw e;
-    }
-  }
-
-  private void closeAfter(Throwable failure) {
-    try {
-      closer.close();
-    } catch (IllegalStateException secondary) {
-      failure.addSuppressed(secondary);
     }
   }
 
