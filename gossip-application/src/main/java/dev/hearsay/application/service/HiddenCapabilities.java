@@ -23,8 +23,8 @@ final class HiddenCapabilities {
     if (Comm.Resolver.find(ports.comm(), ports.tls()).isEmpty()) {
       LOG.info(
           "the transport {} does not list the addresses of a name, so a shared bootstrap name is"
-              + " treated as one peer; if it wraps a built-in transport, pass the built-in"
-              + " transport as the TlsTrust",
+              + " treated as one peer; if it wraps a built-in transport, extend ForwardingComm or"
+              + " pass the built-in transport as the TlsTrust",
           ports.comm().getClass().getName());
     }
   }

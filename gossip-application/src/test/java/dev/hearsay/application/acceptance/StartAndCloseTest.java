@@ -19,7 +19,7 @@ import dev.hearsay.application.service.Subscription;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.Comm;
-import dev.hearsay.testkit.memory.ForwardingComm;
+import dev.hearsay.domain.port.ForwardingComm;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -29,6 +29,8 @@ import java.util.Optional;
  * certificate's hash to a verified identity. A transport may reject clients whose CA is not
  * trusted.
  *
+ * <p>To wrap a transport, extend {@link ForwardingComm}.
+ *
  * <p>Not promised: delivery; ordering across links; a timeout for dials; that a written envelope is
  * ever sent; that the remote side notices when a link closes while the network is failing.
  */
@@ -143,14 +145,16 @@ public interface Comm extends AutoCloseable {
     @InternalApi
     List<String> addressesOf(Endpoint name);
 
-    /**
-     * Returns the resolver of a node's transport, if it has one. An application that wraps a
-     * transport usually still passes the transport itself as the {@link TlsTrust}.
-     */
+    /** Returns the resolver of a node's transport, or of the transport that it forwards to. */
     static Optional<Resolver> find(Comm comm, TlsTrust tls) {
       if (comm instanceof Resolver resolver) {
         return Optional.of(resolver);
       }
+      if (comm instanceof ForwardingComm wrapper) {
+        return find(wrapper.delegate(), tls);
+      }
+      // Only for compatibility: older wrappers hide the resolver, but usually pass the wrapped
+      // transport as the TlsTrust. Do not copy this. A new capability should be a port of its own.
       return tls instanceof Resolver wrapped ? Optional.of(wrapped) : Optional.empty();
     }
 

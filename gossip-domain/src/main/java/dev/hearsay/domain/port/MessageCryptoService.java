@@ -13,8 +13,9 @@ import dev.hearsay.domain.message.Rejection;
  * However, an idle node loop verifies blocks of up to 32 KiB itself, so {@link #verifyBlock} and
  * {@link #linkOf} should not wait for a disk or the network.
  *
- * <p>A new adapter should implement {@link StrictCryptoService}. Callers depend on the narrowest of
- * the six role interfaces that this interface extends.
+ * <p>A new adapter should implement {@link StrictCryptoService}, and a wrapper should extend {@link
+ * ForwardingCryptoService}. Callers depend on the narrowest of the six role interfaces that this
+ * interface extends.
  *
  * <p>The eight methods of Fabric's {@code MessageCryptoService} map to this interface as follows:
  *

@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The interface for new crypto adapters and wrappers: a {@link MessageCryptoService} without the
- * default methods that disable a {@link SecurityCheck}. An adapter that omits one of these methods
- * does not compile. The remaining default methods are safe to inherit.
+ * The interface for new crypto adapters: a {@link MessageCryptoService} without the default methods
+ * that disable a {@link SecurityCheck}. An adapter that omits one of these methods does not
+ * compile. To wrap an adapter, extend {@link ForwardingCryptoService} instead, because a wrapper
+ * must also forward the remaining default methods.
  *
  * <p>Not promised: that an implemented method is correct. Extend {@code CryptoContract} to test
  * that.

@@ -27,7 +27,8 @@
  * them with the peer's other ports.
  *
  * <p>The remaining types are not ports. They are the roles that make up {@code
- * MessageCryptoService}, the listeners and values that ports pass, and helpers for calling a port.
+ * MessageCryptoService}, the listeners and values that ports pass, base classes for wrappers, and
+ * helpers for calling a port.
  */
 @NullMarked
 package dev.hearsay.domain.port;

@@ -17,7 +17,7 @@ import dev.hearsay.domain.id.Sha256;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.port.Comm;
-import dev.hearsay.domain.port.CommListener;
+import dev.hearsay.domain.port.ForwardingComm;
 import dev.hearsay.domain.port.ForwardingMetrics;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCodec;
@@ -56,7 +56,7 @@ final class StepObserver {
   /** Wraps the ports so that they are observed. */
   NodePorts ports(NodePorts ports) {
     return new NodePorts(
-        new ObservedComm(ports.comm(), Comm.Resolver.of(ports.comm(), ports.tls())),
+        new ObservedComm(ports.comm()),
         ports.codec(),
         ports.crypto(),
         ports.advisor(),
@@ -176,71 +176,46 @@ final class StepObserver {
     }
   }
 
-  private final class ObservedComm implements Comm, Comm.Resolver {
-    private final Comm comm;
-    private final Resolver resolver;
-
-    ObservedComm(Comm comm, Resolver resolver) {
-      this.comm = comm;
-      this.resolver = resolver;
-    }
-
-    /** Not recorded as an effect, because it runs in a job whose result is recorded. */
-    @Override
-    public List<String> addressesOf(Endpoint name) {
-      return resolver.addressesOf(name);
-    }
-
-    /** Not recorded as an effect, because the node itself does not start or close the transport. */
-    @Override
-    public void start(CommListener listener) {
-      comm.start(listener);
+  /** Records the node's calls. The node itself does not start or close the transport. */
+  private final class ObservedComm extends ForwardingComm {
+    ObservedComm(Comm comm) {
+      super(comm);
     }
 
     @Override
     public void dial(LinkId link, Endpoint endpoint) {
       effect("dial", link, endpoint, endpoint.pinnedAddress());
-      comm.dial(link, endpoint);
+      super.dial(link, endpoint);
     }
 
     @Override
     public void request(LinkId link, int messages) {
       effect("request", link, messages);
-      comm.request(link, messages);
+      super.request(link, messages);
     }
 
     @Override
     public boolean write(LinkId link, Envelope envelope) {
       effect("write", link, envelope);
-      return answered(comm.write(link, envelope) ? 1 : 0) == 1;
-    }
-
-    @Override
-    public int maxMessageBytes() {
-      return comm.maxMessageBytes();
+      return answered(super.write(link, envelope) ? 1 : 0) == 1;
     }
 
     @Override
     public void finish(LinkId link) {
       effect("finish", link);
-      comm.finish(link);
+      super.finish(link);
     }
 
     @Override
     public void abort(LinkId link, String reason) {
       effect("abort", link, reason);
-      comm.abort(link, reason);
+      super.abort(link, reason);
     }
 
     @Override
     public void ping(long token, Endpoint endpoint) {
       effect("ping", token, endpoint);
-      comm.ping(token, endpoint);
-    }
-
-    @Override
-    public void close() {
-      comm.close();
+      super.ping(token, endpoint);
     }
   }
 

@@ -4,9 +4,8 @@ package dev.hearsay.testkit.containers;
 
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
-import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.port.Comm;
-import dev.hearsay.domain.port.CommListener;
+import dev.hearsay.domain.port.ForwardingComm;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -15,8 +14,7 @@ import java.util.function.UnaryOperator;
  * plugin cannot resolve the nodes' names and need not support a proxy, so it dials a loopback port
  * that leads to the node instead. The nodes' TLS certificates are valid for that address.
  */
-final class RelayedComm implements Comm, Comm.Resolver {
-  private final Comm transport;
+final class RelayedComm extends ForwardingComm implements Comm.Resolver {
   private final UnaryOperator<Endpoint> tunnels;
 
   /**
@@ -25,58 +23,23 @@ final class RelayedComm implements Comm, Comm.Resolver {
    * @param tunnels maps a node's endpoint to the address to dial
    */
   RelayedComm(Comm transport, UnaryOperator<Endpoint> tunnels) {
-    this.transport = transport;
+    super(transport);
     this.tunnels = tunnels;
   }
 
   @Override
   public void dial(LinkId link, Endpoint endpoint) {
-    transport.dial(link, tunnels.apply(endpoint));
+    super.dial(link, tunnels.apply(endpoint));
   }
 
   @Override
   public void ping(long token, Endpoint endpoint) {
-    transport.ping(token, tunnels.apply(endpoint));
+    super.ping(token, tunnels.apply(endpoint));
   }
 
   /** Returns no addresses, because only the relay can resolve the names. */
   @Override
   public List<String> addressesOf(Endpoint name) {
     return List.of();
-  }
-
-  @Override
-  public void start(CommListener listener) {
-    transport.start(listener);
-  }
-
-  @Override
-  public void request(LinkId link, int messages) {
-    transport.request(link, messages);
-  }
-
-  @Override
-  public boolean write(LinkId link, Envelope envelope) {
-    return transport.write(link, envelope);
-  }
-
-  @Override
-  public int maxMessageBytes() {
-    return transport.maxMessageBytes();
-  }
-
-  @Override
-  public void finish(LinkId link) {
-    transport.finish(link);
-  }
-
-  @Override
-  public void abort(LinkId link, String reason) {
-    transport.abort(link, reason);
-  }
-
-  @Override
-  public void close() {
-    transport.close();
   }
 }

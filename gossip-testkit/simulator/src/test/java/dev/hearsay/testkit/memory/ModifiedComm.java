@@ -3,6 +3,7 @@ package dev.hearsay.testkit.memory;
 
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.CommListener;
+import dev.hearsay.domain.port.ForwardingComm;
 import org.jspecify.annotations.Nullable;
 
 /** Forwards to a correct transport; a subclass adds one fault. */
@@ -26,6 +27,6 @@ class ModifiedComm extends ForwardingComm implements ForwardingListener {
   @Override
   public void start(CommListener given) {
     listener = given;
-    comm().start(this);
+    delegate().start(this);
   }
 }

@@ -10,13 +10,13 @@ import dev.hearsay.crypto.generate.KeyAlgorithm;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.port.ForwardingComm;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.fixtures.process.ChildProcess;
 import dev.hearsay.socket.StreamComm;
 import dev.hearsay.socket.StreamTransport;
 import dev.hearsay.socket.TcpTransport;
-import dev.hearsay.testkit.memory.ForwardingComm;
 import dev.hearsay.websocket.WebSocketTransport;
 import dev.hearsay.wire.ProtobufCodec;
 import java.io.IOException;
@@ -114,7 +114,7 @@ class SeedNameTest {
           transport.equals("tcp") ? new TcpTransport() : new WebSocketTransport(Map.of());
       StreamComm comm =
           new StreamComm(bytes, host, port, null, new ProtobufCodec(), bytes.settings());
-      return node.transport(transport.equals("wrapped") ? new ForwardingComm(comm) : comm, comm);
+      return node.transport(transport.equals("wrapped") ? new ForwardingComm(comm) {} : comm, comm);
     }
   }
 }

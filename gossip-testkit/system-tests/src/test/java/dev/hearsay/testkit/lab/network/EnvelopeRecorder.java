@@ -6,7 +6,7 @@ import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.CommListener;
-import dev.hearsay.testkit.memory.ForwardingComm;
+import dev.hearsay.domain.port.ForwardingComm;
 import dev.hearsay.testkit.memory.ForwardingListener;
 import java.util.Queue;
 
