@@ -10,6 +10,10 @@ import dev.hearsay.domain.id.ChannelId;
  * proxies. The caller passes one of the sentinel arguments defined here, and the default method
  * responds by throwing. The sentinels are compared by reference, so input from the network can
  * never match them.
+ *
+ * <p>This class exists only for compatibility, so do not copy it. The probed methods were added
+ * after adapters had been released, and had to be default methods. In a new port, make every method
+ * abstract, as {@link StrictCryptoService} does.
  */
 final class DefaultMethodProbe {
 

@@ -66,6 +66,10 @@ public interface OrdererClient extends AutoCloseable {
    * reaches, asks for the newest block only. A client that does not know this rule reports {@link
    * DeliveryEnd#NOT_FOUND}, and the node does without the orderer's height.
    *
+   * <p>That magic block number exists only for compatibility, because neither this record nor
+   * {@link Content} can gain a member without breaking applications. Do not copy it. A new API
+   * should give such a request a type of its own.
+   *
    * @param first the number of the first block, unsigned
    * @param content whether to send full blocks or only headers
    */
