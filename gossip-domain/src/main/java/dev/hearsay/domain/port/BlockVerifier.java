@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.port;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
@@ -35,10 +36,19 @@ public interface BlockVerifier {
    * genesis block, and blocks from orderers that the channel has since removed.
    *
    * <p>The default implementation calls {@link #verifyBlock}. That is safe, but a node can then
-   * backfill only the blocks that its current configuration accepts.
+   * backfill only the blocks that its current configuration accepts, and it logs a warning at
+   * startup.
    */
   default BlockVerdict verifyContent(ChannelId channel, long claimedNumber, Bytes block) {
+    DefaultMethodProbe.signalIfProbe(channel);
     return verifyBlock(channel, claimedNumber, block);
+  }
+
+  /** Returns whether a call to {@link #verifyContent} avoids the default implementation. */
+  @InternalApi
+  static boolean implementsVerifyContent(BlockVerifier crypto) {
+    return !DefaultMethodProbe.reachesDefault(
+        () -> crypto.verifyContent(DefaultMethodProbe.CHANNEL, 0, DefaultMethodProbe.BLOCK));
   }
 
   /**

@@ -16,6 +16,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.BlockVerifier;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
@@ -326,9 +327,15 @@ public final class Backfill implements FetchTarget {
         isChained
             ? crypto.verifyContent(channel, number, block)
             : crypto.verifyBlock(channel, number, block);
-    return verdict instanceof BlockVerdict.Refused(String detail)
-        ? Optional.of(new Verdict.Rejected(Rejection.BAD_BLOCK, detail))
-        : Optional.empty();
+    if (!(verdict instanceof BlockVerdict.Refused(String detail))) {
+      return Optional.empty();
+    }
+    // The default verifyContent refuses a genuine block that the current orderers have not signed.
+    return Optional.of(
+        BlockVerifier.implementsVerifyContent(crypto)
+            ? new Verdict.Rejected(Rejection.BAD_BLOCK, detail)
+            : new Verdict.Unverifiable(
+                "the local crypto adapter does not implement verifyContent"));
   }
 
   /** Replaces the block that the audit has rejected, and checks whether the next one is bad too. */

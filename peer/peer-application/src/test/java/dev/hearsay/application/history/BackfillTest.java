@@ -143,6 +143,19 @@ class BackfillTest extends ChannelFixture {
   }
 
   @Test
+  void honestPeerIsNotBlamedIfTheCryptoAdapterCannotVerifyContent() {
+    crypto.implementsVerifyContent = false;
+    gossip.peer("honest", 0, 7, CHAIN::block);
+    ChannelLifecycle channel = join(CHAIN, 6);
+
+    loop.advance(60);
+
+    assertThat(gossip.rejections).isEmpty();
+    assertThat(channel.backfill().remaining()).isPositive();
+    assertThat(channel.backfill().problem()).contains("verifyContent");
+  }
+
+  @Test
   void ordererIsNotLeftWhileALargeBlockArrives() {
     leadership = Leadership.STATIC;
     join(CHAIN, 6);

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Verifies the blocks of a {@link Chain}, and accepts every identity. */
 public final class ChainCrypto implements MessageCryptoService {
   public boolean implementsVerifierOf = true;
+  public boolean implementsVerifyContent = true;
 
   /** The sequence number of the configuration with which the node has joined. */
   long present;
@@ -57,7 +58,9 @@ public final class ChainCrypto implements MessageCryptoService {
 
   @Override
   public BlockVerdict verifyContent(ChannelId channel, long number, Bytes block) {
-    return new BlockVerdict.Valid();
+    return implementsVerifyContent
+        ? new BlockVerdict.Valid()
+        : MessageCryptoService.super.verifyContent(channel, number, block);
   }
 
   @Override
