@@ -23,7 +23,6 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.Scheduler;
-import dev.hearsay.domain.port.SecurityCheck;
 import dev.hearsay.platform.TaskLimit;
 import dev.hearsay.platform.Threads;
 import java.time.Duration;
@@ -96,7 +95,9 @@ public final class RunningNode extends NodeApi implements GossipService {
    * by the name in the node's certificate. Dots in that name become hyphens, because log formats
    * abbreviate everything before the last dot.
    *
-   * <p>A warning is always logged for each {@link SecurityCheck} that the crypto adapter omits.
+   * <p>A warning is always logged for each {@link dev.hearsay.domain.port.SecurityCheck} that the
+   * crypto adapter omits, and for the default methods that a wrapper of an adapter does not
+   * forward.
    *
    * <p>The node owns the transport in {@code ports}, and also closes it if the start fails.
    *
@@ -159,10 +160,7 @@ public final class RunningNode extends NodeApi implements GossipService {
       NodeRuntime runtime,
       NodeMaker maker,
       LoopPorts loop) {
-    for (SecurityCheck missing : SecurityCheck.missingFrom(ports.crypto())) {
-      LOG.warn("reduced security: {}", missing.warning());
-    }
-    HiddenCapabilities.reportForTransport(ports);
+    AdapterWarnings.log(ports);
     HeapLimits heap = HeapLimits.ofThisProcess();
     EventListeners listeners = EventListeners.of(ports, self.identity().pkiId());
     RunningNode running =

@@ -45,8 +45,8 @@ public interface TransientStore extends AutoCloseable {
    * a block that precedes the purge, in which case storing the data would bring back the purged
    * value.
    *
-   * <p>The default implementation does not perform this check, and the node does not warn about
-   * that.
+   * <p>The default implementation does not perform this check. The node warns about that only if
+   * the store wraps one that does.
    *
    * @param writeSets the parser for the data
    */

@@ -21,11 +21,16 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.Comm;
+import dev.hearsay.domain.port.ForwardingComm;
+import dev.hearsay.domain.port.ForwardingCryptoService;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.OrdererClient;
+import dev.hearsay.domain.port.StrictCryptoService;
 import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.port.TransientStore;
+import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.ledger.BlockLogFile;
 import dev.hearsay.ledger.ChannelFile;
@@ -85,6 +90,67 @@ class DecoratorsTest {
 
   private void assertReported(String level, String... parts) {
     assertThat(reports()).singleElement().asString().startsWith(level).contains(parts);
+  }
+
+  // ---- Default methods
+
+  /** Forwards the one method that the compiler asks for. */
+  private record CarelessMetrics(GossipMetrics wrapped) implements GossipMetrics {
+    @Override
+    public void on(GossipEvent event) {
+      wrapped.on(event);
+    }
+  }
+
+  @Test
+  void listenerThatDoesNotForwardDefaultMethodsIsReported() {
+    network.first().metrics(new CarelessMetrics(new PrometheusGossipMetrics())).start().close();
+
+    assertReported("WARN", "CarelessMetrics", "backfilling, fetching");
+  }
+
+  @Test
+  void tlsTrustThatHidesTheConfiguredCasIsReported() {
+    StreamComm transport = tcp();
+
+    startWith(transport, transport::replaceTrusted);
+
+    assertReported("WARN", "TlsTrust", "configured");
+  }
+
+  @Test
+  void forwardingTransportHidesNothing() {
+    startWith(new ForwardingComm(tcp()) {}, certificates -> {});
+
+    assertThat(reports()).isEmpty();
+  }
+
+  // ---- MessageCryptoService
+
+  private static void startWith(MessageCryptoService service, CryptoAdapter keys) {
+    EmbeddedNode.crypto(service, keys.advisor(), keys.channels())
+        .withoutTls()
+        .endpoint("localhost:0")
+        .start()
+        .close();
+  }
+
+  @Test
+  void cryptoWrapperWithoutVerifyContentIsReportedEvenIfItIsAProxy() {
+    CryptoAdapter keys = network.keys().crypto();
+    startWith(new ForwardingCryptoService(keys.service()) {}, keys);
+    assertThat(reports()).isEmpty();
+
+    startWith(
+        implement(
+            StrictCryptoService.class,
+            (proxy, method, arguments) ->
+                method.isDefault()
+                    ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                    : method.invoke(keys.service(), arguments)),
+        keys);
+
+    assertReported("WARN", "verifyContent", "ForwardingCryptoService");
   }
 
   // ---- GossipMetrics

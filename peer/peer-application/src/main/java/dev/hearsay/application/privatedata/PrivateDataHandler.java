@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.privatedata;
 
+import dev.hearsay.application.base.Wrappers;
 import dev.hearsay.application.privatedata.WaitingBlocks.WaitingBlock;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.HeapLimits;
@@ -164,6 +165,8 @@ public final class PrivateDataHandler implements AutoCloseable {
       TransientStore store,
       PrivateDataFormat format,
       long retention) {
+    Wrappers.warnAboutHiddenMethods(TransientStore.class, store);
+    Wrappers.warnAboutHiddenMethods(PrivateDataFormat.class, format);
     PrivateDataHandler handler = new PrivateDataHandler(service, crypto, store, format, retention);
     handler.pushes.consume(handler::acceptPush);
     handler.requests.consume(handler::handle);
