@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.configuration;
 
-import dev.hearsay.application.peer.ListenAddress;
+import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.bootstrap.configuration.ValueParser.Result.Invalid;
 import dev.hearsay.bootstrap.configuration.ValueParser.Result.Valid;
 import dev.hearsay.domain.id.Endpoint;

@@ -3,9 +3,9 @@
 package dev.hearsay.bootstrap.configuration;
 
 import dev.hearsay.application.admin.AdminSettings;
+import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.application.peer.ListenAddress;
 import dev.hearsay.application.peer.NodeEndpoints;
 import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.id.Bytes;

@@ -2,8 +2,8 @@
 
 package dev.hearsay.bootstrap.configuration;
 
+import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.application.peer.ListenAddress;
 import dev.hearsay.application.peer.NodeEndpoints;
 import dev.hearsay.bootstrap.configuration.PeerSettings.AdapterNames;
 import dev.hearsay.bootstrap.configuration.PeerSettings.LocalMsp;

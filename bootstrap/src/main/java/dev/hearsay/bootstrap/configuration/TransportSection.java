@@ -2,8 +2,8 @@
 
 package dev.hearsay.bootstrap.configuration;
 
+import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.application.peer.ListenAddress;
 import dev.hearsay.grpc.GrpcKeepalive;
 import dev.hearsay.grpc.GrpcLimits;
 import dev.hearsay.grpc.GrpcSettings;

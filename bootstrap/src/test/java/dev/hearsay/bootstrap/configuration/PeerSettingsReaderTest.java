@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.application.admin.AdminSettings;
 import dev.hearsay.application.admin.HttpAddress;
 import dev.hearsay.application.admin.HttpSecurity;
-import dev.hearsay.application.peer.ListenAddress;
+import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.fixtures.LogCapture;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.LoggerContext;
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import dev.hearsay.application.peer.ListenAddress;
+import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.bootstrap.configuration.InMemoryConfiguration;
 import dev.hearsay.bootstrap.log.LogbackLevels;
 import dev.hearsay.cli.client.JsonObject;

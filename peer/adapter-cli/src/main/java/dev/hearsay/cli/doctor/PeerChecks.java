@@ -2,8 +2,8 @@
 
 package dev.hearsay.cli.doctor;
 
+import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.commit.JoinBlock;
-import dev.hearsay.application.peer.ListenAddress;
 import dev.hearsay.application.peer.NodeEndpoints;
 import dev.hearsay.cli.doctor.PeerDiagnosis.Contact;
 import dev.hearsay.cli.node.NodePreview;

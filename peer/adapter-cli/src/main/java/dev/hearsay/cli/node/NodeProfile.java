@@ -2,8 +2,8 @@
 package dev.hearsay.cli.node;
 
 import dev.hearsay.application.admin.AdminSettings;
+import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
-import dev.hearsay.application.peer.ListenAddress;
 import dev.hearsay.application.peer.NodeEndpoints;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.provider.TlsCredentials;

@@ -3,6 +3,7 @@
 package dev.hearsay.bootstrap.embed;
 
 import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.CommitPorts;
@@ -13,7 +14,6 @@ import dev.hearsay.application.delivery.RequestSigner;
 import dev.hearsay.application.node.BuiltInMaker;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.application.peer.ListenAddress;
 import dev.hearsay.application.service.EventListeners;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.service.NodeRuntime;
@@ -75,7 +75,6 @@ import org.jspecify.annotations.Nullable;
  * discovery see the node. Not thread-safe.
  */
 public final class NodeBuilder {
-  private static final String ALL_INTERFACES = "0.0.0.0";
   private static final BlockFormat FORMAT = new FabricBlockFormat();
 
   private final Identity identity;
@@ -146,7 +145,7 @@ public final class NodeBuilder {
    * @throws IllegalArgumentException if the address is not in the form {@code host:port}
    */
   public NodeBuilder endpoint(String address) {
-    endpoint = parse("endpoint", address);
+    endpoint = ListenAddress.require("endpoint", address);
     return this;
   }
 
@@ -170,7 +169,7 @@ public final class NodeBuilder {
    * @throws IllegalArgumentException if the address is not in the form {@code host:port}
    */
   public NodeBuilder listen(String address) {
-    listen = parse("listen address", address);
+    listen = ListenAddress.require("listen address", address);
     return this;
   }
 
@@ -185,13 +184,6 @@ public final class NodeBuilder {
   public NodeBuilder proxy(String url) {
     proxy = url;
     return this;
-  }
-
-  private static ListenAddress parse(String what, String address) {
-    return ListenAddress.parse(address)
-        .orElseThrow(() ->
-            new IllegalArgumentException(
-                what + " '" + address + "' is not host:port, such as localhost:7051"));
   }
 
   /**
@@ -376,9 +368,7 @@ public final class NodeBuilder {
   private GrpcComm grpc(Listen where) {
     GrpcComm comm =
         new GrpcComm(
-            GrpcSettings.defaults(where, security()).withLimits(limits()),
-            closer.register(new GrpcTransports()),
-            proxy);
+            GrpcSettings.defaults(where, security()), closer.register(new GrpcTransports()), proxy);
     return closer.register(comm);
   }
 
@@ -560,16 +550,10 @@ public final class NodeBuilder {
 
   /** Starts the node's own server, so that its port is known. */
   private Transport serve(ListenAddress address) {
-    ListenAddress where =
-        listen != null ? listen : new ListenAddress(interfaceOf(address.host()), address.port());
+    ListenAddress where = listen != null ? listen : address.localInterface();
     GrpcComm comm = grpc(new Listen.OwnServer(where.host(), where.port()));
     comm.bind();
     return new Transport(comm, comm);
-  }
-
-  private static String interfaceOf(String host) {
-    boolean loopback = host.equals("localhost") || host.startsWith("127.") || host.equals("::1");
-    return loopback ? host : ALL_INTERFACES;
   }
 
   private int portOf(ListenAddress address, Transport links) {

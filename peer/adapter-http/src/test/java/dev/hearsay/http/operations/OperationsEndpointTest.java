@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.hearsay.application.admin.HttpAddress;
 import dev.hearsay.application.admin.HttpSecurity;
+import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.application.peer.ListenAddress;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.startup.StallDetector;
 import dev.hearsay.fixtures.StubbedNode;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.hearsay.application.admin.HttpAddress;
 import dev.hearsay.application.admin.HttpSecurity;
-import dev.hearsay.application.peer.ListenAddress;
+import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.startup.StallDetector;
 import dev.hearsay.domain.port.CommException;
 import dev.hearsay.fixtures.SampleNetwork;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.admin;
 
-import dev.hearsay.application.peer.ListenAddress;
+import dev.hearsay.application.base.ListenAddress;
 
 /** The setting for whether and where an HTTP server listens. */
 public sealed interface HttpAddress {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.application.peer;
+package dev.hearsay.application.base;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Endpoint;
 import java.util.Optional;
 
@@ -12,6 +13,7 @@ import java.util.Optional;
  *     addresses have no brackets
  * @param port the port, or 0 for any free port
  */
+@InternalApi
 public record ListenAddress(String host, int port) {
   private static final String ALL_INTERFACES = "0.0.0.0";
   private static final String ANY_PORT = ":0";
@@ -27,6 +29,28 @@ public record ListenAddress(String host, int port) {
     return endpoint.isDialable()
         ? Optional.of(new ListenAddress(endpoint.host(), anyPort ? 0 : endpoint.port()))
         : Optional.empty();
+  }
+
+  /**
+   * Parses an address like {@link #parse(String)}.
+   *
+   * @param what the name of the address in the error message
+   * @throws IllegalArgumentException if the address is malformed
+   */
+  public static ListenAddress require(String what, String address) {
+    return parse(address)
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                what + " '" + address + "' is not host:port, such as localhost:7051"));
+  }
+
+  /**
+   * Returns the address to listen on if peers dial this one: the loopback interface for a loopback
+   * host, and all interfaces for any other host, which may be a name that only peers can resolve.
+   */
+  public ListenAddress localInterface() {
+    boolean isLoopback = host.equals("localhost") || host.startsWith("127.") || host.equals("::1");
+    return isLoopback ? this : new ListenAddress(ALL_INTERFACES, port);
   }
 
   /**
