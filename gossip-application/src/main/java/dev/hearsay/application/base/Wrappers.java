@@ -5,13 +5,16 @@ import dev.hearsay.domain.InternalApi;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,30 +35,54 @@ public final class Wrappers {
 
   /** Logs a warning for each wrapper, at any depth, that hides methods of the object it wraps. */
   public static void warnAboutHiddenMethods(Class<?> port, Object adapter) {
-    problems(port, adapter).forEach(LOG::warn);
+    hiddenMethods(port, adapter)
+        .forEach((wrapper, methods) ->
+            LOG.warn(
+                "{} wraps another {} but does not forward {}; override and forward these default"
+                    + " methods",
+                wrapper.getName(),
+                port.getSimpleName(),
+                String.join(", ", methods)));
   }
 
-  static List<String> problems(Class<?> port, Object adapter) {
-    List<String> problems = new ArrayList<>();
+  /**
+   * Logs a warning if an adapter implements a second port itself, but the node was given an
+   * unrelated object for that port. The adapter would never receive the channels' CAs or
+   * configurations.
+   */
+  public static void warnIfSplit(Class<?> port, Object adapter, Class<?> second, Object given) {
+    List<Object> layers = layers(port, adapter);
+    // A proxy, a lambda or an anonymous class may reach the adapter in ways that fields do not
+    // show.
+    boolean isOpaque =
+        Proxy.isProxyClass(given.getClass()) || given.getClass().getCanonicalName() == null;
+    if (!isOpaque
+        && second.isInstance(layers.getLast())
+        && Collections.disjoint(layers, layers(second, given))) {
+      LOG.warn(
+          "{} implements {}, but the node was given another object for that port: {}; use the same"
+              + " instance for both ports",
+          layers.getLast().getClass().getName(),
+          second.getSimpleName(),
+          given.getClass().getName());
+    }
+  }
+
+  /** Returns the names of the hidden methods, by the class of the wrapper that hides them. */
+  static Map<Class<?>, Set<String>> hiddenMethods(Class<?> port, Object adapter) {
+    Map<Class<?>, Set<String>> hidden = new LinkedHashMap<>();
     for (Object wrapper : layers(port, adapter)) {
       for (Object wrapped : wrappedBy(port, wrapper)) {
-        List<String> hidden =
-            Stream.of(port.getMethods())
-                .filter(method -> inherits(wrapper, method) && !inherits(wrapped, method))
-                .map(Method::getName)
-                .sorted()
-                .toList();
-        if (!hidden.isEmpty()) {
-          problems.add(
-              "%s wraps another %s but does not forward %s; override and forward these default methods"
-                  .formatted(
-                      wrapper.getClass().getName(),
-                      port.getSimpleName(),
-                      String.join(", ", hidden)));
+        for (Method method : port.getMethods()) {
+          if (inherits(wrapper, method) && !inherits(wrapped, method)) {
+            hidden
+                .computeIfAbsent(wrapper.getClass(), type -> new TreeSet<>())
+                .add(method.getName());
+          }
         }
       }
     }
-    return problems;
+    return hidden;
   }
 
   /** Returns an adapter, followed by everything that it wraps. */

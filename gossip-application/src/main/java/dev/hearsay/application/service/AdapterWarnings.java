@@ -5,11 +5,11 @@ package dev.hearsay.application.service;
 import dev.hearsay.application.base.Wrappers;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.domain.port.BlockVerifier;
+import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.ListenerGroup;
 import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.domain.port.SecurityCheck;
 import dev.hearsay.domain.port.TlsTrust;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,15 +21,9 @@ final class AdapterWarnings {
 
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
-  /** Operators may filter on this logger's name. */
-  private static final Logger SECURITY_LOG = LoggerFactory.getLogger(RunningNode.class);
-
   private AdapterWarnings() {}
 
   static void log(NodePorts ports) {
-    for (SecurityCheck missing : SecurityCheck.missingFrom(ports.crypto())) {
-      SECURITY_LOG.warn("reduced security: {}", missing.warning());
-    }
     if (!BlockVerifier.implementsVerifyContent(ports.crypto())) {
       LOG.warn(
           "the crypto adapter does not implement verifyContent, so the node cannot backfill a"
@@ -39,6 +33,9 @@ final class AdapterWarnings {
     Wrappers.warnAboutHiddenMethods(MessageCryptoService.class, ports.crypto());
     Wrappers.warnAboutHiddenMethods(Comm.class, ports.comm());
     Wrappers.warnAboutHiddenMethods(TlsTrust.class, ports.tls());
+    Wrappers.warnIfSplit(Comm.class, ports.comm(), TlsTrust.class, ports.tls());
+    Wrappers.warnIfSplit(
+        MessageCryptoService.class, ports.crypto(), ChannelConfigurations.class, ports.channels());
     ListenerGroup.membersOf(ports.metrics())
         .forEach(listener -> Wrappers.warnAboutHiddenMethods(GossipMetrics.class, listener));
     // This is not a warning, because a custom transport need not have the capability.

@@ -23,6 +23,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.Scheduler;
+import dev.hearsay.domain.port.SecurityCheck;
 import dev.hearsay.platform.TaskLimit;
 import dev.hearsay.platform.Threads;
 import java.time.Duration;
@@ -76,6 +77,7 @@ public final class RunningNode extends NodeApi implements GossipService {
   private final CompletionStage<Void> termination = ended.minimalCompletionStage();
   private final EventListeners listeners;
   private final Shutdown shutdown = new Shutdown(closingSteps(), ended);
+  private volatile Runnable lastStep = () -> {};
   private volatile boolean closed;
   private volatile boolean failed;
 
@@ -95,9 +97,8 @@ public final class RunningNode extends NodeApi implements GossipService {
    * by the name in the node's certificate. Dots in that name become hyphens, because log formats
    * abbreviate everything before the last dot.
    *
-   * <p>A warning is always logged for each {@link dev.hearsay.domain.port.SecurityCheck} that the
-   * crypto adapter omits, and for the default methods that a wrapper of an adapter does not
-   * forward.
+   * <p>A warning is always logged for each {@link SecurityCheck} that the crypto adapter omits, and
+   * for the default methods that a wrapper of an adapter does not forward.
    *
    * <p>The node owns the transport in {@code ports}, and also closes it if the start fails.
    *
@@ -160,6 +161,9 @@ public final class RunningNode extends NodeApi implements GossipService {
       NodeRuntime runtime,
       NodeMaker maker,
       LoopPorts loop) {
+    for (SecurityCheck missing : SecurityCheck.missingFrom(ports.crypto())) {
+      LOG.warn("reduced security: {}", missing.warning());
+    }
     AdapterWarnings.log(ports);
     HeapLimits heap = HeapLimits.ofThisProcess();
     EventListeners listeners = EventListeners.of(ports, self.identity().pkiId());
@@ -438,6 +442,14 @@ public final class RunningNode extends NodeApi implements GossipService {
     commands.stopWaitingForCaller();
   }
 
+  /**
+   * Sets the last step of {@link #close}, which releases resources that only this node has used.
+   */
+  @InternalApi
+  public void closeLast(Runnable step) {
+    lastStep = step;
+  }
+
   @Override
   public void close() {
     if (isNodeThread() || listeners.isCurrentThread()) {
@@ -451,7 +463,12 @@ public final class RunningNode extends NodeApi implements GossipService {
   private Closer closingSteps() {
     Closer steps = new Closer();
     List<AutoCloseable> inOrder =
-        List.of(this::stopLoop, this::closeTransport, this::failWaiting, this::awaitCallbacks);
+        List.of(
+            this::stopLoop,
+            this::closeTransport,
+            this::failWaiting,
+            this::awaitCallbacks,
+            () -> lastStep.run());
     inOrder.reversed().forEach(steps::register);
     return steps;
   }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.TlsTrust;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -45,24 +47,20 @@ class WrappersTest {
     }
   }
 
-  private static List<String> problemsOf(TlsTrust adapter) {
-    return Wrappers.problems(TlsTrust.class, adapter);
+  private static Map<Class<?>, Set<String>> problemsOf(TlsTrust adapter) {
+    return Wrappers.hiddenMethods(TlsTrust.class, adapter);
   }
 
   @Test
   void namesTheWrapperAndTheMethodThatItHides() {
     assertThat(problemsOf(new Careless(new Transport())))
-        .singleElement()
-        .asString()
-        .contains("Careless wraps another TlsTrust", "does not forward configured;");
+        .isEqualTo(Map.of(Careless.class, Set.of("configured")));
   }
 
   @Test
   void findsACarelessWrapperInsideACarefulOne() {
     assertThat(problemsOf(new Careful(new Careless(new Transport()))))
-        .singleElement()
-        .asString()
-        .contains("Careless wraps");
+        .containsOnlyKeys(Careless.class);
   }
 
   @Test
