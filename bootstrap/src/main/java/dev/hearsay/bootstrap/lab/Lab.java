@@ -2,6 +2,7 @@
 package dev.hearsay.bootstrap.lab;
 
 import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.service.MemberContext;
 import dev.hearsay.bootstrap.log.LogConfigurator;
 import dev.hearsay.bootstrap.log.LogLibrary;
 import dev.hearsay.bootstrap.plugin.AdapterCatalog;
@@ -13,7 +14,6 @@ import dev.hearsay.domain.election.ElectionTimer.Kind;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.domain.provider.CryptoProvider;
-import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.domain.provider.TransportProvider;
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.testkit.lab.network.FreePorts;
@@ -121,16 +121,13 @@ public final class Lab implements LabHost {
   /** Describes a node to plugins. Lab nodes do not store private data. */
   static ConfiguredNode configured(NodeSlot slot) {
     Member member = slot.member();
-    Path tls = member.tlsFolder();
-    Path certificate = tls.resolve("server.crt");
-    Path key = tls.resolve("server.key");
     return new PluginContext(
         slot.org(),
         member.mspFolder(),
         member.mspFolder().resolve("keystore"),
         NodeSlot.LOOPBACK,
         slot.internalEndpoint().port(),
-        new TlsCredentials(certificate, key, certificate, key, List.of(tls.resolve("ca.crt"))),
+        MemberContext.tlsFiles(member.tlsFolder()),
         MAX_MESSAGE_BYTES,
         member.mspFolder().resolveSibling("data"),
         0);

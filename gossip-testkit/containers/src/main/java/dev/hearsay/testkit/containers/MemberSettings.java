@@ -3,6 +3,7 @@
 package dev.hearsay.testkit.containers;
 
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.service.MemberContext;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
 import dev.hearsay.bootstrap.embed.NodeBuilder;
 import dev.hearsay.domain.id.Endpoint;
@@ -10,6 +11,7 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.testkit.containers.relay.ClientTunnel;
 import dev.hearsay.testkit.containers.relay.ReverseTunnel;
+import dev.hearsay.wire.ProtobufCodec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -113,7 +115,13 @@ public final class MemberSettings {
   ConfiguredNode context() {
     Path data = getFolder().resolve("data-" + port);
     return new MemberContext(
-        new OrgId(getMspId()), place.keys(), LOOPBACK.getHostAddress(), port, data);
+        new OrgId(getMspId()),
+        place.keys().mspFolder(),
+        MemberContext.tlsFiles(place.keys().tlsFolder()),
+        LOOPBACK.getHostAddress(),
+        port,
+        new ProtobufCodec(),
+        data);
   }
 
   /** Opens a loopback port that leads to another node, subject to this node's faults. */
