@@ -27,6 +27,8 @@
     <module>adapter-crypto-bc</module>
     <module>adapter-metrics</module>
     <module>proto</module>
+    <module>bootstrap/gossip-guice</module>
+    <module>bootstrap/minimal</module>
     <module>bootstrap</module>
 
     <module>peer/peer-application</module>
@@ -83,8 +85,6 @@
     <jna.version>5.19.1</jna.version>
 
     <!-- Runtime libraries -->
-    <guice.version>7.0.0</guice.version>
-    <guava.version>33.8.0-jre</guava.version>
     <picocli.version>4.7.7</picocli.version>
     <jackson-jr.version>2.23.0</jackson-jr.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
@@ -185,7 +185,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- Hearsay's own modules, gRPC, and protobuf -->
+      <!-- Hearsay's own modules, gRPC, protobuf, Guice, and Guava -->
       <dependency>
         <groupId>dev.hearsay</groupId>
         <artifactId>hearsay-bom</artifactId>
@@ -232,16 +232,6 @@
       </dependency>
 
       <!-- Runtime libraries -->
-      <dependency>
-        <groupId>com.google.inject</groupId>
-        <artifactId>guice</artifactId>
-        <version>${guice.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.google.guava</groupId>
-        <artifactId>guava</artifactId>
-        <version>${guava.version}</version>
-      </dependency>
       <dependency>
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>

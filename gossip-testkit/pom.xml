@@ -28,7 +28,6 @@
     <module>lab</module>
     <module>browser</module>
     <module>examples</module>
-    <module>minimal</module>
     <module>containers</module>
   </modules>
 

@@ -13,11 +13,13 @@
   <packaging>pom</packaging>
 
   <name>Hearsay :: BOM</name>
-  <description>Bill of materials for Hearsay's artifacts, gRPC, and protobuf</description>
+  <description>Bill of materials for Hearsay's artifacts, gRPC, protobuf, Guice, and Guava</description>
 
   <properties>
     <protobuf.version>4.36.2</protobuf.version>
     <grpc.version>1.85.1</grpc.version>
+    <guice.version>7.0.0</guice.version>
+    <guava.version>33.8.0-jre</guava.version>
   </properties>
 
   <dependencyManagement>
@@ -154,6 +156,11 @@
       </dependency>
       <dependency>
         <groupId>dev.hearsay</groupId>
+        <artifactId>gossip-guice</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
         <artifactId>hearsay-embed</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -166,6 +173,18 @@
         <groupId>dev.hearsay</groupId>
         <artifactId>hearsay</artifactId>
         <version>${project.version}</version>
+      </dependency>
+
+      <!-- Guice pulls in a Guava version that is too old for gRPC. -->
+      <dependency>
+        <groupId>com.google.inject</groupId>
+        <artifactId>guice</artifactId>
+        <version>${guice.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>${guava.version}</version>
       </dependency>
 
       <!-- protobuf must come before gRPC, which pulls in an older version. -->

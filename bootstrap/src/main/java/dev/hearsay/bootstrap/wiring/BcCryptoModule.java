@@ -3,12 +3,8 @@
 package dev.hearsay.bootstrap.wiring;
 
 import com.google.inject.AbstractModule;
-import com.google.inject.Provides;
-import com.google.inject.Singleton;
+import dev.hearsay.bootstrap.gossip.BouncyCastleModule;
 import dev.hearsay.crypto.BcCrypto;
-import dev.hearsay.domain.port.ChannelConfigurations;
-import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.domain.port.SecurityAdvisor;
 import java.util.function.Supplier;
 
 /**
@@ -26,27 +22,8 @@ public final class BcCryptoModule extends AbstractModule {
     this.crypto = crypto;
   }
 
-  @Provides
-  @Singleton
-  BcCrypto crypto() {
-    return crypto.get();
-  }
-
-  @Provides
-  @Singleton
-  MessageCryptoService service(BcCrypto crypto) {
-    return crypto.service();
-  }
-
-  @Provides
-  @Singleton
-  SecurityAdvisor advisor(BcCrypto crypto) {
-    return crypto.advisor();
-  }
-
-  @Provides
-  @Singleton
-  ChannelConfigurations channels(BcCrypto crypto) {
-    return crypto.channels();
+  @Override
+  protected void configure() {
+    install(new BouncyCastleModule(crypto::get));
   }
 }

@@ -5,8 +5,7 @@ package dev.hearsay.bootstrap.wiring;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
-import dev.hearsay.domain.port.Comm;
-import dev.hearsay.domain.port.TlsTrust;
+import dev.hearsay.bootstrap.gossip.GrpcModule;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.grpc.GrpcComm;
 import dev.hearsay.grpc.GrpcSettings;
@@ -27,16 +26,9 @@ public final class GrpcTransportModule extends AbstractModule {
     this.transports = transports;
   }
 
-  @Provides
-  @Singleton
-  GrpcComm grpc() {
-    return new GrpcComm(settings, transports);
-  }
-
   @Override
   protected void configure() {
-    bind(Comm.class).to(GrpcComm.class);
-    bind(TlsTrust.class).to(GrpcComm.class);
+    install(new GrpcModule(() -> new GrpcComm(settings, transports)));
   }
 
   @Provides

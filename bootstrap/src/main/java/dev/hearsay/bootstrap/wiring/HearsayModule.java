@@ -2,6 +2,7 @@
 package dev.hearsay.bootstrap.wiring;
 
 import com.google.inject.AbstractModule;
+import com.google.inject.Injector;
 import com.google.inject.Module;
 import com.google.inject.Provider;
 import com.google.inject.Provides;
@@ -15,6 +16,8 @@ import dev.hearsay.application.privatedata.PrivateDataHandler;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.application.startup.StartupPlan;
+import dev.hearsay.bootstrap.gossip.PortBindings;
+import dev.hearsay.bootstrap.gossip.ServiceModule;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat;
@@ -25,6 +28,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The composition root: a complete node, from gossip to the ledger. {@code hearsay node}, {@code
@@ -36,8 +41,15 @@ import java.util.Set;
  *     .with(binder -> binder.bind(OrdererClient.class).toInstance(myClient));
  * FullNode running = Assembly.injector(node).getInstance(NodeStartup.class).start();
  * }</pre>
+ *
+ * <p>This module installs the same modules as {@link dev.hearsay.bootstrap.gossip.GossipModule},
+ * through {@link NodeModule} and the adapters' modules, and adds the peer. Overriding {@link
+ * GossipMetrics} replaces all listeners, and the node warns about each one that no longer receives
+ * events.
  */
 public final class HearsayModule extends AbstractModule {
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+
   private final NodePlan plan;
   private final StartupPlan startup;
   private final NodeRuntime runtime;
@@ -80,8 +92,15 @@ public final class HearsayModule extends AbstractModule {
   }
 
   @Provides
-  NodeModule.EventSink eventSink(GossipMetrics metrics) {
-    return new NodeModule.EventSink(metrics);
+  ServiceModule.EventSink eventSink(
+      GossipMetrics metrics, Set<GossipMetrics> listeners, Injector injector) {
+    for (GossipMetrics lost : new PortBindings(injector).notReachedBy(metrics, listeners)) {
+      LOG.warn(
+          "the binding of GossipMetrics is overridden, so {} receives no events; to keep it,"
+              + " add your listener with a ListenerModule instead",
+          lost.getClass().getName());
+    }
+    return new ServiceModule.EventSink(metrics);
   }
 
   @Provides

@@ -2,8 +2,6 @@
 package dev.hearsay.bootstrap.wiring;
 
 import com.google.inject.AbstractModule;
-import com.google.inject.Provides;
-import com.google.inject.Singleton;
 import dev.hearsay.application.service.LoopPorts;
 import dev.hearsay.application.service.LoopPorts.OffloadFactory;
 import dev.hearsay.application.service.LoopPorts.SchedulerFactory;
@@ -24,11 +22,5 @@ final class LoopModule extends AbstractModule {
     bind(OffloadFactory.class).toInstance(defaults.offload());
     bind(SchedulerFactory.class).toInstance(defaults.timers());
     bind(Randomness.class).toInstance(defaults.randomness());
-  }
-
-  @Provides
-  @Singleton
-  LoopPorts ports(OffloadFactory offload, SchedulerFactory timers, Randomness randomness) {
-    return new LoopPorts(offload, timers, randomness);
   }
 }

@@ -3,8 +3,7 @@
 package dev.hearsay.bootstrap.wiring;
 
 import com.google.inject.AbstractModule;
-import com.google.inject.multibindings.Multibinder;
-import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.bootstrap.gossip.PrometheusModule;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
 
 /** Counts a node's events as Prometheus metrics. */
@@ -20,6 +19,6 @@ public final class MetricsModule extends AbstractModule {
 
   @Override
   protected void configure() {
-    Multibinder.newSetBinder(binder(), GossipMetrics.class).addBinding().toInstance(metrics);
+    install(new PrometheusModule(() -> metrics));
   }
 }

@@ -3,44 +3,41 @@
 package dev.hearsay.bootstrap.wiring;
 
 import com.google.inject.AbstractModule;
+import com.google.inject.Injector;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
-import com.google.inject.multibindings.Multibinder;
-import com.google.inject.multibindings.OptionalBinder;
-import dev.hearsay.application.base.Deflate;
-import dev.hearsay.application.node.BuiltInMaker;
-import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
-import dev.hearsay.application.service.LoopPorts;
+import dev.hearsay.application.privatedata.PrivateDataFormat;
 import dev.hearsay.application.service.NodeRuntime;
-import dev.hearsay.application.service.RunningNode;
+import dev.hearsay.bootstrap.gossip.PortBindings;
+import dev.hearsay.bootstrap.gossip.ServiceModule;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
-import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.port.TlsTrust;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
+import dev.hearsay.domain.provider.TransportAdapter;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Creates a gossip node from its adapters, as Fabric's {@code gossip.New} does. Other modules must
- * bind {@link Comm}, {@link TlsTrust}, {@link MessageCodec}, {@link MessageCryptoService}, {@link
- * ChannelConfigurations} and {@link SecurityAdvisor}. Those modules may also add listeners to the
- * set of {@link GossipMetrics}. The listeners receive each event in the order in which their
- * modules were installed.
+ * Creates a gossip node from its adapters. New applications need only {@link
+ * dev.hearsay.bootstrap.gossip.GossipModule}, which has defaults for all adapters.
+ *
+ * <p>Other modules must bind {@link Comm}, {@link TlsTrust}, {@link MessageCodec}, {@link
+ * MessageCryptoService}, {@link ChannelConfigurations} and {@link SecurityAdvisor}. Those modules
+ * may also bind {@link GossipMetrics}, or add listeners to the set of {@code GossipMetrics}. The
+ * node logs a warning if it does not use the binding of a port.
  */
 public final class NodeModule extends AbstractModule {
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+
   private final NodePlan plan;
   private final NodeRuntime runtime;
-
-  /** A replacement for the set of listeners as the recipient of the node's events. */
-  record EventSink(GossipMetrics metrics) {}
 
   /**
    * Creates the module for one node.
@@ -54,29 +51,7 @@ public final class NodeModule extends AbstractModule {
 
   @Override
   protected void configure() {
-    Multibinder.newSetBinder(binder(), GossipMetrics.class);
-    bind(Compressor.class).toInstance(new Deflate());
-    // HearsayModule binds LoopPorts and EventSink. NodeModule must not bind them, because
-    // applications that use it without HearsayModule may have their own bindings for the underlying
-    // ports.
-    OptionalBinder.newOptionalBinder(binder(), LoopPorts.class);
-    OptionalBinder.newOptionalBinder(binder(), EventSink.class);
-  }
-
-  @Provides
-  @Singleton
-  NodePorts ports(
-      Comm comm,
-      MessageCodec codec,
-      MessageCryptoService crypto,
-      SecurityAdvisor advisor,
-      ChannelConfigurations channels,
-      TlsTrust tls,
-      Set<GossipMetrics> listeners,
-      Optional<EventSink> sink) {
-    GossipMetrics metrics =
-        sink.map(EventSink::metrics).orElseGet(() -> GossipMetrics.all(List.copyOf(listeners)));
-    return new NodePorts(comm, codec, crypto, advisor, channels, tls, metrics);
+    install(new ServiceModule());
   }
 
   @Provides
@@ -93,14 +68,11 @@ public final class NodeModule extends AbstractModule {
   @Provides
   @Singleton
   AssembledNode node(
-      NodePorts ports, SelfDescription self, Optional<LoopPorts> loop, Compressor compressor) {
-    LoopPorts loopPorts = loop.orElseGet(() -> LoopPorts.defaults(runtime));
-    return new AssembledNode(
-        self,
-        ports,
-        maker -> {
-          NodeMaker nodes = maker instanceof BuiltInMaker own ? own.with(compressor) : maker;
-          return RunningNode.start(plan.settings(), self, ports, runtime, nodes, loopPorts);
-        });
+      NodePorts ports, SelfDescription self, ServiceModule.Starter starter, Injector injector) {
+    // Not an error, because an existing application may bind a port for its own use.
+    new PortBindings(injector)
+        .unused(TransportAdapter.class, PrivateDataFormat.class)
+        .ifPresent(unused -> LOG.warn("the node does not use the binding of {}", unused));
+    return new AssembledNode(self, ports, maker -> starter.start(plan.settings(), runtime, maker));
   }
 }

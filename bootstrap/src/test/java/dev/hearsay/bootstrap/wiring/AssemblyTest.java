@@ -15,6 +15,7 @@ import com.google.inject.CreationException;
 import com.google.inject.Module;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
+import com.google.inject.util.Modules;
 import dev.hearsay.application.loop.SecureRandomness;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.privatedata.PrivateDataFormat;
@@ -25,6 +26,7 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.CommException;
@@ -33,6 +35,7 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.port.TlsTrust;
+import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.ledger.FabricPrivateDataFormat;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
 import dev.hearsay.testkit.crypto.KeylessCrypto;
@@ -41,6 +44,7 @@ import dev.hearsay.testkit.memory.MemoryNetwork;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -121,21 +125,43 @@ class AssemblyTest {
         .toList();
   }
 
+  /** Starts and closes a node with additional modules, and returns its warnings. */
+  private List<String> warningsWith(Module... more) {
+    Module all =
+        Modules.combine(node, new CodecModule(), links, new Keyless(), Modules.combine(more));
+    try (LogCapture log = new LogCapture("hearsay.node")) {
+      Assembly.assemble(List.of(all)).start().close();
+      return log.lines().stream().filter(line -> line.startsWith("WARN")).toList();
+    }
+  }
+
   @Test
-  void applicationMayBindPortsThatOnlyACompleteNodeGetsFromGuice() {
-    List<GossipEvent> ofApplication = new CopyOnWriteArrayList<>();
+  void boundListenerReceivesTheSameEventsAsTheOtherListeners() {
+    List<GossipEvent> bound = new CopyOnWriteArrayList<>();
+    List<GossipEvent> added = new CopyOnWriteArrayList<>();
+
+    List<String> warnings =
+        warningsWith(
+            binder -> binder.bind(GossipMetrics.class).toInstance(bound::add),
+            new ListenerModule(List.of(added::add)));
+
+    assertThat(bound).isNotEmpty().isEqualTo(added);
+    assertThat(warnings).noneMatch(line -> line.contains("binding"));
+  }
+
+  @Test
+  void applicationMayBindAPortThatTheNodeDoesNotUseButIsWarned() {
     Module application =
         binder -> {
-          binder.bind(GossipMetrics.class).toInstance(ofApplication::add);
           binder.bind(Randomness.class).toInstance(new SecureRandomness());
           binder.bind(PrivateDataFormat.class).toInstance(new FabricPrivateDataFormat());
+          binder.bind(BlockReader.class).toInstance(number -> Optional.empty());
         };
 
-    Assembly.assemble(List.of(node, new CodecModule(), links, new Keyless(), application))
-        .start()
-        .close();
-
-    assertThat(ofApplication).isEmpty();
+    assertThat(warningsWith(application))
+        .filteredOn(line -> line.contains("binding"))
+        .singleElement(STRING)
+        .contains("does not use the binding of BlockReader;");
   }
 
   @Test

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.base;
 
-import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.Compressor;
 import java.util.ArrayList;
@@ -12,13 +11,15 @@ import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
 /** The JDK's deflate (RFC 1951) at its fastest level, without a header or checksum. */
-@InternalApi
 public final class Deflate implements Compressor {
   /** The output of one native call. Garbage collection has to wait until such a call returns. */
   private static final int CHUNK_BYTES = 32 << 10;
 
   /** How far back deflate can refer to earlier data. */
   private static final int WINDOW_BYTES = 32 << 10;
+
+  /** Creates the compressor, which is thread-safe. */
+  public Deflate() {}
 
   @Override
   public Bytes compress(Bytes data, int from, int to) {

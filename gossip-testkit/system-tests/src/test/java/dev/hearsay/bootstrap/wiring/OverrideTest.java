@@ -63,6 +63,7 @@ import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.port.TransientStore;
 import dev.hearsay.domain.provider.TransportAdapter;
+import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.grpc.GrpcOrdererSettings;
 import dev.hearsay.grpc.GrpcSettings;
 import dev.hearsay.grpc.GrpcTransports;
@@ -70,9 +71,13 @@ import dev.hearsay.grpc.Listen;
 import dev.hearsay.grpc.TransportSecurity;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
+import dev.hearsay.socket.StreamComm;
+import dev.hearsay.socket.StreamSettings;
+import dev.hearsay.socket.TcpTransport;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryOrderers;
 import dev.hearsay.testkit.simulation.SimulatedLedger;
+import dev.hearsay.wire.ProtobufCodec;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -255,6 +260,54 @@ class OverrideTest {
 
     await().atMost(TIMEOUT).untilAsserted(() -> assertThat(ledger.read(1)).contains(block));
     assertThat(ledgers).isEmptyDirectory();
+  }
+
+  /** Starts and closes a node, and returns its warnings about the wiring. */
+  private List<String> warningsWith(Module overrides) {
+    try (LogCapture log = new LogCapture("hearsay.node")) {
+      start(Modules.override(node(Leadership.NONE)).with(overrides)).close();
+      return log.lines().stream()
+          .filter(line -> line.matches("WARN.*(binding|port:|wraps).*"))
+          .toList();
+    }
+  }
+
+  @Test
+  void builtInAdaptersCauseNoWarning() {
+    assertThat(warningsWith(Modules.EMPTY_MODULE)).isEmpty();
+  }
+
+  @Test
+  void overrideThatDisconnectsPrometheusIsReported() {
+    assertThat(warningsWith(binder -> binder.bind(GossipMetrics.class).toInstance(event -> {})))
+        .singleElement()
+        .asString()
+        .contains("PrometheusGossipMetrics receives no events", "ListenerModule");
+  }
+
+  @Test
+  void bindingOfALedgerIsReportedBecauseTheNodeNeedsALedgerStore() {
+    assertThat(warningsWith(binder -> binder.bind(Ledger.class).toInstance(new SimulatedLedger())))
+        .singleElement()
+        .asString()
+        .contains("does not use the binding of Ledger;", "LedgerStore");
+  }
+
+  @Test
+  void transportThatGetsNoCasBecauseTlsTrustIsStillGrpcIsReported() {
+    Comm tcp =
+        new StreamComm(
+            new TcpTransport(),
+            "127.0.0.1",
+            0,
+            null,
+            new ProtobufCodec(),
+            StreamSettings.defaults());
+
+    assertThat(warningsWith(binder -> binder.bind(Comm.class).toInstance(tcp)))
+        .singleElement()
+        .asString()
+        .contains("StreamComm implements TlsTrust", "GrpcComm");
   }
 
   @Test
