@@ -79,6 +79,7 @@
             <pomInclude>example/pom.xml</pomInclude>
             <pomInclude>fabric-client/pom.xml</pomInclude>
             <pomInclude>plugin/pom.xml</pomInclude>
+            <pomInclude>service/pom.xml</pomInclude>
             <pomInclude>transport/pom.xml</pomInclude>
           </pomIncludes>
           <cloneProjectsTo>${project.build.directory}/programs</cloneProjectsTo>

@@ -129,6 +129,7 @@ class EmbedTest {
         builder
             .grpcService()
             .addTo(NettyServerBuilder.forPort(0, credentials.build()))
+            .maxInboundMessageSize(100 << 20)
             .build()
             .start();
     try (EmbeddedNode node = builder.endpoint("localhost:" + server.getPort()).start()) {

@@ -24,7 +24,8 @@ class HowToPageTest {
     "swap-an-adapter.md, java xml",
     "swap-crypto.md, java",
     "swap-the-transport.md, java",
-    "test-with-containers.md, java xml"
+    "test-with-containers.md, java xml",
+    "use-the-service.md, java xml"
   })
   void everyCodeBlockIsAnExcerptOfItsSource(String name, String languages) {
     HowToPage page = HowToPage.of(name);

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The program in {@code docs/howto/swap-an-adapter.md}. */
+/** A node that is assembled from {@link NodePorts}, without Guice or a builder. */
 @Timeout(300)
 class OwnAdaptersTest {
 
