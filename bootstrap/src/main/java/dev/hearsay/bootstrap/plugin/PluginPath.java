@@ -6,8 +6,10 @@ import dev.hearsay.cli.support.HomeDirectory;
 import java.io.File;
 import java.io.IOException;
 import java.net.MalformedURLException;
+import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.nio.file.FileSystemNotFoundException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -93,6 +95,27 @@ record PluginPath(Path folder, String classPath) {
     } catch (IOException e) {
       throw new SetupException(
           "%s is not a readable JAR (%s): rebuild or remove it".formatted(file, e.getMessage()), e);
+    }
+  }
+
+  /**
+   * Returns the JARs and class directories that contain a class, in the order in which the loader
+   * searches them. A file that is reachable through several paths is listed once.
+   */
+  static List<String> locationsOf(Class<?> type, ClassLoader loader) {
+    String file = type.getName().replace('.', '/') + ".class";
+    return loader.resources(file).map(url -> locationOf(url.toString(), file)).distinct().toList();
+  }
+
+  private static String locationOf(String url, String file) {
+    String root =
+        url.startsWith("jar:")
+            ? url.substring("jar:".length(), url.lastIndexOf("!/"))
+            : url.substring(0, url.length() - file.length());
+    try {
+      return Path.of(URI.create(root)).toRealPath().toString();
+    } catch (IOException | IllegalArgumentException | FileSystemNotFoundException notAFile) {
+      return root; // For example, a JAR that is nested in an application's JAR.
     }
   }
 

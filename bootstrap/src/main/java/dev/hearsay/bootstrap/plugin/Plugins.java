@@ -16,9 +16,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Loads adapter providers from the JARs in {@link PluginPath} and from the examples bundled with
@@ -38,7 +42,14 @@ public final class Plugins {
       List.of(CryptoProvider.class, SignatureAlgorithmProvider.class);
 
   private final PluginPath path;
+  private final Set<Class<?>> loggedAsDuplicate = ConcurrentHashMap.newKeySet();
+  private final Set<Class<?>> loggedAsUsed = ConcurrentHashMap.newKeySet();
   private volatile @Nullable ClassLoader loader;
+
+  /** Holds the logger, so that a command with nothing to log does not initialize logging. */
+  private static final class Lazy {
+    static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+  }
 
   Plugins(PluginPath path) {
     this.path = path;
@@ -52,6 +63,7 @@ public final class Plugins {
   /**
    * Finds the provider with the given name. An installed plugin takes precedence over a provider
    * that is bundled with Hearsay, so a plugin keeps working if a later release bundles its name.
+   * The first time that a plugin is found, its location is logged.
    *
    * @param option the key or option that specified the name, for error messages
    * @throws SetupException if several providers have this name, or a plugin cannot be loaded
@@ -64,15 +76,26 @@ public final class Plugins {
     List<P> found = installed.isEmpty() ? named : installed;
     if (found.size() > 1) {
       throw new SetupException(
-          "%s: '%s' is provided by %s; remove one of their JARs"
+          "%s: '%s' is provided by %s; remove %s"
               .formatted(
                   option,
                   name,
                   found.stream()
                       .map(each -> each.getClass().getName())
-                      .collect(Collectors.joining(" and "))));
+                      .collect(Collectors.joining(" and ")),
+                  found.stream().map(this::locationOf).collect(Collectors.joining(" or "))));
+    }
+    for (P each : found) {
+      boolean bundled = installed.isEmpty() && each.getClass().getName().startsWith("dev.hearsay.");
+      if (!bundled && loggedAsUsed.add(each.getClass())) {
+        Lazy.LOG.info("using plugin '{}' from {}", each.name(), locationOf(each));
+      }
     }
     return found.stream().findFirst();
+  }
+
+  private String locationOf(NamedProvider provider) {
+    return PluginPath.locationsOf(provider.getClass(), loader()).getFirst();
   }
 
   /**
@@ -89,7 +112,7 @@ public final class Plugins {
   }
 
   /**
-   * Returns all providers of one type.
+   * Returns all providers of one type, and warns once about each that is installed more than once.
    *
    * @throws SetupException if a plugin cannot be loaded
    */
@@ -111,7 +134,24 @@ public final class Plugins {
               .formatted(broken.getMessage(), reason),
           broken);
     }
+    all.values().forEach(this::warnIfDuplicate);
     return List.copyOf(all.values());
+  }
+
+  /**
+   * The class loader uses the first copy of a class, and silently ignores the others. Copies that
+   * are all on the application's own class path are not installed plugins, and are not reported.
+   */
+  private void warnIfDuplicate(NamedProvider provider) {
+    List<String> copies = PluginPath.locationsOf(provider.getClass(), loader());
+    int onClassPath = PluginPath.locationsOf(provider.getClass(), loader().getParent()).size();
+    if (copies.size() > Math.max(1, onClassPath) && loggedAsDuplicate.add(provider.getClass())) {
+      Lazy.LOG.warn(
+          "plugin '{}' is installed more than once: using {} and ignoring {}; keep only one",
+          provider.name(),
+          copies.getFirst(),
+          String.join(", ", copies.subList(1, copies.size())));
+    }
   }
 
   private ClassLoader loader() {

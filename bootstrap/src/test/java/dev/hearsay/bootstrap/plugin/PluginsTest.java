@@ -7,16 +7,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.Repository;
 import dev.hearsay.bootstrap.plugin.AdapterCatalog.Chosen;
+import dev.hearsay.crypto.SignatureAlgorithmProvider;
+import dev.hearsay.crypto.algorithm.Sm2;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.provider.MetricsProvider;
 import dev.hearsay.domain.provider.NamedProvider;
 import dev.hearsay.domain.provider.TransportProvider;
+import dev.hearsay.fixtures.LogCapture;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Adapters in jars are found by name, and what is wrong with one is said in one line. */
@@ -132,6 +138,89 @@ class PluginsTest {
         .isEqualTo("com.example.UnixTransport");
   }
 
+  // ---- what is logged
+
+  private static List<String> logOf(Runnable... lookups) {
+    try (LogCapture log = new LogCapture("hearsay.node")) {
+      List.of(lookups).forEach(Runnable::run);
+      return log.lines();
+    }
+  }
+
+  private Path audit(String file) throws IOException {
+    return jar(file, "Audit", "audit", "return event -> {};").toRealPath();
+  }
+
+  private static String duplicate(Object used, Object ignored) {
+    return "WARN plugin 'audit' is installed more than once: using %s and ignoring %s; keep only one"
+        .formatted(used, ignored);
+  }
+
+  @Test
+  void onlyAPluginThatIsUsedIsLoggedWithItsJarAndOnlyOnce() throws IOException {
+    Path jar = audit("plugins/audit 1.jar");
+    Plugins plugins = plugins("");
+
+    assertThat(logOf(() -> choice(plugins, MetricsProvider.class, "own").names())).isEmpty();
+    assertThat(logOf(() -> find(plugins, "audit"), () -> find(plugins, "AUDIT")))
+        .containsExactly("INFO using plugin 'audit' from " + jar);
+  }
+
+  @Test
+  void bundledProviderIsNotLoggedAsAPlugin() {
+    assertThat(logOf(() -> choice(plugins(""), TransportProvider.class, "grpc").find("key", "tcp")))
+        .isEmpty();
+  }
+
+  @Test
+  void twoVersionsOfAPluginAreReportedOnceWithBothPaths() throws IOException {
+    Path first = audit("plugins/audit-1.jar");
+    Path second = Files.copy(first, first.resolveSibling("audit-2.jar"));
+    Plugins plugins = plugins("");
+
+    assertThat(logOf(() -> find(plugins, "audit"), () -> find(plugins, "audit")))
+        .containsExactly(duplicate(first, second), "INFO using plugin 'audit' from " + first);
+  }
+
+  @Test
+  void pluginInAClassDirectoryIsReportedWhetherItWinsOrLoses() throws IOException {
+    Path jar = audit("elsewhere/audit.jar");
+    Path classes = temporary.resolve("build-Audit/classes").toRealPath();
+
+    assertThat(logOf(() -> find(plugins(jar + File.pathSeparator + classes), "audit")))
+        .contains(duplicate(jar, classes));
+    assertThat(logOf(() -> find(plugins(classes + File.pathSeparator + jar), "audit")))
+        .containsExactly(duplicate(classes, jar), "INFO using plugin 'audit' from " + classes);
+  }
+
+  @Test
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "needs symbolic links")
+  void sameFileUnderSeveralPathsIsOneVersion() throws IOException {
+    Path jar = audit("plugins/audit-1.jar");
+    Files.createSymbolicLink(jar.resolveSibling("audit.jar"), jar);
+    Plugins plugins = plugins(jar + File.pathSeparator + jar.resolveSibling("../plugins/*"));
+
+    assertThat(logOf(() -> find(plugins, "audit")))
+        .containsExactly("INFO using plugin 'audit' from " + jar);
+  }
+
+  /** Commands that detect a network's algorithm list the providers instead of naming one. */
+  @Test
+  void copyOfABundledAlgorithmIsReportedAsIgnored() throws IOException {
+    Path classes = temporary.toRealPath().resolve("classes");
+    Path copy = classes.resolve(Sm2.class.getName().replace('.', '/') + ".class");
+    Files.createDirectories(copy.getParent());
+    Files.createFile(copy);
+
+    assertThat(logOf(() -> plugins(classes.toString()).all(SignatureAlgorithmProvider.class)))
+        .singleElement()
+        .asString()
+        .containsSubsequence(
+            "WARN plugin 'sm2'", "using", "adapter-crypto-bc", "ignoring " + classes);
+  }
+
   // ---- what can be wrong
 
   @Test
@@ -172,10 +261,11 @@ class PluginsTest {
   @Test
   @Tag("slow")
   void nameThatTwoProvidersHaveIsReportedWithBoth() throws IOException {
-    jar("plugins/one.jar", "One", "same", "return event -> {};");
-    jar("plugins/two.jar", "Two", "same", "return event -> {};");
+    Path one = jar("plugins/one.jar", "One", "same", "return event -> {};").toRealPath();
+    Path two = jar("plugins/two.jar", "Two", "same", "return event -> {};").toRealPath();
 
     assertFails("com.example.One and com.example.Two", () -> find(plugins(""), "same"));
+    assertFails(one + " or " + two, () -> find(plugins(""), "same"));
   }
 
   @Test
