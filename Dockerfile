@@ -2,11 +2,13 @@
 # Builds a container image that runs a node and has no shell. Run `mvn package`, then `docker build -t hearsay .`
 # JDK: a JDK 25 image that includes `env` and `strip`. `.ci/image` creates such an image from the local machine, so it
 # can build without a registry.
+# JDK_MODULES: additional JDK modules that plugins need, such as `java.sql,java.scripting`.
 ARG JDK=eclipse-temurin:25-jdk
 FROM ${JDK} AS files
 LABEL dev.hearsay=files
 COPY bootstrap/src/image bootstrap/target/hearsay.jar /program/
 COPY bootstrap/target/lib /program/lib
+ARG JDK_MODULES
 RUN ["java", "/program/ImageFiles.java", "/program", "/image"]
 
 FROM scratch

@@ -3,6 +3,9 @@
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.lang.module.Configuration;
+import java.lang.module.ModuleFinder;
+import java.lang.module.ModuleReference;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,7 +35,8 @@ import java.util.zip.ZipOutputStream;
  * Lays out the files of the container image. The usage is {@code ImageFiles PROGRAM ROOT [ENV]},
  * where PROGRAM contains {@code hearsay.jar}, {@code lib} and {@code core.yaml}, ROOT becomes the
  * image's root directory, and ENV replaces {@code /usr/bin/env}. The Dockerfile runs this class
- * from source in a JDK image. Neither the JDK image nor the resulting image needs a shell.
+ * from source in a JDK image. Neither the JDK image nor the resulting image needs a shell. The
+ * environment variable {@code JDK_MODULES} lists additional JDK modules, separated by commas.
  *
  * <p>ROOT inherits the JDK, {@code env}, their shared libraries, and one locale from the system on
  * which this class runs. File modes are not inherited.
@@ -46,6 +50,13 @@ public final class ImageFiles {
   private static final String MODULES =
       "java.base,java.instrument,java.logging,java.management,java.net.http,java.xml,"
           + "jdk.jfr,jdk.management,jdk.management.agent,jdk.httpserver,jdk.unsupported";
+
+  /** The JDK modules that the user's plugins need. */
+  private static final List<String> ADDED_MODULES =
+      Stream.of(System.getenv().getOrDefault("JDK_MODULES", "").split(","))
+          .map(String::strip)
+          .filter(name -> !name.isEmpty())
+          .toList();
 
   /**
    * Resources that Hearsay does not need: legacy East Asian character sets, translations, and
@@ -155,8 +166,10 @@ public final class ImageFiles {
   private void runtime() throws IOException, InterruptedException {
     Files.createDirectories(home);
     Path runtime = home.resolve("runtime");
+    List<String> modules = new ArrayList<>(List.of(MODULES.split(",")));
+    modules.addAll(ADDED_MODULES);
     List<String> arguments = new ArrayList<>();
-    arguments.add("--add-modules=" + MODULES);
+    arguments.add("--add-modules=" + String.join(",", modules));
     arguments.add("--add-options=" + options());
     arguments.add("--compress=zip-9");
     arguments.add("--exclude-resources=" + UNUSED);
@@ -184,7 +197,26 @@ public final class ImageFiles {
             "bin/jfr", "bin/keytool", "bin/jwebserver", "lib/jrt-fs.jar", "lib/libsimdsort.so")) {
       Files.deleteIfExists(runtime.resolve(unused));
     }
-    providers(runtime.resolve("conf/security/java.security"));
+    // An added module may need its security provider, as java.xml.crypto does.
+    if (ADDED_MODULES.isEmpty()) {
+      providers(runtime.resolve("conf/security/java.security"));
+    }
+    Files.write(runtime.resolve("conf/omitted-packages.properties"), omittedPackages(modules));
+  }
+
+  /**
+   * Returns a {@code package=module} line for each JDK package that the runtime lacks. If a plugin
+   * needs one of those packages, {@code OmittedModules} names its module in the error message.
+   */
+  private static List<String> omittedPackages(List<String> roots) {
+    ModuleFinder jdk = ModuleFinder.ofSystem();
+    Configuration included = Configuration.empty().resolve(jdk, ModuleFinder.of(), roots);
+    return jdk.findAll().stream()
+        .map(ModuleReference::descriptor)
+        .filter(module -> included.findModule(module.name()).isEmpty())
+        .flatMap(module -> module.packages().stream().map(name -> name + "=" + module.name()))
+        .sorted()
+        .toList();
   }
 
   /**

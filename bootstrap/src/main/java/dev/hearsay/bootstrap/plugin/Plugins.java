@@ -129,9 +129,9 @@ public final class Plugins {
       }
     } catch (ServiceConfigurationError | LinkageError broken) {
       Throwable reason = broken.getCause() == null ? broken : broken.getCause();
+      String advice = OmittedModules.adviceFor(broken).orElse("fix or remove its JAR");
       throw new SetupException(
-          "a plugin cannot be loaded: %s (%s); fix or remove its JAR"
-              .formatted(broken.getMessage(), reason),
+          "a plugin cannot be loaded: %s (%s); %s".formatted(broken.getMessage(), reason, advice),
           broken);
     }
     all.values().forEach(this::warnIfDuplicate);
@@ -186,14 +186,19 @@ public final class Plugins {
     thread.setContextClassLoader(provider.getClass().getClassLoader());
     try {
       return creation.get();
-    } catch (IllegalArgumentException | UncheckedIOException unusable) {
-      throw new SetupException(
-          "%s cannot be used: %s".formatted(provider.name(), unusable.getMessage()), unusable);
-    } catch (LinkageError incomplete) {
-      throw new SetupException(
-          "%s cannot be loaded (%s): put the JARs that it depends on next to its own JAR"
-              .formatted(provider.name(), incomplete),
-          incomplete);
+    } catch (RuntimeException | LinkageError | ServiceConfigurationError failure) {
+      // Libraries often wrap a missing class in an exception of their own.
+      Optional<String> advice = OmittedModules.adviceFor(failure);
+      if (advice.isPresent() || failure instanceof LinkageError) {
+        String fix = advice.orElse("put the JARs that it depends on next to its own JAR");
+        throw new SetupException(
+            "%s cannot be loaded (%s): %s".formatted(provider.name(), failure, fix), failure);
+      }
+      if (failure instanceof IllegalArgumentException || failure instanceof UncheckedIOException) {
+        throw new SetupException(
+            "%s cannot be used: %s".formatted(provider.name(), failure.getMessage()), failure);
+      }
+      throw failure;
     } finally {
       thread.setContextClassLoader(former);
     }

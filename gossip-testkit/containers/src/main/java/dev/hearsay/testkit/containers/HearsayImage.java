@@ -20,6 +20,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +44,7 @@ public final class HearsayImage {
   private static final String DOCKERFILE = "Dockerfile";
   private static final String ASSEMBLER = "ImageFiles.java";
   private static final String CONFIGURATION = "core.yaml";
+  private static final String MODULES_ARGUMENT = "JDK_MODULES";
   private static final int TAG_BYTES = 6;
 
   /** The first Java version that supports all the JVM options in the Dockerfile. */
@@ -53,8 +55,12 @@ public final class HearsayImage {
 
   private final HearsayJars program;
 
-  private HearsayImage(HearsayJars program) {
+  /** The additional JDK modules, separated by commas. */
+  private final String modules;
+
+  private HearsayImage(HearsayJars program, String... modules) {
     this.program = program;
+    this.modules = String.join(",", new TreeSet<>(List.of(modules)));
   }
 
   /**
@@ -66,10 +72,23 @@ public final class HearsayImage {
    * @throws IllegalStateException if no container runtime is available or the image cannot be
    *     built; the message gives the reason, including the build output
    */
-  public static synchronized String local() {
+  public static String local() {
+    return withModules();
+  }
+
+  /**
+   * Returns the name of an image like {@link #local()}, whose Java runtime has additional JDK
+   * modules for a plugin. Pass the name to {@link HearsayNetwork#HearsayNetwork(String)}.
+   *
+   * @param modules the names of the modules, such as {@code java.sql}
+   * @throws IllegalStateException if no container runtime is available or the image cannot be
+   *     built, for example because the JDK has no such module
+   */
+  public static synchronized String withModules(String... modules) {
     DockerClient engine = ContainerEngine.client();
     try {
-      HearsayImage image = new HearsayImage(HearsayJars.find(HearsayImage.class.getClassLoader()));
+      HearsayImage image =
+          new HearsayImage(HearsayJars.find(HearsayImage.class.getClassLoader()), modules);
       String name = REPOSITORY + ":" + image.tag();
       if (!ContainerEngine.hasImage(engine, name)) {
         LOG.info("building the image {}, which takes about a minute", name);
@@ -88,17 +107,18 @@ public final class HearsayImage {
 
   /**
    * Returns a string that identifies the project for which the image is built. Other projects may
-   * need their own images, with a different Hearsay version or a different JDK.
+   * need their own images, with a different Hearsay version or a different JDK. Each set of
+   * additional modules counts as a project, so that one test does not remove another test's image.
    */
   private String project() {
-    return String.join(
-        " ", System.getProperty("user.dir"), System.getProperty("java.home"), program.main());
+    String build = program.main() + modules;
+    return String.join(" ", System.getProperty("user.dir"), System.getProperty("java.home"), build);
   }
 
-  /** Returns a tag that changes whenever Hearsay or the JDK changes. */
+  /** Returns a tag that changes whenever Hearsay, the JDK or the set of modules changes. */
   private String tag() throws IOException {
     MessageDigest digest = Sha256.digest();
-    add(digest, Runtime.version().toString());
+    add(digest, Runtime.version() + modules);
     for (String resource : List.of(DOCKERFILE, ASSEMBLER, CONFIGURATION)) {
       add(digest, resource(resource));
     }
@@ -133,7 +153,7 @@ public final class HearsayImage {
       } else {
         copyProgram(context.resolve("bootstrap/target"), context.resolve("bootstrap/src/image"));
         Files.writeString(context.resolve(DOCKERFILE), resource(DOCKERFILE));
-        arguments = Map.of("JDK", pullJdkImage());
+        arguments = Map.of("JDK", pullJdkImage(), MODULES_ARGUMENT, modules);
       }
       DockerBuild.run(context, command -> configure(command, name, arguments)).stream()
           .filter(line -> line.startsWith(WARNING))
@@ -183,7 +203,7 @@ public final class HearsayImage {
   }
 
   /** Lays out the files of the image, as the first stage of the Dockerfile does. */
-  private static void assemble(Path source, Path target) throws IOException {
+  private void assemble(Path source, Path target) throws IOException {
     ProcessBuilder command =
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -193,6 +213,7 @@ public final class HearsayImage {
     // These variables may load an agent or a debugger that is meant for the test.
     List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
         .forEach(command.environment()::remove);
+    command.environment().put(MODULES_ARGUMENT, modules);
     Path log = source.resolveSibling("output.txt");
     Process process = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {

@@ -5,6 +5,8 @@ package dev.hearsay.bootstrap.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.Repository;
+import dev.hearsay.bootstrap.plugin.PluginJar;
+import dev.hearsay.domain.provider.MetricsProvider;
 import dev.hearsay.fixtures.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,6 +56,7 @@ final class ImageFilesIT {
             program.toString(),
             root().toString(),
             env.toString())
+        .environment(Map.of("JDK_MODULES", "java.xml.crypto"))
         .run()
         .expectSuccess();
   }
@@ -129,6 +132,67 @@ final class ImageFilesIT {
         .expectSuccess();
 
     assertThat(RecordingFile.readAllEvents(recording)).isNotEmpty();
+  }
+
+  /** Runs a demo on the image's Java runtime, with a metrics plugin that has the given code. */
+  private static String demoWithPlugin(Path build, String field, String statement)
+      throws IOException {
+    String source =
+        """
+        public final class Audit implements dev.hearsay.domain.provider.MetricsProvider {
+          static final Object FIELD = %s;
+
+          public String name() { return "audit"; }
+
+          public dev.hearsay.domain.port.GossipMetrics create(
+              dev.hearsay.domain.provider.ConfiguredNode node) {
+            try {
+              %s;
+            } catch (Exception e) {
+              throw new IllegalStateException(e);
+            }
+            throw new IllegalArgumentException("created with " + FIELD);
+          }
+        }
+        """
+            .formatted(field, statement);
+    Path jar =
+        new PluginJar(build)
+            .with("Audit", source)
+            .providing(MetricsProvider.class, "Audit")
+            .build(build.resolve("audit.jar"));
+    return ChildProcess.of(root().resolve("opt/hearsay/runtime/bin/java").toString())
+        .arguments(List.of("-jar", Repository.file("bootstrap/target/hearsay.jar").toString()))
+        .arguments(
+            List.of(
+                "demo --no-ui --orgs 1 --peers 1 --transport memory --metrics audit".split(" ")))
+        .environment(Map.of("HEARSAY_CLASSPATH", jar.toString()))
+        .run()
+        .text();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "null, java.sql.DriverManager.getDrivers(), java.sql",
+    "new javax.script.SimpleBindings(), '', java.scripting",
+    "null, Class.forName(\"java.util.prefs.Preferences\"), java.prefs"
+  })
+  void pluginThatNeedsAnOmittedModuleIsToldHowToAddIt(
+      String field, String statement, String module, @TempDir Path build) throws IOException {
+    assertThat(demoWithPlugin(build, field, statement))
+        .contains("lacks the JDK module " + module + ":")
+        .contains("--build-arg JDK_MODULES=" + module)
+        .contains("HearsayImage.withModules(\"" + module + "\")");
+  }
+
+  @Test
+  void pluginCanUseAnAddedModuleAndItsSecurityProvider(@TempDir Path build) throws IOException {
+    assertThat(
+            demoWithPlugin(
+                build,
+                "java.security.Security.getProvider(\"XMLDSig\")",
+                "new javax.xml.crypto.dsig.spec.HMACParameterSpec(256)"))
+        .contains("created with XMLDSig");
   }
 
   private static List<Path> files() throws IOException {
