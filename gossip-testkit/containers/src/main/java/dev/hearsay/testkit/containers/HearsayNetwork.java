@@ -188,10 +188,11 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
    * algorithm, a transport, a dissemination strategy, a metrics listener or, for containers only, a
    * private data store. Built-in providers, such as {@code TcpTransport}, work too.
    *
-   * <p>The JAR or class directory that contains the provider is copied into the containers. A
-   * transport must connect over TCP to the address that it is given, and all members must use the
-   * same protocol. A later plugin replaces an earlier one of the same kind, except for metrics
-   * listeners, and a plugin for specific members takes precedence over one for all members.
+   * <p>The JAR or class directory that contains the provider is copied into the containers,
+   * together with the other classes and resources of its source set. A transport must connect over
+   * TCP to the address that it is given, and all members must use the same protocol. A later plugin
+   * replaces an earlier one of the same kind, except for metrics listeners, and a plugin for
+   * specific members takes precedence over one for all members.
    *
    * @param provider a public class with a public no-argument constructor; it does not have to be
    *     listed in {@code META-INF/services}

@@ -31,6 +31,10 @@ final class PluginJars {
   private static final String DIRECTORY = "/opt/hearsay/plugins/";
   private static final LocalDateTime FIXED_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
 
+  /** The subdirectories of Gradle's {@code build} that have one directory for each source set. */
+  private static final List<String> GRADLE_OUTPUTS =
+      List.of("classes/java", "classes/kotlin", "classes/groovy", "classes/scala", "resources");
+
   private PluginJars() {}
 
   /**
@@ -44,6 +48,7 @@ final class PluginJars {
         Stream.<Class<?>>concat(
                 plugins.stream().map(plugin -> plugin.provider().getClass()), libraries.stream())
             .map(PluginJars::locationOf)
+            .flatMap(PluginJars::withRestOfSourceSet)
             .distinct()
             .toList();
     Map<String, Transferable> jars = new LinkedHashMap<>();
@@ -84,6 +89,25 @@ final class PluginJars {
       throw new IllegalArgumentException(
           type.getName() + " has the invalid location " + location, e);
     }
+  }
+
+  /**
+   * Returns a location, followed by the other output directories of its source set. Maven writes
+   * classes and resources to one directory. Gradle has one for each language and one for resources,
+   * and IntelliJ IDEA builds a Gradle project into {@code out/production/classes} and {@code
+   * out/production/resources}.
+   */
+  private static Stream<Path> withRestOfSourceSet(Path location) {
+    List<String> gradle =
+        GRADLE_OUTPUTS.stream().map(each -> each + "/" + location.getFileName()).toList();
+    Stream<Path> others = Stream.empty();
+    if (gradle.stream().anyMatch(location::endsWith)) {
+      others = gradle.stream().map(location.resolve("../../..").normalize()::resolve);
+    } else if (location.endsWith("classes")
+        && location.resolve("../..").normalize().endsWith("out")) {
+      others = Stream.of(location.resolveSibling("resources"));
+    }
+    return Stream.concat(Stream.of(location), others.filter(Files::isDirectory));
   }
 
   private static Transferable file(byte[] content) {
