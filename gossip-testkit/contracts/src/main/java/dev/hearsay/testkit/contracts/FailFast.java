@@ -63,8 +63,9 @@ final class FailFast implements InvocationInterceptor {
   }
 
   /**
-   * Runs a wait that has its own timeout, which a subclass of the contract may have raised. The
-   * wait does not count as a hang, and the test has the whole timeout again afterward.
+   * Runs a wait that has its own timeout, which a subclass of the contract may have raised, or work
+   * that does not involve the adapter. The wait does not count as a hang, and the test has the
+   * whole timeout again afterward.
    *
    * @param what what the test waits for, used in the failure message if it is interrupted
    */
@@ -80,6 +81,12 @@ final class FailFast implements InvocationInterceptor {
       step.busySinceNanos = System.nanoTime();
       step.waiting = false;
     }
+  }
+
+  /** Returns whether the current thread's work counts against a test's timeout. */
+  static boolean isTiming() {
+    Step step = CURRENT.get();
+    return step != null && !step.waiting;
   }
 
   /** Gives the test the whole timeout again, because the adapter has just answered. */

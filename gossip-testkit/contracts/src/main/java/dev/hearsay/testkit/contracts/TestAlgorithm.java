@@ -173,7 +173,15 @@ public final class TestAlgorithm {
     return Bytes.wrap(call(digests).digest(Bytes.concat(parts).toArray()));
   }
 
+  /**
+   * Runs the contract's own cryptography, which does not count against the adapter's timeout.
+   * Generating an RSA key can take many seconds on a busy machine.
+   */
   private <T> T call(Callable<T> library) {
+    return FailFast.waiting("the algorithm " + identifier, () -> callUnchecked(library));
+  }
+
+  private <T> T callUnchecked(Callable<T> library) {
     try {
       return library.call();
     } catch (Exception e) {

@@ -5,8 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.domain.id.Bytes;
+import java.security.KeyPairGenerator;
+import java.security.Signature;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +74,36 @@ class FailFastTest {
     Thread setup = patient.run(Thread::currentThread);
 
     assertThat(patient.<Thread>run(Thread::currentThread)).isSameAs(setup);
+  }
+
+  @Test
+  void contractsOwnKeysAndSignaturesDoNotCountAgainstTheTimeout() throws Throwable {
+    List<String> timed = new ArrayList<>();
+    Consumer<String> record =
+        work -> {
+          if (FailFast.isTiming()) {
+            timed.add(work);
+          }
+        };
+    TestAlgorithm algorithm =
+        TestAlgorithm.of(
+            "1.3.101.112",
+            () -> {
+              record.accept("key generation");
+              return KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+            },
+            () -> {
+              record.accept("signature");
+              return Signature.getInstance("Ed25519");
+            });
+
+    patient.run(() -> {
+      algorithm.newKey().sign(Bytes.EMPTY);
+      record.accept("adapter");
+      return timed;
+    });
+
+    assertThat(timed).containsExactly("adapter");
   }
 
   @Test
