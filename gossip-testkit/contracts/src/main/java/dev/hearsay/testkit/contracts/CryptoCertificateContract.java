@@ -630,7 +630,7 @@ abstract class CryptoCertificateContract extends CryptoTestBed {
                 () ->
                     new Answers()
                         .ask(
-                            "validate()",
+                            "the CRL check (validate() refuses the member if the CRL is accepted)",
                             () ->
                                 node.crypto().validate(member.identity())
                                     instanceof IdentityVerdict.Refused));

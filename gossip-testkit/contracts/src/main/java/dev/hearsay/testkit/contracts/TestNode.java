@@ -105,7 +105,7 @@ final class TestNode {
     ValidatedIdentity author = validated.get(signed.signer());
     return new Answers()
         .ask(
-            "verify()",
+            author == null ? "validate() before verify()" : "verify()",
             () ->
                 author != null
                     && crypto.verify(
@@ -122,7 +122,9 @@ final class TestNode {
         .ask(
             "verifyByChannel()",
             () -> crypto.verifyByChannel(channel, asSlice(signed.signer()), signature, message))
-        .ask("isReader()", () -> author != null && isReader(channel, author, signature, message));
+        .ask(
+            author == null ? "validate() before isReader()" : "isReader()",
+            () -> author != null && isReader(channel, author, signature, message));
   }
 
   private boolean isReader(

@@ -3,6 +3,9 @@ package dev.hearsay.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.policy.Principal.Role;
+import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.domain.provider.CryptoProvider;
@@ -80,6 +83,28 @@ final class CryptoContractTest {
     assertThatThrownBy(contract::nameConstraintsApply)
         .isInstanceOf(AssertionError.class)
         .hasMessageContainingAll("must accept", "unsupportedFeatures() returns [NAME_CONSTRAINTS]");
+  }
+
+  @Test
+  void forgedCrlFailureSaysThatTheMemberWasRefused(@TempDir Path directory) {
+    CryptoContract contract = contract(Omission.CRL_SIGNATURE, Set.of(), directory);
+
+    assertThatThrownBy(contract::crlNeedsTheSignatureOfItsCa)
+        .hasMessageContaining("validate() refuses the member")
+        .hasMessageNotContaining("Accepted by: validate()");
+  }
+
+  @Test
+  void methodThatWasNotCalledIsNotBlamedForARefusedIdentity(@TempDir Path directory) {
+    CryptoContract contract = contract(Omission.NONE, Set.of(), directory);
+    SignedData signed = contract.newOrganization("Org9MSP").newMember(Role.PEER).sign(Bytes.EMPTY);
+    Answers answers =
+        contract.node.verifies(signed).and(contract.node.reads(CryptoTestBed.CHANNEL, signed));
+
+    assertThatThrownBy(() -> answers.assertAccepted("a message"))
+        .hasMessageEndingWith(
+            "Rejected by: validate() before verify(), verifyByChannel(), validate() before"
+                + " isReader()");
   }
 
   @Test
