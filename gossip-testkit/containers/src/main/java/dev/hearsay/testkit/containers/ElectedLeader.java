@@ -26,10 +26,15 @@ final class ElectedLeader {
    * Waits until the organization's nodes name exactly one leader that can fetch blocks, and returns
    * that member's name.
    *
+   * @throws IllegalStateException if no node could name such a leader
    * @throws ConditionTimeoutException if the wait times out
    */
   static String await(RunningNetwork network, String mspId) {
     ElectedLeader election = new ElectedLeader(network, mspId);
+    if (network.nodes().stream().noneMatch(election::canKnowLeader)) {
+      throw new IllegalStateException(
+          mspId + " has only stopped or isolated nodes, and leader() cannot ask your application");
+    }
     if (!Waiting.until("a leader of " + mspId, NodeWait.TIMEOUT, election::isDecided)) {
       throw new ConditionTimeoutException(
           "after %s s %s has the leaders %s instead of exactly one that can reach the orderer"
@@ -41,12 +46,21 @@ final class ElectedLeader {
   private boolean isDecided() {
     named =
         network.nodes().stream()
-            .filter(node -> node.takesPart() && node.mspId().equals(mspId))
+            .filter(this::canKnowLeader)
             .flatMap(node -> leaderKnownTo(node).stream())
             .map(network::find)
             .filter(this::canFetch)
             .collect(Collectors.toCollection(TreeSet::new));
     return named.size() == 1;
+  }
+
+  /** Returns whether a node is running, and is or can reach a member that could be the leader. */
+  private boolean canKnowLeader(NodeContainer<?> node) {
+    return node.takesPart()
+        && node.mspId().equals(mspId)
+        && network.names().all().stream()
+            .filter(member -> member.mspId().equals(mspId) && canFetch(member.name()))
+            .anyMatch(member -> !network.isBlocked(node.getNodeName(), member.name()));
   }
 
   private Optional<String> leaderKnownTo(NodeContainer<?> node) {

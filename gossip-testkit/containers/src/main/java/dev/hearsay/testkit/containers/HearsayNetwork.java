@@ -474,8 +474,9 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
    * node to which {@link #publish(int)} gives the organization's blocks.
    *
    * @throws IllegalArgumentException if there is no such organization
-   * @throws IllegalStateException if there is no orderer, and all of the organization's Hearsay
-   *     nodes are stopped or isolated
+   * @throws IllegalStateException if all of the organization's Hearsay nodes, and with an orderer
+   *     also its Fabric peers, are stopped or isolated. Your application may be the leader then,
+   *     but the network cannot ask it.
    */
   public String leader(String mspId) {
     running().names().requireOrganization(mspId);

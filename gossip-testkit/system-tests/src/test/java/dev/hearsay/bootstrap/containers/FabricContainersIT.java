@@ -104,6 +104,23 @@ final class FabricContainersIT {
   }
 
   @Test
+  void leaderFailsImmediatelyIfOnlyAnEmbeddedMemberIsLeft() {
+    try (EmbeddedNode app = network.newMember("Org2MSP").start()) {
+      network.isolate("peer0.org2", "peer1.org2");
+
+      assertThatThrownBy(() -> network.leader("Org2MSP"))
+          .isInstanceOf(IllegalStateException.class)
+          .hasMessageContaining("cannot ask your application");
+
+      network.heal();
+      network.isolate(app.endpoint());
+      assertThat(network.leader("Org2MSP")).isIn("peer0.org2", "peer1.org2");
+    } finally {
+      network.recover();
+    }
+  }
+
+  @Test
   void killedPeerCatchesUpAndItsClientReconnects() throws Exception {
     try (Client client = Client.of(peer)) {
       client.readGenesisBlock(AMPLE);
