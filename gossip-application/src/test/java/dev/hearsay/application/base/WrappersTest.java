@@ -64,8 +64,11 @@ class WrappersTest {
   }
 
   @Test
-  void methodReferenceIsAWrapper() {
-    assertThat(problemsOf(new Transport()::replaceTrusted)).hasSize(1);
+  void lambdaIsAWrapper() {
+    TlsTrust transport = new Transport();
+
+    assertThat(problemsOf(certificates -> transport.replaceTrusted(certificates.reversed())))
+        .hasSize(1);
   }
 
   @Test

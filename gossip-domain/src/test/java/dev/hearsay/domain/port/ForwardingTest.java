@@ -71,9 +71,8 @@ class ForwardingTest {
       Comm wrapped = new ForwardingComm(new ForwardingComm(transport) {}) {};
       Method find = capability.getMethod("find", Comm.class, TlsTrust.class);
 
-      assertThat(((Optional<?>) find.invoke(null, wrapped, unrelated)).orElseThrow() == transport)
-          .as("%s is found", capability)
-          .isTrue();
+      assertThat(((Optional<?>) find.invoke(null, wrapped, unrelated)).orElseThrow())
+          .isSameAs(transport);
     }
   }
 

@@ -193,10 +193,9 @@ public final class GossipModule extends AbstractModule {
     OptionalBinder.newOptionalBinder(binder(), StrategyProvider.class);
   }
 
-  private static GrpcComm newTransport(Injector injector, NodeOwner owner) {
-    owner.requireChosen(
-        Comm.class,
-        "bind TlsTrust too, specify a port other than 0, and do not pass a gRPC server");
+  private GrpcComm newTransport(Injector injector, NodeOwner owner) {
+    String fix = endpoint.port() == 0 ? "specify a port other than 0" : "bind TlsTrust too";
+    owner.requireChosen(Comm.class, server == null ? fix : "do not pass a gRPC server");
     GrpcSettings grpc = injector.getInstance(GrpcSettings.class);
     GrpcTransports threads = injector.getInstance(GrpcTransports.class);
     return owner.own(() -> new GrpcComm(grpc, threads));

@@ -40,7 +40,7 @@ final class NodeOwner {
   void requireChosen(Class<?> mainPort, String fix) {
     if (areAdaptersChosen) {
       throw new IllegalStateException(
-          "%s is bound to another adapter, but the node would still use a part of the default adapter: %s"
+          "%s is bound to another adapter, but the node still needs the default adapter: %s"
               .formatted(mainPort.getSimpleName(), fix));
     }
   }

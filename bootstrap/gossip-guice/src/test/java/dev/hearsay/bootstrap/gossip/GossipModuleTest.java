@@ -143,7 +143,8 @@ class GossipModuleTest extends Nodes {
             .clientAuth(TlsServerCredentials.ClientAuth.REQUIRE)
             .build();
     var builder =
-        NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", port), credentials);
+        NettyServerBuilder.forAddress(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), port), credentials);
 
     // The server is built before anything has asked for the node.
     Injector injector = Guice.createInjector(module(0, "127.0.0.1:" + port).server(builder));

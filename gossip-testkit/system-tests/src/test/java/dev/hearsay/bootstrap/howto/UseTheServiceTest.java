@@ -4,7 +4,6 @@ package dev.hearsay.bootstrap.howto;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.inject.Guice;
-import com.google.inject.Inject;
 import com.google.inject.Injector;
 import com.google.inject.Module;
 import com.google.inject.util.Modules;
@@ -14,13 +13,11 @@ import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.gossip.GossipModule;
-import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.generate.ExampleNetwork;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
-import dev.hearsay.domain.port.ForwardingCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.metrics.MetricsEndpoint;
@@ -35,7 +32,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,21 +44,6 @@ class UseTheServiceTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private static ExampleNetwork network;
-
-  static final class CountingCrypto extends ForwardingCryptoService {
-    static final AtomicLong SIGNATURES = new AtomicLong();
-
-    @Inject
-    CountingCrypto(BcCrypto bouncyCastle) {
-      super(bouncyCastle.service());
-    }
-
-    @Override
-    public Bytes sign(Bytes message) {
-      SIGNATURES.incrementAndGet();
-      return super.sign(message);
-    }
-  }
 
   @BeforeAll
   static void generateKeys(@TempDir Path directory) {
@@ -104,11 +85,13 @@ class UseTheServiceTest {
 
   @Test
   void metricsAreServedOverHttp() throws Exception {
-    Injector injector = Guice.createInjector(module(0, 0));
+    Module module = module(0, 0);
+    Injector injector = Guice.createInjector(module);
     var prometheus = injector.getInstance(PrometheusGossipMetrics.class);
+    var endpoint = MetricsEndpoint.start(prometheus, new MetricsEndpointSettings("127.0.0.1", 0));
 
     try (var node = injector.getInstance(GossipService.class);
-        var endpoint = MetricsEndpoint.start(prometheus, MetricsEndpointSettings.DEFAULT);
+        endpoint;
         var scrape =
             URI.create("http://127.0.0.1:" + endpoint.port() + "/metrics").toURL().openStream()) {
       assertThat(scrape).asString(StandardCharsets.UTF_8).contains("gossip_comm_messages_sent");

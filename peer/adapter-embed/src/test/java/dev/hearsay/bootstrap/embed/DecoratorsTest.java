@@ -113,7 +113,7 @@ class DecoratorsTest {
   void tlsTrustThatHidesTheConfiguredCasIsReported() {
     StreamComm transport = tcp();
 
-    startWith(transport, transport::replaceTrusted);
+    startWith(transport, certificates -> transport.replaceTrusted(List.copyOf(certificates)));
 
     assertReported("WARN", "TlsTrust", "configured");
   }
