@@ -11,6 +11,7 @@ import dev.hearsay.cli.support.OutputTarget;
 import dev.hearsay.cli.support.Quantity;
 import dev.hearsay.cli.support.Termination;
 import dev.hearsay.cli.support.UsageCheck;
+import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.http.admin.MapRoutes;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -139,11 +141,11 @@ public final class DemoCommand extends BaseCommand {
 
   /** Returns a listener that logs events, except while the nodes are being shut down one by one. */
   private static InlineListener log(NodeSlot slot, AtomicBoolean finished) {
-    EventLog log =
-        new EventLog(LoggerFactory.getLogger("hearsay." + slot.name()), System::nanoTime);
+    Consumer<GossipEvent> log =
+        new EventLog(LoggerFactory.getLogger("hearsay." + slot.name()), System::nanoTime)::on;
     return event -> {
       if (!finished.get()) {
-        log.on(event);
+        log.accept(event);
       }
     };
   }
