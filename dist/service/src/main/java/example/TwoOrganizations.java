@@ -18,7 +18,6 @@ import dev.hearsay.domain.message.Content.DataMessage;
 import dev.hearsay.domain.message.Content.PrivateDataMessage;
 import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.message.GossipMessage;
-import dev.hearsay.domain.port.GossipMetrics;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -38,14 +37,13 @@ public class TwoOrganizations {
     var first = new GossipModule("Org1MSP", network.peer("Org1MSP", 0), "localhost:0");
     var second = new GossipModule("Org1MSP", network.peer("Org1MSP", 1), "localhost:0");
     var third = new GossipModule("Org2MSP", network.peer("Org2MSP", 0), "localhost:0");
-    GossipMetrics listener =
-        event -> {
-          if (event instanceof GossipEvent.MemberAlive alive) {
-            System.out.println("a discovered " + alive.endpoint());
-          }
-        };
+    first.metrics(event -> {
+      if (event instanceof GossipEvent.MemberAlive alive) {
+        System.out.println("a discovered " + alive.endpoint());
+      }
+    });
 
-    try (var a = start(first, binder -> binder.bind(GossipMetrics.class).toInstance(listener));
+    try (var a = start(first);
         var b = start(second.bootstrap(a.selfMembershipInfo().externalEndpoint().text()));
         var c = start(third)) {
       var blocks = c.accept(MessageFilter.blocksOf(CHANNEL));

@@ -2,7 +2,6 @@
 package dev.hearsay.bootstrap.wiring;
 
 import com.google.inject.AbstractModule;
-import com.google.inject.Injector;
 import com.google.inject.Module;
 import com.google.inject.Provider;
 import com.google.inject.Provides;
@@ -16,20 +15,16 @@ import dev.hearsay.application.privatedata.PrivateDataHandler;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.application.startup.StartupPlan;
-import dev.hearsay.bootstrap.gossip.PortBindings;
-import dev.hearsay.bootstrap.gossip.ServiceModule;
+import dev.hearsay.bootstrap.gossip.DefaultsModule;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat;
-import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.OrdererClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The composition root: a complete node, from gossip to the ledger. {@code hearsay node}, {@code
@@ -43,13 +38,11 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  *
  * <p>This module installs the same modules as {@link dev.hearsay.bootstrap.gossip.GossipModule},
- * through {@link NodeModule} and the adapters' modules, and adds the peer. Overriding {@link
+ * through {@link NodeModule} and the adapters' modules, and adds the peer. Overriding {@code
  * GossipMetrics} replaces all listeners, and the node warns about each one that no longer receives
  * events.
  */
 public final class HearsayModule extends AbstractModule {
-  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
-
   private final NodePlan plan;
   private final StartupPlan startup;
   private final NodeRuntime runtime;
@@ -76,31 +69,13 @@ public final class HearsayModule extends AbstractModule {
   @Override
   protected void configure() {
     install(new NodeModule(plan, runtime));
-    install(new LoopModule(runtime));
+    install(new DefaultsModule(() -> runtime));
     install(new CodecModule());
     install(new BlockFormatModule());
     adapters.forEach(this::install);
     Multibinder.newSetBinder(binder(), CommitListener.class);
     OptionalBinder.newOptionalBinder(binder(), OrdererClient.class);
     OptionalBinder.newOptionalBinder(binder(), PrivateDataModule.Handlers.class);
-  }
-
-  @Provides
-  @Singleton
-  GossipMetrics metrics(Set<GossipMetrics> listeners) {
-    return GossipMetrics.all(List.copyOf(listeners));
-  }
-
-  @Provides
-  ServiceModule.EventSink eventSink(
-      GossipMetrics metrics, Set<GossipMetrics> listeners, Injector injector) {
-    for (GossipMetrics lost : new PortBindings(injector).notReachedBy(metrics, listeners)) {
-      LOG.warn(
-          "the binding of GossipMetrics is overridden, so {} receives no events; to keep it,"
-              + " add your listener with a ListenerModule instead",
-          lost.getClass().getName());
-    }
-    return new ServiceModule.EventSink(metrics);
   }
 
   @Provides

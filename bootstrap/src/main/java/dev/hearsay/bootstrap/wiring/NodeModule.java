@@ -7,20 +7,17 @@ import com.google.inject.Injector;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
 import dev.hearsay.application.node.NodePorts;
-import dev.hearsay.application.privatedata.PrivateDataFormat;
 import dev.hearsay.application.service.NodeRuntime;
-import dev.hearsay.bootstrap.gossip.PortBindings;
 import dev.hearsay.bootstrap.gossip.ServiceModule;
+import dev.hearsay.bootstrap.gossip.UnusedBindings;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
-import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.port.TlsTrust;
-import dev.hearsay.domain.provider.TransportAdapter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,8 +27,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Other modules must bind {@link Comm}, {@link TlsTrust}, {@link MessageCodec}, {@link
  * MessageCryptoService}, {@link ChannelConfigurations} and {@link SecurityAdvisor}. Those modules
- * may also bind {@link GossipMetrics}, or add listeners to the set of {@code GossipMetrics}. The
- * node logs a warning if it does not use the binding of a port.
+ * may also add listeners with a {@link ListenerModule}. Without a {@link HearsayModule}, the node
+ * does not use a binding of {@code GossipMetrics} or of the node loop's ports. It logs a warning
+ * for each port that is bound in vain.
  */
 public final class NodeModule extends AbstractModule {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
@@ -70,9 +68,11 @@ public final class NodeModule extends AbstractModule {
   AssembledNode node(
       NodePorts ports, SelfDescription self, ServiceModule.Starter starter, Injector injector) {
     // Not an error, because an existing application may bind a port for its own use.
-    new PortBindings(injector)
-        .unused(TransportAdapter.class, PrivateDataFormat.class)
-        .ifPresent(unused -> LOG.warn("the node does not use the binding of {}", unused));
+    UnusedBindings.in(injector)
+        .ifPresent(unused ->
+            LOG.warn(
+                "the node does not use the binding of {}; a listener belongs in a ListenerModule",
+                unused));
     return new AssembledNode(self, ports, maker -> starter.start(plan.settings(), runtime, maker));
   }
 }

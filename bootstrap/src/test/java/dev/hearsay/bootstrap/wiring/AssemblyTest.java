@@ -15,6 +15,7 @@ import com.google.inject.CreationException;
 import com.google.inject.Module;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
+import com.google.inject.multibindings.Multibinder;
 import com.google.inject.util.Modules;
 import dev.hearsay.application.loop.SecureRandomness;
 import dev.hearsay.application.node.NodeSettings;
@@ -26,7 +27,6 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
-import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.CommException;
@@ -44,7 +44,6 @@ import dev.hearsay.testkit.memory.MemoryNetwork;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -136,32 +135,37 @@ class AssemblyTest {
   }
 
   @Test
-  void boundListenerReceivesTheSameEventsAsTheOtherListeners() {
-    List<GossipEvent> bound = new CopyOnWriteArrayList<>();
-    List<GossipEvent> added = new CopyOnWriteArrayList<>();
-
-    List<String> warnings =
-        warningsWith(
-            binder -> binder.bind(GossipMetrics.class).toInstance(bound::add),
-            new ListenerModule(List.of(added::add)));
-
-    assertThat(bound).isNotEmpty().isEqualTo(added);
-    assertThat(warnings).noneMatch(line -> line.contains("binding"));
-  }
-
-  @Test
-  void applicationMayBindAPortThatTheNodeDoesNotUseButIsWarned() {
+  void applicationMayBindPortsThatOnlyACompleteNodeGetsFromGuiceButIsWarned() {
+    List<GossipEvent> ofApplication = new CopyOnWriteArrayList<>();
     Module application =
         binder -> {
+          binder.bind(GossipMetrics.class).toInstance(ofApplication::add);
           binder.bind(Randomness.class).toInstance(new SecureRandomness());
           binder.bind(PrivateDataFormat.class).toInstance(new FabricPrivateDataFormat());
-          binder.bind(BlockReader.class).toInstance(number -> Optional.empty());
         };
 
     assertThat(warningsWith(application))
         .filteredOn(line -> line.contains("binding"))
         .singleElement(STRING)
-        .contains("does not use the binding of BlockReader;");
+        .contains("binding of GossipMetrics, PrivateDataFormat, Randomness;", "ListenerModule");
+    assertThat(ofApplication).isEmpty();
+  }
+
+  @Test
+  void boundListenerThatIsAlsoInTheSetReceivesEachEventOnceWithoutAWarning() {
+    List<GossipEvent> bound = new CopyOnWriteArrayList<>();
+    List<GossipEvent> added = new CopyOnWriteArrayList<>();
+    Module application =
+        binder -> {
+          binder.bind(GossipMetrics.class).toInstance(bound::add);
+          Multibinder.newSetBinder(binder, GossipMetrics.class)
+              .addBinding()
+              .to(GossipMetrics.class);
+        };
+
+    assertThat(warningsWith(application, new ListenerModule(List.of(added::add))))
+        .noneMatch(line -> line.contains("binding"));
+    assertThat(bound).isNotEmpty().isEqualTo(added);
   }
 
   @Test

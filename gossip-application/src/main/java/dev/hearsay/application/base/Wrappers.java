@@ -38,8 +38,8 @@ public final class Wrappers {
     hiddenMethods(port, adapter)
         .forEach((wrapper, methods) ->
             LOG.warn(
-                "{} wraps another {} but does not forward {}; override and forward these default"
-                    + " methods",
+                "{} appears to wrap another {} but does not forward {}; override and forward these"
+                    + " default methods",
                 wrapper.getName(),
                 port.getSimpleName(),
                 String.join(", ", methods)));
@@ -86,7 +86,7 @@ public final class Wrappers {
   }
 
   /** Returns an adapter, followed by everything that it wraps. */
-  public static List<Object> layers(Class<?> port, Object adapter) {
+  static List<Object> layers(Class<?> port, Object adapter) {
     List<Object> layers = new ArrayList<>(List.of(adapter));
     Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     seen.add(adapter);

@@ -68,15 +68,21 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>To replace an adapter, bind its ports with {@code Modules.override}. To wrap a default
- * adapter, inject {@link GrpcComm}, {@link BcCrypto} or {@link PrometheusGossipMetrics}. A binding
- * of {@link GossipMetrics} adds a listener. The node refuses to start if a binding of a port would
- * have no effect, or if only some of an adapter's ports are replaced.
+ * adapter, inject {@link GrpcComm}, {@link BcCrypto} or {@link PrometheusGossipMetrics}. An adapter
+ * that calls the node must inject a {@code Provider<GossipService>}. The node refuses to start if a
+ * binding of a port in its injector would have no effect, or if only some of an adapter's ports are
+ * replaced. An override of {@link GossipMetrics} replaces all listeners, and the node logs a
+ * warning that names them.
  *
  * <p>These bindings can be overridden too: {@link NodeSettings}, {@link CryptoSettings}, {@link
  * TlsCredentials}, {@link TransportSecurity}, {@link Listen}, {@link GrpcSettings}, {@link
  * NodeRuntime} and {@link GrpcTransports}. Closing the node closes its transport, and everything
  * that this module has created. It does not close the other objects that the application binds, so
  * nodes can share the threads of a {@code NodeRuntime} and of {@code GrpcTransports}.
+ *
+ * <p>In {@code Stage.PRODUCTION}, or with a {@link #server}, the node starts while the injector is
+ * being created. Guice cannot close the node if another singleton then fails, so give such a node
+ * an injector of its own if the application survives that failure.
  *
  * <p>Configure the module before you create the injector. Not thread-safe.
  */
@@ -85,6 +91,7 @@ public final class GossipModule extends AbstractModule {
   private final Path directory;
   private final ListenAddress endpoint;
   private final List<Seed> bootstrap = new ArrayList<>();
+  private final List<GossipMetrics> listeners = new ArrayList<>();
   private NodeSettings settings = NodeSettings.defaults();
   private @Nullable Endpoint externalEndpoint;
   private @Nullable ServerBuilder<?> server;
@@ -135,6 +142,12 @@ public final class GossipModule extends AbstractModule {
     return this;
   }
 
+  /** Adds a listener for the node's events, next to the {@link PrometheusGossipMetrics}. */
+  public GossipModule metrics(GossipMetrics listener) {
+    listeners.add(Objects.requireNonNull(listener, "listener"));
+    return this;
+  }
+
   /**
    * Serves gossip on the application's gRPC server instead of the node's own. The node then starts
    * with the injector, and adds its service to the builder. Build and start the server afterward.
@@ -161,8 +174,9 @@ public final class GossipModule extends AbstractModule {
   public static Module transport(TransportProvider provider) {
     return binder -> {
       Provider<MemberContext> node = binder.getProvider(MemberContext.class);
+      Provider<NodeOwner> owner = binder.getProvider(NodeOwner.class);
       Supplier<TransportAdapter> adapter = Suppliers.memoize(() -> provider.create(node.get()));
-      binder.bind(Comm.class).toProvider(() -> adapter.get().comm());
+      binder.bind(Comm.class).toProvider(() -> owner.get().own(adapter.get()::comm));
       binder.bind(TlsTrust.class).toProvider(() -> adapter.get().trust());
     };
   }
@@ -181,10 +195,13 @@ public final class GossipModule extends AbstractModule {
     }
 
     install(new ServiceModule());
+    install(new DefaultsModule(getProvider(NodeRuntime.class)));
     install(new GrpcModule(() -> newTransport(injector.get(), owner)));
     install(new BouncyCastleModule(() -> newCrypto(injector.get(), owner)));
     install(new PrometheusModule(getProvider(PrometheusGossipMetrics.class)));
     bind(PrometheusGossipMetrics.class).toInstance(new PrometheusGossipMetrics());
+    listeners.forEach(each -> ServiceModule.listeners(binder()).addBinding().toInstance(each));
+    bind(NodeOwner.class).toInstance(owner);
     bind(MessageCodec.class).toInstance(new ProtobufCodec());
     bind(NodeSettings.class).toInstance(settings);
     bind(CryptoSettings.class).toInstance(CryptoSettings.of(directory.resolve("msp"), mspId));

@@ -2,12 +2,14 @@
 package dev.hearsay.bootstrap.gossip;
 
 import com.google.inject.Injector;
+import com.google.inject.ProvisionException;
 import dev.hearsay.application.base.Closer;
-import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.RunningNode;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts the node of a {@link GossipModule}, and owns what the module creates for it. Those
@@ -15,7 +17,9 @@ import java.util.function.Supplier;
  */
 final class NodeOwner {
   private final Closer resources = new Closer();
-  private boolean isClosed;
+
+  /** Why nothing more can be created, or null if the resources are open. */
+  private @Nullable String end;
 
   /**
    * Whether the main ports are known and the remaining ports are being created. A default adapter
@@ -30,9 +34,8 @@ final class NodeOwner {
   }
 
   private synchronized void requireOpen() {
-    if (isClosed) {
-      throw new IllegalStateException(
-          "the node of this injector has stopped: create a new injector");
+    if (end != null) {
+      throw new IllegalStateException("create a new injector, because this one's node " + end);
     }
   }
 
@@ -40,7 +43,7 @@ final class NodeOwner {
   void requireChosen(Class<?> mainPort, String fix) {
     if (areAdaptersChosen) {
       throw new IllegalStateException(
-          "%s is bound to another adapter, but the node still needs the default adapter: %s"
+          "%s is bound to another adapter, but the node still needs the default adapter: %s, or if this is a wrapper, inject the default adapter without a Provider"
               .formatted(mainPort.getSimpleName(), fix));
     }
   }
@@ -48,27 +51,28 @@ final class NodeOwner {
   GossipService start(Injector injector, Function<Injector, RunningNode> start) {
     requireOpen();
     try {
-      new PortBindings(injector)
-          .unused(NodeMaker.class)
+      UnusedBindings.in(injector)
           .ifPresent(ports -> {
             throw new IllegalStateException("the node does not use the binding of " + ports);
           });
       injector.getInstance(ServiceModule.MainPorts.class);
       areAdaptersChosen = true;
       RunningNode node = start.apply(injector);
-      node.closeLast(this::close);
+      node.closeLast(() -> close("has stopped"));
       return node;
     } catch (RuntimeException | Error failure) {
-      close();
+      // In Stage.PRODUCTION, Guice creates more singletons and may report their errors first.
+      Throwable cause = failure instanceof ProvisionException ? failure.getCause() : null;
+      close("could not start: " + Objects.requireNonNullElse(cause, failure).getMessage());
       throw failure;
     } finally {
       areAdaptersChosen = false;
     }
   }
 
-  private void close() {
+  private void close(String reason) {
     synchronized (this) {
-      isClosed = true;
+      end = reason;
     }
     resources.close();
   }

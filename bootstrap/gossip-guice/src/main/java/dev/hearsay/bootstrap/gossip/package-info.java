@@ -2,8 +2,8 @@
 
 /**
  * Wires the gossip service with Guice. Start with {@link
- * dev.hearsay.bootstrap.gossip.GossipModule}, which installs one module for the service and one for
- * each of its adapters. {@code hearsay node} installs the same four modules, and adds the peer.
+ * dev.hearsay.bootstrap.gossip.GossipModule}, which installs the modules for the service and for
+ * each of its adapters. {@code hearsay node} installs the same modules, and adds the peer.
  */
 @NullMarked
 package dev.hearsay.bootstrap.gossip;

@@ -118,7 +118,8 @@ class GossipModuleTest extends Nodes {
     assertThatThrownBy(() -> start(injector)).hasMessageContaining("no compressor");
 
     assertThat(endpointOf(start(module(0, "127.0.0.1:" + port)))).endsWith(":" + port);
-    assertThatThrownBy(() -> start(injector)).hasMessageContaining("create a new injector");
+    assertThatThrownBy(() -> start(injector))
+        .hasMessageContainingAll("create a new injector", "no compressor");
   }
 
   @Test

@@ -33,6 +33,7 @@ import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.Compressor;
+import dev.hearsay.domain.port.ForwardingComm;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.port.MessageCodec;
@@ -44,6 +45,7 @@ import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.port.SigningService;
 import dev.hearsay.domain.port.StrictCryptoService;
 import dev.hearsay.domain.port.TlsTrust;
+import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.domain.provider.TransportProvider;
@@ -64,15 +66,14 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A binding of a port is used or refused, never ignored. */
@@ -233,6 +234,35 @@ class SwapTest extends Nodes {
   }
 
   @Test
+  void transportOfAProviderIsClosedIfTheNodeCannotStart(@TempDir Path empty) {
+    AtomicBoolean isClosed = new AtomicBoolean();
+    TransportProvider provider =
+        new TransportProvider() {
+          @Override
+          public String name() {
+            return "memory";
+          }
+
+          @Override
+          public TransportAdapter create(ConfiguredNode node) {
+            Comm comm =
+                new ForwardingComm(links.join("a", Endpoint.parse("a:1"))) {
+                  @Override
+                  public void close() {
+                    isClosed.set(true);
+                  }
+                };
+            return TransportAdapter.withoutTls(comm, node::listenPort);
+          }
+        };
+
+    assertThatThrownBy(
+            () -> start(new GossipModule(ORG, empty, "a:1"), GossipModule.transport(provider)))
+        .hasMessageContaining(empty.resolve("msp").toString());
+    assertThat(isClosed).isTrue();
+  }
+
+  @Test
   void cryptoServiceThatWouldNotLearnOfChannelsIsRefused() {
     BcCrypto other = Guice.createInjector(module(0)).getInstance(BcCrypto.class);
 
@@ -246,8 +276,8 @@ class SwapTest extends Nodes {
   // ---- Metrics
 
   /** Reports one event like a component on top of gossip, and returns how often it was counted. */
-  private double timesCounted(Module listener) {
-    Injector injector = Guice.createInjector(Modules.override(module(0)).with(listener));
+  private double timesCounted(Module module) {
+    Injector injector = Guice.createInjector(module);
     try (GossipService node = start(injector)) {
       node.metrics().on(EVENT);
     }
@@ -262,11 +292,10 @@ class SwapTest extends Nodes {
       new GossipEvent.Rejected(Rejection.BAD_BLOCK, "peer", "test");
 
   @Test
-  void boundListenerReceivesEventsAndSoDoesPrometheus() {
+  void addedListenerReceivesEventsAndSoDoesPrometheus() {
     Queue<GossipEvent> events = new ConcurrentLinkedQueue<>();
 
-    assertThat(timesCounted(binder -> binder.bind(GossipMetrics.class).toInstance(events::add)))
-        .isOne();
+    assertThat(timesCounted(module(0).metrics(events::add))).isOne();
     assertThat(events).containsOnlyOnce(EVENT);
   }
 
@@ -284,26 +313,10 @@ class SwapTest extends Nodes {
     }
   }
 
-  static Stream<Module> bindingsThatReachPrometheus() {
-    return Stream.of(
-        binder -> binder.bind(GossipMetrics.class).to(PrometheusGossipMetrics.class),
-        binder -> binder.bind(GossipMetrics.class).to(InjectedWrapper.class),
-        binder -> {
-          var prometheus = new PrometheusGossipMetrics();
-          binder.bind(PrometheusGossipMetrics.class).toInstance(prometheus);
-          binder.bind(GossipMetrics.class).toInstance(event -> prometheus.on(event));
-        },
-        new AbstractModule() {
-          @Provides
-          GossipMetrics wrap(Set<GossipMetrics> listeners) {
-            return event -> listeners.forEach(listener -> listener.on(event));
-          }
-        });
-  }
+  @Test
+  void wrappedPrometheusCountsAnEventOnce() {
+    Module wrapper = binder -> binder.bind(GossipMetrics.class).to(InjectedWrapper.class);
 
-  @ParameterizedTest
-  @MethodSource("bindingsThatReachPrometheus")
-  void wrappedPrometheusCountsAnEventOnce(Module wrapper) {
-    assertThat(timesCounted(wrapper)).isOne();
+    assertThat(timesCounted(Modules.override(module(0)).with(wrapper))).isOne();
   }
 }

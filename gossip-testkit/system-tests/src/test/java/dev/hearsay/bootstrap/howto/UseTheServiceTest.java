@@ -79,7 +79,7 @@ class UseTheServiceTest {
 
       assertThat(blocks.poll(TIMEOUT)).isPresent();
       assertThat(CountingCrypto.SIGNATURES).hasPositiveValue();
-      assertThat(log.lines()).noneMatch(line -> line.matches(".*(wraps|port:|adapter).*"));
+      assertThat(log.lines().toString()).doesNotContain("wrap", "port:", "adapter");
     }
   }
 

@@ -25,6 +25,7 @@ import dev.hearsay.application.participation.ParticipationStore;
 import dev.hearsay.application.privatedata.InMemoryTransientStore;
 import dev.hearsay.application.privatedata.PrivateDataFormat;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.LoopPorts;
 import dev.hearsay.application.service.LoopPorts.OffloadFactory;
 import dev.hearsay.application.service.LoopPorts.SchedulerFactory;
 import dev.hearsay.application.service.NodeRuntime;
@@ -267,7 +268,9 @@ class OverrideTest {
     try (LogCapture log = new LogCapture("hearsay.node")) {
       start(Modules.override(node(Leadership.NONE)).with(overrides)).close();
       return log.lines().stream()
-          .filter(line -> line.matches("WARN.*(binding|port:|wraps).*"))
+          .filter(line ->
+              line.startsWith("WARN")
+                  && Stream.of("binding", "overridden", "port:", "wrap").anyMatch(line::contains))
           .toList();
     }
   }
@@ -278,11 +281,18 @@ class OverrideTest {
   }
 
   @Test
+  void loopPortsMayBeReplacedTogether() {
+    LoopPorts loop = Assembly.injector(node(Leadership.NONE)).getInstance(LoopPorts.class);
+
+    assertThat(warningsWith(binder -> binder.bind(LoopPorts.class).toInstance(loop))).isEmpty();
+  }
+
+  @Test
   void overrideThatDisconnectsPrometheusIsReported() {
     assertThat(warningsWith(binder -> binder.bind(GossipMetrics.class).toInstance(event -> {})))
         .singleElement()
         .asString()
-        .contains("PrometheusGossipMetrics receives no events", "ListenerModule");
+        .contains("PrometheusGossipMetrics receives only", "ListenerModule");
   }
 
   @Test
