@@ -6,6 +6,8 @@ import dev.hearsay.net.DialOrder;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NegotiationType;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import java.time.Duration;
@@ -49,12 +51,36 @@ record ClientChannels(
   }
 
   /**
-   * Creates a gRPC channel for many independent streams. Their windows start small, so a stream
-   * that is canceled early wastes few bytes.
+   * Creates a gRPC channel to an orderer.
+   *
+   * @param isShared whether the channel has many independent streams. Their windows start small, so
+   *     a stream that is canceled early wastes few bytes
+   * @param onRead runs whenever bytes arrive
    */
-  Channel newSharedChannel(Endpoint endpoint, @Nullable SslContext tls) {
-    int window = Math.min(sizes.window(), SHARED_STREAM_WINDOW);
-    return newChannel(endpoint, tls, DialOrder.AS_RESOLVED, window, transports::tuneShared);
+  Channel newOrdererChannel(
+      Endpoint endpoint, @Nullable SslContext tls, boolean isShared, Runnable onRead) {
+    int window = isShared ? Math.min(sizes.window(), SHARED_STREAM_WINDOW) : sizes.window();
+    Consumer<NioSocketChannel> tuning = isShared ? transports::tuneShared : transports::tune;
+    return newChannel(
+        endpoint,
+        tls,
+        DialOrder.AS_RESOLVED,
+        window,
+        tuning.andThen(socket -> socket.pipeline().addFirst(new ReadObserver(onRead))));
+  }
+
+  private static final class ReadObserver extends ChannelInboundHandlerAdapter {
+    private final Runnable onRead;
+
+    ReadObserver(Runnable onRead) {
+      this.onRead = onRead;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object bytes) {
+      onRead.run();
+      context.fireChannelRead(bytes);
+    }
   }
 
   @SuppressWarnings("deprecation") // The replacement API sets a process-wide resolver.

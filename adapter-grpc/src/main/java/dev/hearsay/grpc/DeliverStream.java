@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * block costs about 250 KB of traffic, and the orderer logs a warning.
  *
  * <p>The connect timeout includes the DNS lookup, so a request that has not failed by then has a
- * connection.
+ * connection on which the orderer has answered.
  *
  * <p>Confined to its {@link #context}, which its deliveries share.
  */
@@ -96,7 +96,11 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
 
   private Future<?> timeout;
   private @Nullable Reader reader;
+  private long sentNanos;
+
+  /** Whether gRPC has opened the stream. On an existing connection, that involves no orderer. */
   private boolean isEstablished;
+
   private boolean isClosed;
 
   /** Whether the next response is the status that ends the previous range. */
@@ -135,6 +139,7 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
       return;
     }
     reader = next;
+    sentNanos = connection.onUse();
     readNext();
     call.sendMessage(request.toArray());
     if (connection.isShared()) {
@@ -188,9 +193,12 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
   private void onTimeout() {
     if (pool.idle.remove(this) || (connection.isShared() && reader == null)) {
       close();
-    } else if (!isEstablished && reader != null) {
+    } else if (reader != null && !isEstablished) {
       connection.retire();
       reader.onConnectTimeout(connection.explainTimeout());
+    } else if (reader != null && connection.isShared() && connection.heardNanos() < sentNanos) {
+      connection.retire();
+      reader.onConnectTimeout("no answer on an open connection");
     }
   }
 
@@ -230,6 +238,6 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
 
   @Override
   public void onClose(Status status, Metadata trailers) {
-    context.execute(() -> fail(status));
+    context.execute(() -> fail(connection.explain(status)));
   }
 }

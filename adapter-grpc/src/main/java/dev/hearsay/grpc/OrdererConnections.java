@@ -2,20 +2,27 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.delivery.SilentConnections;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.net.DialOrder;
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.SynchronizationContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import java.time.Duration;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +30,9 @@ import org.jspecify.annotations.Nullable;
  * headers share a connection if they have the same endpoint and trust the same TLS roots, so no
  * channel relies on a certificate that only another channel accepts.
  *
- * <p>If an orderer hangs after it has accepted a shared connection, new requests for headers wait
- * until a keepalive ping fails, which takes up to 80 seconds by default.
+ * <p>gRPC considers a connection ready until a keepalive ping fails, so a connection counts as
+ * working only when bytes have arrived on it. {@link SilentConnections} makes the orderer send
+ * some.
  *
  * <p>A connection that has failed or closed is replaced, never reconnected: gRPC would wait for its
  * own backoff, and would keep the old addresses and TLS library. Thread-safe.
@@ -36,9 +44,14 @@ final class OrdererConnections {
 
   /**
    * Orderers accept any number of streams, but proxies make additional streams wait. RFC 9113
-   * recommends that they accept at least this many.
+   * recommends that they accept at least 100, and one of those is left for a probe.
    */
-  static final int MAX_STREAMS = 100;
+  static final int MAX_STREAMS = 99;
+
+  private static final Status SILENT =
+      Status.UNAVAILABLE.withDescription(
+          "the connection went silent although new connections work; a firewall may have dropped"
+              + " it");
 
   private final ClientChannels channels;
   private final @Nullable OrdererTls tls;
@@ -53,6 +66,14 @@ final class OrdererConnections {
   /** Held while a shared connection is chosen or created, so that a burst creates only one. */
   private final ReentrantLock choosing = new ReentrantLock();
 
+  /** All connections that have not been closed, with the oldest first. */
+  private final Queue<Connection> open = new ConcurrentLinkedQueue<>();
+
+  /** Confines {@link #silence} and {@link #isCheckScheduled}. */
+  private final SynchronizationContext checks = GrpcTransports.newSynchronizationContext();
+
+  private final SilentConnections silence;
+  private boolean isCheckScheduled;
   private volatile boolean isClosed;
 
   private record Target(Endpoint endpoint, Set<Bytes> tlsRoots) {}
@@ -66,6 +87,7 @@ final class OrdererConnections {
     this.channels = channels;
     this.tls = tls;
     this.idleTimeout = idleTimeout;
+    this.silence = new SilentConnections(channels.connectTimeout());
   }
 
   ClientChannels channels() {
@@ -80,10 +102,7 @@ final class OrdererConnections {
   Connection acquire(Orderer orderer, DeliverRequest request) {
     Target target = new Target(orderer.endpoint(), Set.copyOf(orderer.tlsRoots()));
     if (request.content() == Content.BLOCKS) {
-      return new Connection(
-          target,
-          channels.newChannel(orderer.endpoint(), contextFor(orderer), DialOrder.AS_RESOLVED),
-          false);
+      return connect(target, orderer, false);
     }
     Connection connection = acquireShared(target, orderer);
     if (!request.asksForNewest()) {
@@ -100,9 +119,7 @@ final class OrdererConnections {
           return connection;
         }
       }
-      Connection connection =
-          new Connection(
-              target, channels.newSharedChannel(orderer.endpoint(), contextFor(orderer)), true);
+      Connection connection = connect(target, orderer, true);
       shared.add(connection);
       if (isClosed) {
         connection.retire();
@@ -113,8 +130,31 @@ final class OrdererConnections {
     }
   }
 
-  private @Nullable SslContext contextFor(Orderer orderer) {
-    return tls == null ? null : tls.contextFor(orderer);
+  private Connection connect(Target target, Orderer orderer, boolean isShared) {
+    Connection connection =
+        new Connection(target, tls == null ? null : tls.contextFor(orderer), isShared);
+    open.add(connection);
+    return connection;
+  }
+
+  private void checkForSilence() {
+    silence.check(open.stream().filter(Connection::isAwaited).toList(), System.nanoTime());
+    if (!isCheckScheduled && open.stream().anyMatch(Connection::hasStreams)) {
+      try {
+        var ignored =
+            channels
+                .transports()
+                .schedule(SilentConnections.INTERVAL, () -> checks.execute(this::onCheckDue));
+        isCheckScheduled = true;
+      } catch (RejectedExecutionException closed) {
+        // The connections have been closed too.
+      }
+    }
+  }
+
+  private void onCheckDue() {
+    isCheckScheduled = false;
+    checkForSilence();
   }
 
   /** Returns whether a failed connection made the client switch to the other TLS library. */
@@ -129,22 +169,29 @@ final class OrdererConnections {
   }
 
   /** One connection, which is created for its first stream. */
-  final class Connection {
+  final class Connection implements SilentConnections.Connection {
 
     private final Target target;
+    private final @Nullable SslContext context;
     private final ManagedChannel channel;
     private final EndpointResolver resolver;
     private final boolean isShared;
 
     private int streams = 1;
+    private volatile long heardNanos = System.nanoTime();
+    private volatile long usedNanos = heardNanos;
+    private volatile boolean isDropped;
     private @Nullable Future<?> idle;
     private volatile boolean wasEstablished;
 
     /** Whether more streams are likely. Requests for the newest block are too rare for that. */
     private volatile boolean outlastsStreams;
 
-    private Connection(Target target, ClientChannels.Channel channel, boolean isShared) {
+    private Connection(Target target, @Nullable SslContext context, boolean isShared) {
+      ClientChannels.Channel channel =
+          channels.newOrdererChannel(target.endpoint(), context, isShared, this::onRead);
       this.target = target;
+      this.context = context;
       this.channel = channel.grpc();
       this.resolver = channel.resolver();
       this.isShared = isShared;
@@ -165,6 +212,72 @@ final class OrdererConnections {
     /** Records that a stream has reached the orderer. */
     void onEstablished() {
       wasEstablished = true;
+    }
+
+    /** Records that a delivery is about to send its request, and returns the time. */
+    long onUse() {
+      long now = System.nanoTime();
+      usedNanos = now;
+      checks.execute(OrdererConnections.this::checkForSilence);
+      return now;
+    }
+
+    /** Returns the reason why a stream has ended, given the status that gRPC has reported. */
+    Status explain(Status status) {
+      return isDropped ? SILENT : status;
+    }
+
+    private void onRead() {
+      heardNanos = System.nanoTime();
+    }
+
+    private boolean hasStreams() {
+      lock.lock();
+      try {
+        return streams > 0;
+      } finally {
+        lock.unlock();
+      }
+    }
+
+    /** In any other state, a probe would make gRPC open a second connection. */
+    private boolean isAwaited() {
+      return hasStreams() && channel.getState(false) == ConnectivityState.READY;
+    }
+
+    @Override
+    public Endpoint orderer() {
+      return target.endpoint();
+    }
+
+    @Override
+    public long heardNanos() {
+      return heardNanos;
+    }
+
+    @Override
+    public long usedNanos() {
+      return usedNanos;
+    }
+
+    @Override
+    public void probe() {
+      OrdererProbe.send(channel);
+    }
+
+    @Override
+    public void tryNewConnection(Consumer<Boolean> result) {
+      OrdererProbe.connect(
+          channels.newChannel(target.endpoint(), context, DialOrder.AS_RESOLVED).grpc(),
+          channels.connectTimeout(),
+          hasOpened -> checks.execute(() -> result.accept(hasOpened)));
+    }
+
+    @Override
+    public void drop() {
+      isDropped = true;
+      retire();
+      channel.shutdownNow();
     }
 
     private boolean join() {
@@ -235,6 +348,7 @@ final class OrdererConnections {
       } finally {
         lock.unlock();
       }
+      open.remove(this);
       channel.shutdownNow();
     }
   }

@@ -13,9 +13,12 @@ import dev.hearsay.testkit.contracts.OrdererClientContract;
 import dev.hearsay.testkit.contracts.OrdererStation;
 import dev.hearsay.wire.tls.TestAuthority;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +33,9 @@ class GrpcOrdererClientContractTest extends OrdererClientContract {
 
   @Override
   protected OrdererClient newClient() {
-    return orderers.client();
+    // Long enough for a busy machine. A silent connection is suspected after an eighth of it.
+    GrpcOrdererSettings settings = orderers.settings(Duration.ofSeconds(12));
+    return orderers.client(settings, UnaryOperator.identity(), InstantSource.system());
   }
 
   @Override

@@ -13,6 +13,9 @@ import dev.hearsay.domain.id.ChannelId;
  * <p>Every method returns immediately, and results are reported to the {@link OrdererListener}
  * passed to {@link #start}. The client signs requests with this node's key.
  *
+ * <p>An implementation may keep and share connections. If one of them goes silent while new
+ * connections work, its deliveries must end within a few seconds, or continue on a new connection.
+ *
  * <p>Not promised: that a block is valid, or even decodable; any timeout, except when connecting;
  * that the client notices when an orderer goes down.
  */

@@ -4,6 +4,7 @@ package dev.hearsay.testkit.contracts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.id.Bytes;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -339,6 +341,60 @@ public abstract class OrdererClientContract {
     assertEnded(ANOTHER, DeliveryEnd.CONNECTION_LOST);
 
     assertNoMoreReports(1);
+  }
+
+  @Test
+  @DisplayName("a delivery of blocks does not keep waiting on a connection that has gone silent")
+  void waitingDeliveryOfBlocksLeavesASilentConnection() throws IOException {
+    assertGetsPastFirewall(Content.BLOCKS, /* isWaiting= */ true);
+  }
+
+  @Test
+  @DisplayName("a delivery of headers does not keep waiting on a connection that has gone silent")
+  void waitingDeliveryOfHeadersLeavesASilentConnection() throws IOException {
+    assertGetsPastFirewall(Content.HEADERS, /* isWaiting= */ true);
+  }
+
+  @Test
+  @DisplayName("a new delivery does not rely on a kept connection that has gone silent")
+  void newDeliveryLeavesASilentConnection() throws IOException {
+    assertGetsPastFirewall(Content.HEADERS, /* isWaiting= */ false);
+  }
+
+  /**
+   * A firewall forgets its connections. The client may end the deliveries that use them, but its
+   * caller must get the next block on a later attempt, long before a keepalive would fail.
+   */
+  private void assertGetsPastFirewall(Content content, boolean isWaiting) throws IOException {
+    Endpoint direct = station.orderer().endpoint();
+    assumeTrue(
+        Set.of("localhost", "127.0.0.1").contains(direct.host()),
+        "the orderer must listen on localhost, so that a relay can be put in front of it");
+    try (ForgetfulRelay firewall = new ForgetfulRelay(direct)) {
+      Orderer orderer = new Orderer(firewall.endpoint(), station.orderer().tlsRoots());
+      long first = station.height();
+      station.order(SMALL);
+      long delivery = 1;
+      client.deliverThrough(
+          delivery,
+          orderer,
+          new DeliverRequest(CHANNEL, first, content),
+          isWaiting ? first + 1 : first);
+      client.request(delivery, 2);
+      recorder.awaitBlocks(delivery, 1);
+
+      firewall.forgetConnections();
+      station.order(SMALL);
+
+      if (!isWaiting || !recorder.awaitBlockOrEnd(delivery)) {
+        do {
+          assertThat(++delivery).as("the number of attempts").isLessThan(4);
+          client.deliverThrough(
+              delivery, orderer, new DeliverRequest(CHANNEL, first + 1, content), first + 1);
+          client.request(delivery, 1);
+        } while (!recorder.awaitBlockOrEnd(delivery));
+      }
+    }
   }
 
   private static Bytes unrelatedRoot() throws IOException {

@@ -75,6 +75,11 @@ public final class OrdererRecorder implements OrdererListener {
     };
   }
 
+  /** Waits for a delivery's next report, and returns whether it is a block. */
+  boolean awaitBlockOrEnd(long delivery) {
+    return reports(delivery).next() instanceof Received;
+  }
+
   /** Returns whether the test has consumed every report about the given delivery. */
   public boolean hasNoMore(long delivery) {
     return reports(delivery).remaining().isEmpty();

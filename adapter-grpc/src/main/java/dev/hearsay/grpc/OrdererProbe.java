@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.grpc;
+
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.Status;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/**
+ * A call that shows whether an orderer can be reached on a connection.
+ *
+ * <p>It calls a method that does not exist. An orderer's gRPC server answers that with {@code
+ * UNIMPLEMENTED} before Fabric's code runs, so the orderer neither logs nor counts the call. The
+ * method belongs to the Deliver service, so that a proxy routes it to the orderer.
+ */
+final class OrdererProbe extends ClientCall.Listener<byte[]> {
+
+  private static final MethodDescriptor<byte[], byte[]> PROBE =
+      RawMethods.of("orderer.AtomicBroadcast/Probe", MethodType.UNARY);
+
+  private final Runnable onEnd;
+
+  private OrdererProbe(Runnable onEnd) {
+    this.onEnd = onEnd;
+  }
+
+  /** Sends the call on an open connection, whose owner notices the bytes of the answer. */
+  static void send(ManagedChannel channel) {
+    call(channel, CallOptions.DEFAULT, () -> {});
+  }
+
+  /** Opens a channel, reports whether the orderer has answered on it in time, and closes it. */
+  static void connect(ManagedChannel channel, Duration timeout, Consumer<Boolean> result) {
+    call(
+        channel,
+        CallOptions.DEFAULT.withDeadlineAfter(timeout),
+        () -> {
+          // A channel is ready only once the server's HTTP/2 settings have arrived.
+          boolean hasAnswered = channel.getState(false) == ConnectivityState.READY;
+          channel.shutdownNow();
+          result.accept(hasAnswered);
+        });
+  }
+
+  private static void call(ManagedChannel channel, CallOptions options, Runnable onEnd) {
+    ClientCall<byte[], byte[]> call = channel.newCall(PROBE, options);
+    call.start(new OrdererProbe(onEnd), new Metadata());
+    call.request(1);
+    call.sendMessage(new byte[0]);
+    call.halfClose();
+  }
+
+  @Override
+  public void onClose(Status status, Metadata trailers) {
+    onEnd.run();
+  }
+}

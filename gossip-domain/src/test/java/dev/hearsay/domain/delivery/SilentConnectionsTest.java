@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.domain.id.Endpoint;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SilentConnectionsTest {
+  private static final long NEVER = Long.MAX_VALUE / 2;
+  private static final long STEP_MILLIS = 10;
+
+  private final SilentConnections silence = new SilentConnections(Duration.ofSeconds(3));
+  private final List<Link> links = new ArrayList<>();
+  private final TreeMap<Long, List<Runnable>> events = new TreeMap<>();
+  private long millis;
+
+  /** The round trip on a new connection. */
+  private long newRoundTripMillis = 20;
+
+  private int newConnections;
+
+  private final class Link implements SilentConnections.Connection {
+    private final String host;
+    private long roundTripMillis = newRoundTripMillis;
+    private long heardMillis = millis;
+    private long usedMillis = millis;
+    private int probes;
+
+    Link(String host) {
+      this.host = host;
+      links.add(this);
+    }
+
+    @Override
+    public Endpoint orderer() {
+      return Endpoint.of(host, 7050);
+    }
+
+    @Override
+    public long heardNanos() {
+      return heardMillis * 1_000_000;
+    }
+
+    @Override
+    public long usedNanos() {
+      return usedMillis * 1_000_000;
+    }
+
+    @Override
+    public void probe() {
+      probes++;
+      after(roundTripMillis, () -> heardMillis = millis);
+    }
+
+    @Override
+    public void tryNewConnection(Consumer<Boolean> result) {
+      newConnections++;
+      boolean opens = newRoundTripMillis < 1_000;
+      after(opens ? 3 * newRoundTripMillis : 3_000, () -> result.accept(opens));
+    }
+
+    @Override
+    public void drop() {
+      links.remove(this);
+    }
+  }
+
+  private void after(long delayMillis, Runnable action) {
+    events.computeIfAbsent(millis + delayMillis, time -> new ArrayList<>()).add(action);
+  }
+
+  private void run(long durationMillis) {
+    for (long end = millis + durationMillis; millis < end; ) {
+      millis += STEP_MILLIS;
+      events.getOrDefault(millis, List.of()).forEach(Runnable::run);
+      if (millis % SilentConnections.INTERVAL.toMillis() == 0) {
+        silence.check(List.copyOf(links), millis * 1_000_000);
+      }
+    }
+  }
+
+  private void silenceAll() {
+    links.forEach(link -> link.roundTripMillis = NEVER);
+  }
+
+  /** The firewall forgets its connections at different points between two probes. */
+  @ParameterizedTest
+  @ValueSource(ints = {10_000, 10_510, 11_010, 11_510})
+  void oneNewConnectionExposesAllSilentOnesWithinThreeSeconds(int healthyMillis) {
+    IntStream.range(0, 60).forEach(channel -> new Link("a"));
+    run(healthyMillis);
+
+    silenceAll();
+    run(3_000);
+
+    assertThat(links).isEmpty();
+    assertThat(newConnections).isOne();
+  }
+
+  @Test
+  void idleChannelsCostOneProbePerOrdererEveryTwoSeconds() {
+    IntStream.range(0, 60).forEach(channel -> new Link(channel % 2 == 0 ? "a" : "b"));
+
+    run(60_000);
+
+    assertThat(links.stream().mapToInt(link -> link.probes).sum()).isEqualTo(2 * 30);
+    assertThat(newConnections).isZero();
+  }
+
+  @Test
+  void connectionThatReceivesBlocksIsNotProbed() {
+    Link link = new Link("a");
+
+    for (int block = 0; block < 20; block++) {
+      run(1_000);
+      link.heardMillis = millis;
+    }
+
+    assertThat(link.probes).isZero();
+  }
+
+  @Test
+  void reusedConnectionIsProbedEvenIfAnOlderOneWorks() {
+    Link working = new Link("a");
+    Link reused = new Link("a");
+    run(10_000);
+
+    reused.roundTripMillis = NEVER;
+    reused.usedMillis = millis;
+    run(1_500);
+
+    assertThat(links).containsExactly(working);
+  }
+
+  @Test
+  void connectionsSurviveAnOutageUntilNewOnesWork() {
+    new Link("a");
+    silenceAll();
+    newRoundTripMillis = NEVER;
+    run(30_000);
+    assertThat(links).hasSize(1);
+
+    newRoundTripMillis = 20;
+    run(4_000);
+
+    assertThat(links).isEmpty();
+  }
+
+  @Test
+  void slowLinkCausesOneNewConnectionAndLosesNone() {
+    newRoundTripMillis = 900;
+    new Link("a");
+    new Link("a");
+
+    run(60_000);
+
+    assertThat(links).hasSize(2);
+    assertThat(newConnections).isOne();
+  }
+}
