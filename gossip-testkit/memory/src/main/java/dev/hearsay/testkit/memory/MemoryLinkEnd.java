@@ -130,6 +130,9 @@ final class MemoryLinkEnd {
   /** Whether this side has stopped responding altogether, so that it does not even send a reset. */
   private boolean mute;
 
+  /** Whether everything that arrives is lost, although neither side knows. */
+  private boolean isSilenced;
+
   MemoryLinkEnd(MemoryComm owner, LinkId id, int windowBytes) {
     this.owner = owner;
     this.id = id;
@@ -324,6 +327,16 @@ final class MemoryLinkEnd {
     mute = false;
   }
 
+  /** Makes the link carry nothing in either direction, and returns the action that breaks it. */
+  Runnable silence() {
+    List<MemoryLinkEnd> sides = far == null ? List.of(this) : List.of(this, far);
+    sides.forEach(side -> side.isSilenced = true);
+    return () ->
+        sides.stream()
+            .filter(side -> side.state != State.DOWN)
+            .forEach(side -> side.breakLink("connection reset"));
+  }
+
   // ---- signals from the other side
 
   /** Sends a control signal, unless a condition suppresses it. */
@@ -400,6 +413,9 @@ final class MemoryLinkEnd {
   }
 
   private void handle(Signal signal) {
+    if (isSilenced) {
+      return;
+    }
     if (state == State.DOWN) {
       if (signal instanceof Signal.Ended) {
         discardUnsent();

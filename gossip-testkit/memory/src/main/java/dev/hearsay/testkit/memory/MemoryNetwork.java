@@ -228,6 +228,19 @@ public final class MemoryNetwork {
   }
 
   /**
+   * Makes the open links between two nodes carry nothing, as a firewall does that has forgotten
+   * them. Neither side is told, and new links work.
+   *
+   * @return an action that resets the links that are still up
+   */
+  @InternalApi
+  public Runnable silenceLinks(String one, String other) {
+    List<Runnable> resets =
+        exclusively(() -> sides(one, other).stream().map(MemoryLinkEnd::silence).toList());
+    return () -> exclusively(() -> resets.forEach(Runnable::run));
+  }
+
+  /**
    * Partitions two nodes from each other. Open links break, and dials and pings fail until {@link
    * #rejoin} is called. Nodes that were separated twice must be rejoined twice.
    *

@@ -13,7 +13,13 @@ public enum LeaderFailure {
   CUT_OFF,
   HUNG_DISK,
   NOT_FORWARDING,
-  HUNG_ORDERER;
+  HUNG_ORDERER,
+
+  /**
+   * A firewall forgets the node's links to its peers, and all nodes' connections to the orderers.
+   * New connections work.
+   */
+  FORGOTTEN_CONNECTIONS;
 
   /**
    * Starts the failure, and returns the action that ends it.
@@ -34,6 +40,7 @@ public enum LeaderFailure {
       }
       case NOT_FORWARDING -> at.stopForwarding();
       case HUNG_ORDERER -> at.hangOrderer();
+      case FORGOTTEN_CONNECTIONS -> at.forgetConnections();
     };
   }
 }

@@ -71,6 +71,7 @@ public final class OrderedChain {
 
   private final Set<Bytes> forgeries = new HashSet<>();
   private final HungOrderer hungOrderer = new HungOrderer();
+  private int firewallResets;
   private KeylessConfig config;
   private long lastConfigurationBlock;
   private int largestBlockBytes;
@@ -220,6 +221,15 @@ public final class OrderedChain {
   /** Returns the fault that all nodes of the channel see at the same orderer. */
   public HungOrderer hungOrderer() {
     return hungOrderer;
+  }
+
+  /** Silences every node's open connections to this channel's orderers. New connections work. */
+  void resetFirewall() {
+    firewallResets++;
+  }
+
+  int firewallResets() {
+    return firewallResets;
   }
 
   /** Returns the size of the largest block so far. */

@@ -106,6 +106,7 @@ public final class SimulatedCommitter {
   private OrderedChain.Join joinBlock;
   private @Nullable Incarnation process;
   private int forwardingFaults;
+  private int linkFaults;
 
   /**
    * Creates a committer for a node that has not started yet.
@@ -212,6 +213,23 @@ public final class SimulatedCommitter {
     return leadersOrderer().map(chain.hungOrderer()::hang).orElse(() -> {});
   }
 
+  /**
+   * Silences the node's links to its peers until the returned action runs, and all connections to
+   * orderers.
+   */
+  Runnable forgetConnections() {
+    chain.resetFirewall();
+    linkFaults++;
+    List<Runnable> resets =
+        simulation.nodes().stream()
+            .map(peer -> simulation.network().silenceLinks(node.name(), peer.name()))
+            .toList();
+    return () -> {
+      linkFaults--;
+      resets.forEach(Runnable::run);
+    };
+  }
+
   /** Keeps the node from publishing the blocks that it fetches until the returned action runs. */
   Runnable stopForwarding() {
     forwardingFaults++;
@@ -305,6 +323,11 @@ public final class SimulatedCommitter {
   /** Returns whether the orderers would serve this node. */
   public boolean canReachOrderers() {
     return orderers.areServing();
+  }
+
+  /** Returns whether none of the node's links to its peers may be silent. */
+  public boolean canReachPeers() {
+    return linkFaults == 0;
   }
 
   /** Returns whether the node would publish the blocks that it fetches. */

@@ -133,6 +133,10 @@ final class SimulatedOrderers {
   }
 
   OrdererClient newClient() {
-    return service.newClient();
+    return new SimulatedConnections(
+        simulation,
+        service.newClient(),
+        orderer -> outages == 0 && !hung().isAt(orderer),
+        chain::firewallResets);
   }
 }

@@ -197,8 +197,8 @@ public enum FaultKind {
 
   /**
    * The leader of the node's organization crashes, freezes, loses the orderers, hangs on its disk,
-   * stops forwarding blocks, or waits at an orderer that hangs for all nodes. Half of the time, its
-   * successor fails too.
+   * stops forwarding blocks, waits at an orderer that hangs for all nodes, or is behind a firewall
+   * that forgets its connections. Half of the time, its successor fails too.
    */
   FAILED_LEADER(Reach.ONE);
 

@@ -15,7 +15,8 @@ import java.util.function.BooleanSupplier;
 /**
  * Checks that no failed candidate or hung orderer holds up the other nodes of an organization that
  * elects its leader. Every working node has to store each block within four seconds after one such
- * failure. Each additional failure adds three seconds.
+ * failure. Each additional failure adds three seconds. Connections to orderers that have gone
+ * silent do not count as a failure.
  */
 @InternalApi
 public final class FailoverInvariant {
@@ -61,7 +62,10 @@ public final class FailoverInvariant {
       if (!committer.isWorking()) {
         storesFrom = recovered;
       }
-      if (!committer.isWorking() || !committer.canReachOrderers() || !committer.isForwarding()) {
+      if (!committer.isWorking()
+          || !committer.canReachOrderers()
+          || !committer.isForwarding()
+          || !committer.canReachPeers()) {
         servesFrom = recovered;
       }
       if (committer.leadsAtHungOrderer()) {

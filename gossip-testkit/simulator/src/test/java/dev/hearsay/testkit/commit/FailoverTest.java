@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -161,6 +162,24 @@ final class FailoverTest {
     order(3, SMALL, 8_000);
 
     assertThat(publishers()).contains(nodes.getLast());
+  }
+
+  /**
+   * The standbys keep their connections from the quiet period, and reuse them or still wait on
+   * them.
+   */
+  @ParameterizedTest
+  @CsvSource({"0, 0", "10, 0", "10, 700", "10, 1400", "1, 2100"})
+  void blocksFlowAfterAFirewallHasForgottenAllConnectionsToOrderers(
+      int busyBlocks, int quietMillis) {
+    simulation.run(Duration.ofSeconds(20));
+    order(busyBlocks, SMALL, 400);
+    simulation.run(Duration.ofMillis(quietMillis));
+    requireFlow();
+
+    network.chain.resetFirewall();
+
+    order(30, SMALL, 500);
   }
 
   @Test
