@@ -79,7 +79,7 @@ public final class OrdererSelector {
   }
 
   /** Like {@link #next(Now)}, but chooses none of the given orderers. */
-  Optional<Orderer> next(Now now, List<Orderer> excluded) {
+  public Optional<Orderer> next(Now now, List<Orderer> excluded) {
     Orderer last = lastServed;
     if (last != null && !excluded.contains(last) && isStillUsable(last, now)) {
       return Optional.of(last);

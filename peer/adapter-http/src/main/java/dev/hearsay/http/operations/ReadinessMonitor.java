@@ -52,7 +52,7 @@ final class ReadinessMonitor implements AutoCloseable {
 
   /** Returns the reasons why the node is not ready, or an empty list if it is. */
   List<String> problems() {
-    return withStalls(problems);
+    return withStalls(Stream.concat(problems.stream(), detector.lags().stream()).toList());
   }
 
   private List<String> withStalls(List<String> others) {

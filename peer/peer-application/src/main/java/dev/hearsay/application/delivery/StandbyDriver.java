@@ -11,21 +11,14 @@ import dev.hearsay.domain.block.missing.Arrival;
 import dev.hearsay.domain.channel.BlockSupply;
 import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.config.OrderingService;
-import dev.hearsay.domain.delivery.DeliveryPorts;
-import dev.hearsay.domain.delivery.DeliveryTimer;
 import dev.hearsay.domain.delivery.OrdererSelector;
 import dev.hearsay.domain.delivery.OrdererWatch;
 import dev.hearsay.domain.election.Standby;
 import dev.hearsay.domain.election.StandbyOwner;
 import dev.hearsay.domain.election.StandbyTimer;
-import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.Metric;
-import dev.hearsay.domain.port.OrdererClient;
-import dev.hearsay.domain.port.OrdererListener;
-import dev.hearsay.domain.port.Scheduler;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -85,7 +78,9 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
     this.leader = leader;
     this.scope = scope;
     this.selector = new OrdererSelector(source.settings(), scope.randomness());
-    this.watch = new WatchEvents().connect();
+    this.watch =
+        OrdererWatches.connect(
+            gossip.channel(), source.clients().get(), selector, scope, new WatchEvents());
     this.standby =
         new Standby(source.settings(), source.gossipsBlocks(), this, scope.timers(this::expired));
     scope.onClose(standby::stop);
@@ -238,35 +233,7 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
 
   // ---- What the watch reports
 
-  private final class WatchEvents implements OrdererListener, OrdererWatch.Listener {
-    private long lastDelivery;
-
-    OrdererWatch connect() {
-      OrdererClient client = source.clients().get();
-      scope.onClose(client::close);
-      client.start(this);
-      Scheduler<DeliveryTimer> timers = scope.timers(timer -> watch.wake(timer, scope.now()));
-      return new OrdererWatch(
-          gossip.channel(),
-          new DeliveryPorts(client, () -> ++lastDelivery, timers, selector),
-          this);
-    }
-
-    @Override
-    public void received(long delivery, Bytes header) {
-      receiving(delivery, header.length());
-    }
-
-    @Override
-    public void receiving(long delivery, int bytes) {
-      scope.execute(() -> watch.answered(delivery, scope.now()));
-    }
-
-    @Override
-    public void ended(long delivery, DeliveryEnd cause, String detail) {
-      scope.execute(() -> watch.ended(delivery, cause, scope.now()));
-    }
-
+  private final class WatchEvents implements OrdererWatch.Listener {
     @Override
     public void exists(Duration waited, boolean followsOutage) {
       standby.exists(waited, followsOutage, scope.now());

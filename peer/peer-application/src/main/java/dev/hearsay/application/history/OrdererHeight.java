@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.history;
 
+import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.delivery.OrdererWatches;
 import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.ledger.Follower;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.delivery.DeliveryView;
+import dev.hearsay.domain.delivery.OrdererSelector;
+import dev.hearsay.domain.delivery.OrdererWatch;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
@@ -19,42 +23,47 @@ import dev.hearsay.domain.port.OrdererListener;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.time.Progress;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Learns the height of a channel at its orderers, by asking for the header of the newest block. A
- * stream of blocks does not reveal where it ends, and all of a node's peers may be behind too.
+ * Learns whether a starting node is level with a channel's orderers. A stream of blocks does not
+ * reveal where it ends, and all of a node's peers may be behind too.
  *
- * <p>A Fabric 2.5 orderer sends the whole block, so the node asks rarely:
+ * <p>The node first waits for the header of its next block. If the orderers have none, it is level,
+ * and has downloaded nothing. Otherwise, it asks for the header of the newest block. A Fabric 2.5
+ * orderer sends the whole block, so the node asks rarely:
  *
  * <ul>
- *   <li>When the first new block arrives. A static leader that has missed nothing on an idle
- *       channel never asks, and neither does a static follower.
- *   <li>At startup if the node is a candidate. A follower cannot tell an idle channel from a leader
- *       whose first block is still on its way.
+ *   <li>Until it has reached a recent height, and a second orderer has reported no higher one.
  *   <li>At growing intervals while the ledger is behind, or while a leader receives many blocks.
- *   <li>When a starting node reaches a height that is no longer recent.
  * </ul>
  *
- * <p>The answer is only a claim, because its signatures may depend on a configuration that the
- * ledger has not reached. Each request therefore goes to the next orderer, whose answer replaces
- * the previous one, and a starting node does not wait for any answer indefinitely.
+ * <p>A failed question is not an answer. The node stops waiting after {@link #ANSWER_TIMEOUT}, but
+ * asks again while its ledger grows. If it then learns that it is far behind, it reports a {@link
+ * #lastingProblem}.
+ *
+ * <p>An answer is only a claim, because its signatures may depend on a configuration that the
+ * ledger has not reached. The node therefore waits for no height indefinitely, and once it has
+ * reached a confirmed height, no claim affects its readiness again.
  *
  * <p>Confined to the follower's loop, except where noted.
- *
- * <p>The {@code OrdererClient} port cannot gain a method, so a special block number requests the
- * newest header.
  */
 public final class OrdererHeight {
 
   /** The number of blocks that a ledger may always lack, because they may be in transit. */
   public static final int TOLERANCE = 5;
 
-  /** How long an orderer may be silent before the next one is asked. */
+  /** How long a starting node waits for an answer, however many orderers there are. */
   static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
+
+  /** How long one orderer may be silent. This leaves time to ask another one. */
+  private static final Duration REQUEST_TIMEOUT = ANSWER_TIMEOUT.dividedBy(2);
 
   /** A starting node has caught up if it reaches a reported height within this time. */
   static final Duration RECENT = Duration.ofSeconds(10);
@@ -79,25 +88,56 @@ public final class OrdererHeight {
   private final HistoryPorts ports;
   private final long firstHeight;
 
-  /** Whether a starting node no longer has to wait. Never becomes false again. */
-  private volatile boolean isSettled;
+  private final OrdererSelector selector;
 
-  /** The height in the last answer, or 0 if there is none that the node believes. */
+  /** Separate, so that the watch's backoff during an outage does not delay the first question. */
+  private final OrdererSelector watchSelector;
+
+  private enum Phase {
+    /** The node is waiting for the header of its next block. */
+    WATCHING,
+    /** A new block exists, so the node needs the orderers' height. */
+    ASKING,
+    /** The node seems to be level, but no two orderers have confirmed that. */
+    LEVEL,
+    /** The node no longer has to wait. This phase is final. */
+    SETTLED
+  }
+
+  private volatile Phase phase;
+
+  /** The height that the node believes, or 0. */
   private volatile long reported;
 
-  private volatile boolean hasAsked;
-  private int rounds;
+  /** Whether the node has waited for an answer for as long as it should. */
+  private volatile boolean hasWaitedEnough;
+
+  /** Whether the ledger has stayed below a reported height for {@link #RECENT}. */
+  private volatile boolean hasLagged;
+
+  /** The last two orderers that have answered, with the latest at the end. */
+  private final SequencedSet<Orderer> answerers = new LinkedHashSet<>();
+
+  private @Nullable OrdererWatch watch;
   private @Nullable Request request;
-  private Endpoint lastAsked = Endpoint.NONE;
-  private long firstAskedNanos;
-  private long askedNanos;
+  private int answers;
+  private long startedNanos;
   private long answeredNanos;
 
-  /** The ledger's height when the last round began. */
+  /** When the node began to need an answer. */
+  private long waitingNanos;
+
+  /** The ledger's height when the last question was asked. */
   private long askedAt;
 
   /** The ledger's height at the last check. */
   private long height;
+
+  /** The last time that the ledger grew. */
+  private long grownNanos;
+
+  /** The last time that the ledger lacked nothing. */
+  private long levelNanos;
 
   /** The last time that the ledger grew, lacked nothing, or had no orderer to get blocks from. */
   private long progressNanos;
@@ -119,14 +159,35 @@ public final class OrdererHeight {
     this.delivery = delivery;
     this.ports = ports;
     this.firstHeight = ledger.height();
-    this.isSettled = ports.delivery().leadership() == Leadership.NONE;
+    this.askedAt = firstHeight;
+    this.selector = new OrdererSelector(ports.delivery().patience(), ports.loop().randomness());
+    this.watchSelector =
+        new OrdererSelector(ports.delivery().patience(), ports.loop().randomness());
+    this.phase = ports.delivery().leadership() == Leadership.NONE ? Phase.SETTLED : Phase.WATCHING;
   }
 
   /** Starts watching the ledger, unless this node never contacts orderers. */
   public void start() {
-    if (!isSettled) {
-      check();
+    if (phase == Phase.SETTLED) {
+      return;
     }
+    Now now = ports.now();
+    startedNanos = now.elapsedNanos();
+    waitingNanos = startedNanos;
+    answeredNanos = startedNanos;
+    watch =
+        OrdererWatches.connect(
+            ports.gossip().channel(),
+            ports.orderers().get(),
+            watchSelector,
+            ports.loop(),
+            new NextBlock());
+    watch.start(firstHeight, orderers(), now);
+    check();
+  }
+
+  private List<Orderer> orderers() {
+    return ports.delivery().overridden(ledger.orderers()).orderers();
   }
 
   /** Returns the unsigned height that an orderer has reported, or 0. */
@@ -138,34 +199,58 @@ public final class OrdererHeight {
   public Optional<String> startupProblem() {
     long current = ledger.height();
     long target = reported;
-    if (isSettled || (!hasAsked && current == firstHeight)) {
-      return Optional.empty();
+    Phase known = phase;
+    if (known != Phase.SETTLED && isBelow(current + TOLERANCE, target)) {
+      return Optional.of(
+          "is at height %s, but an orderer reports height %s"
+              .formatted(Long.toUnsignedString(current), Long.toUnsignedString(target)));
     }
-    return Optional.of(
-        isBelow(current, target)
-            ? "is at height %s, but an orderer reports height %s"
-                .formatted(Long.toUnsignedString(current), Long.toUnsignedString(target))
-            : "is asking an orderer for its height");
+    boolean isWaiting =
+        switch (known) {
+          case WATCHING -> !hasWaitedEnough || current != firstHeight;
+          case ASKING -> !hasWaitedEnough;
+          case LEVEL, SETTLED -> false;
+        };
+    return isWaiting ? Optional.of("is asking an orderer for its height") : Optional.empty();
+  }
+
+  /**
+   * Returns the {@link #startupProblem} of a node that is not merely a moment behind. It counts
+   * even if the node has become ready without an answer. Thread-safe.
+   */
+  public Optional<String> lastingProblem() {
+    return hasLagged ? startupProblem() : Optional.empty();
   }
 
   private void check() {
     ports.loop().after(CHECK_INTERVAL, this::check);
     Now now = ports.now();
-    boolean isCutOff = delivery.get().filter(view -> !view.isConnected()).isPresent();
-    if (height != ledger.height() || !isBehind() || isCutOff) {
-      height = ledger.height();
-      progressNanos = now.elapsedNanos();
-    }
+    trackProgress(now);
     if (now.hasPassed(STALL_TIMEOUT, progressNanos)) {
       reported = 0;
-      isSettled = true;
+      phase = Phase.SETTLED;
     }
-    settleIf(hasAsked && now.hasPassed(MAX_WAIT, firstAskedNanos));
-    settleIfReached(now);
+    if (phase == Phase.ASKING && now.hasPassed(MAX_WAIT, startedNanos)) {
+      phase = Phase.SETTLED;
+    }
+    if (phase == Phase.WATCHING && (height != firstHeight || follower.hasSeenLargeBlock())) {
+      beginAsking(now);
+    }
     if (request != null) {
       request.check(now);
-    } else if (isDue(now)) {
-      beginRound(now);
+    }
+    proceed(now);
+  }
+
+  private void trackProgress(Now now) {
+    boolean hasGrown = height != ledger.height();
+    height = ledger.height();
+    grownNanos = hasGrown ? now.elapsedNanos() : grownNanos;
+    levelNanos = isBehind() ? levelNanos : now.elapsedNanos();
+    waitingNanos = isBehind() ? now.elapsedNanos() : waitingNanos;
+    hasLagged = hasLagged || now.hasPassed(RECENT, levelNanos);
+    if (hasGrown || !isBehind() || delivery.get().filter(view -> !view.isConnected()).isPresent()) {
+      progressNanos = now.elapsedNanos();
     }
   }
 
@@ -173,75 +258,127 @@ public final class OrdererHeight {
     return isBelow(ledger.height() + TOLERANCE, reported);
   }
 
-  private void settleIfReached(Now now) {
-    settleIf(reported != 0 && !isBehind() && !now.hasPassed(RECENT, answeredNanos));
+  private boolean hasReachedRecentHeight(Now now) {
+    return reported != 0 && !isBehind() && !now.hasPassed(RECENT, answeredNanos);
   }
 
-  private void settleIf(boolean condition) {
-    if (condition) {
-      isSettled = true;
+  /** A leader begins with the orderer that it uses. */
+  private void beginAsking(Now now) {
+    Objects.requireNonNull(watch).stop();
+    waitingNanos = now.elapsedNanos();
+    hasWaitedEnough = false;
+    phase = Phase.ASKING;
+    Endpoint own = delivery.get().map(DeliveryView::orderer).orElse(Endpoint.NONE);
+    orderers().stream().filter(each -> each.endpoint().equals(own)).forEach(selector::served);
+  }
+
+  /** Settles if the answers allow it, and asks the next question if one is due. */
+  private void proceed(Now now) {
+    if (hasReachedRecentHeight(now) && answerers.size() >= Math.min(2, orderers().size())) {
+      phase = Phase.SETTLED;
+    } else if (phase == Phase.LEVEL && isBehind()) {
+      phase = Phase.ASKING;
+    }
+    hasWaitedEnough =
+        now.hasPassed(ANSWER_TIMEOUT, waitingNanos)
+            && (request == null || !request.isArriving(now));
+    if (request == null && isDue(now)) {
+      ask(now);
     }
   }
 
   private boolean isDue(Now now) {
-    if (!hasAsked) {
-      return hasSeenBlock() || (rounds == 0 && ports.delivery().leadership() == Leadership.ELECTED);
+    if (phase == Phase.ASKING && !isBehind()) {
+      return !hasWaitedEnough || height != askedAt;
     }
-    Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.min(rounds - 1, MAX_DOUBLINGS));
+    Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.clamp(answers - 1, 0, MAX_DOUBLINGS));
     boolean isBusy = delivery.get().isPresent() && !isBelow(height, askedAt + BLOCKS_PER_REQUEST);
-    return (!isSettled && !isBehind())
-        || ((isBehind() || isBusy) && now.hasPassed(pause, askedNanos));
+    return (isBehind() || isBusy) && now.hasPassed(pause, answeredNanos);
   }
 
-  private boolean hasSeenBlock() {
-    return ledger.height() != firstHeight || follower.hasSeenLargeBlock();
-  }
-
-  /** Asks each orderer in turn until one answers. A leader begins with the one that it uses. */
-  private void beginRound(Now now) {
-    List<Orderer> orderers = ports.delivery().overridden(ledger.orderers()).orderers();
-    List<Endpoint> endpoints = orderers.stream().map(Orderer::endpoint).toList();
-    int next = endpoints.indexOf(lastAsked) + 1;
-    if (!hasAsked) {
-      hasAsked = true;
-      firstAskedNanos = now.elapsedNanos();
-      next = endpoints.indexOf(delivery.get().map(DeliveryView::orderer).orElse(Endpoint.NONE));
-    }
-    if (next < 0 && !orderers.isEmpty()) {
-      next = ports.loop().randomness().nextInt(orderers.size());
-    }
-    rounds++;
-    askedNanos = now.elapsedNanos();
-    askedAt = height;
-    ask(orderers, next, orderers.size());
-  }
-
-  private void ask(List<Orderer> orderers, int index, int untried) {
-    if (untried == 0) {
-      request = null;
-      // An outage at startup says nothing, so the first block starts over.
-      hasAsked = hasSeenBlock() || reported != 0;
-      settleIf(hasAsked && !isBehind());
+  /** Prefers another orderer than the last one, which may be lagging or lying. */
+  private void ask(Now now) {
+    selector.replace(orderers());
+    List<Orderer> last = answerers.isEmpty() ? List.of() : List.of(answerers.getLast());
+    Optional<Orderer> other = selector.next(now, last);
+    if (other.isEmpty() && hasReachedRecentHeight(now)) {
+      doWithoutSecondAnswer();
       return;
     }
-    Orderer orderer = orderers.get(index % orderers.size());
-    lastAsked = orderer.endpoint();
-    request = new Request(() -> ask(orderers, index + 1, untried - 1));
-    request.send(orderer);
+    other
+        .or(() -> selector.next(now))
+        .ifPresent(orderer -> {
+          askedAt = ledger.height();
+          request = new Request(orderer);
+          request.send();
+        });
   }
 
-  /** One request to one orderer. */
+  private void doWithoutSecondAnswer() {
+    if (phase == Phase.ASKING) {
+      phase = Phase.LEVEL;
+    }
+  }
+
+  /**
+   * A lower answer replaces a height that the ledger has not reached only if it describes the
+   * growing ledger. Then the higher answer was false. Otherwise, the lower one may come from a
+   * lagging orderer.
+   */
+  private void answered(Orderer orderer, long answer, Now now) {
+    boolean overrules =
+        !isBelow(ledger.height() + TOLERANCE, answer) && !now.hasPassed(RECENT, grownNanos);
+    reported = isBehind() && !overrules ? higher(reported, answer) : answer;
+    answeredNanos = now.elapsedNanos();
+    answers++;
+    selector.served(orderer);
+    answerers.addLast(orderer);
+    if (answerers.size() > 2) {
+      answerers.removeFirst();
+    }
+    proceed(now);
+  }
+
+  private void failed(Orderer orderer, DeliveryEnd cause, Now now) {
+    selector.failed(orderer, cause, now);
+    if (hasReachedRecentHeight(now)) {
+      doWithoutSecondAnswer();
+    }
+    proceed(now);
+  }
+
+  /** What the watch for the node's next block reports. */
+  private final class NextBlock implements OrdererWatch.Listener {
+    @Override
+    public void exists(Duration waited, boolean followsOutage) {
+      if (phase == Phase.WATCHING) {
+        watchSelector.next(ports.now()).ifPresent(selector::served); // The orderer that answered.
+        beginAsking(ports.now());
+        proceed(ports.now());
+      }
+    }
+
+    @Override
+    public void connected(boolean isConnected) {
+      if (isConnected && phase == Phase.WATCHING && ledger.height() == firstHeight) {
+        phase = Phase.LEVEL;
+        ports.loop().execute(Objects.requireNonNull(watch)::stop);
+      }
+    }
+  }
+
+  /** One question to one orderer. */
   private final class Request implements OrdererListener {
     private final LoopScope scope = ports.loop().child();
     private final Progress progress = new Progress();
     private final long sentNanos = ports.now().elapsedNanos();
-    private final Runnable askNext;
+    private final Orderer orderer;
 
-    Request(Runnable askNext) {
-      this.askNext = askNext;
+    Request(Orderer orderer) {
+      this.orderer = orderer;
     }
 
-    void send(Orderer orderer) {
+    void send() {
       OrdererClient client = ports.orderers().get();
       scope.onClose(client::close);
       client.start(this);
@@ -250,15 +387,24 @@ public final class OrdererHeight {
       client.request(1, 1);
     }
 
+    boolean isArriving(Now now) {
+      return progress.isArriving(now);
+    }
+
     void check(Now now) {
-      if (now.hasPassed(ANSWER_TIMEOUT, sentNanos) && !progress.isArriving(now)) {
-        fail();
+      if (now.hasPassed(REQUEST_TIMEOUT, sentNanos) && !isArriving(now)) {
+        fail(DeliveryEnd.LAGGING);
       }
     }
 
-    private void fail() {
+    private void fail(DeliveryEnd cause) {
+      end();
+      failed(orderer, cause, ports.now());
+    }
+
+    private void end() {
       scope.close();
-      askNext.run();
+      request = null;
     }
 
     @Override
@@ -274,20 +420,17 @@ public final class OrdererHeight {
               .numberOf(header)
               .map(newest -> newest + 1)
               .filter(answer -> answer != 0 && !isBelow(answer, askedAt))
-              .ifPresentOrElse(this::accept, this::fail));
+              .ifPresentOrElse(this::accept, () -> fail(DeliveryEnd.LAGGING)));
     }
 
     private void accept(long answer) {
-      scope.close();
-      request = null;
-      reported = answer;
-      answeredNanos = ports.now().elapsedNanos();
-      settleIfReached(ports.now());
+      end();
+      answered(orderer, answer, ports.now());
     }
 
     @Override
     public void ended(long number, DeliveryEnd cause, String detail) {
-      scope.execute(this::fail);
+      scope.execute(() -> fail(cause));
     }
   }
 }

@@ -39,7 +39,8 @@ import java.util.Optional;
  *
  * <p>Once the node has been ready, claims and the absence of peers no longer matter. The heights
  * make the node unready only while a ledger has been far below the proven height for {@link
- * #TIMEOUT} or longer. The {@link StallDetector} finds the other reasons.
+ * #TIMEOUT} or longer. The {@link StallDetector} finds the other reasons, including {@linkplain
+ * StallDetector#lags a late answer from an orderer}.
  *
  * <p>Only the end of a ledger counts. A node that lacks old blocks at the start of its ledger can
  * be ready.

@@ -73,6 +73,7 @@ public final class StallDetector implements InlineListener {
 
   private boolean mayStartFirst;
   private volatile List<Stall> stalls = List.of();
+  private volatile List<String> lags = List.of();
   private volatile List<String> awaitedSources = List.of("the node is starting");
 
   /**
@@ -116,6 +117,15 @@ public final class StallDetector implements InlineListener {
   }
 
   /**
+   * Returns one line for each channel that has turned out to be far behind its orderers. Unlike the
+   * {@link #awaitedSources}, these lines also count for a node that has become ready without an
+   * answer.
+   */
+  public List<String> lags() {
+    return lags;
+  }
+
+  /**
    * Examines all channels.
    *
    * @param unusableBlocks one line for each join block that cannot be used
@@ -144,6 +154,14 @@ public final class StallDetector implements InlineListener {
     current.sort(Comparator.comparing(Stall::channelName));
     logChanges(current);
     stalls = List.copyOf(current);
+    lags =
+        channels.stream()
+            .flatMap(channel ->
+                channel
+                    .lastingOrdererLag()
+                    .map(lag -> "channel '" + channel.joinBlock().channel() + "' " + lag)
+                    .stream())
+            .toList();
     awaitedSources =
         watches.values().stream()
             .flatMap(watch -> watch.awaitedSource(node, now).stream())

@@ -118,7 +118,7 @@ class OrdererHeightTest extends ChannelFixture {
     ChannelLifecycle channel = start(Leadership.ELECTED);
     loop.advance(600);
     assertThat(channel.ordererLag()).isEmpty();
-    assertThat(newest.asked).hasSize(1);
+    assertThat(newest.asked).isEmpty();
 
     newest.heights = host -> 601L;
     receive(2, 1);
@@ -143,7 +143,7 @@ class OrdererHeightTest extends ChannelFixture {
 
     receive(250, 10);
 
-    assertThat(newest.asked).hasSize(3);
+    assertThat(newest.asked).hasSize(2);
   }
 
   @Test
@@ -166,16 +166,18 @@ class OrdererHeightTest extends ChannelFixture {
     receive(1, 0);
     loop.advance(ANSWER_TIMEOUT.toSeconds() + 1);
     assertThat(channel.ordererLag()).isEmpty();
+    int asked = newest.asked.size();
 
     loop.advance(600);
-    assertThat(newest.asked).hasSize(1);
+    assertThat(newest.asked).hasSize(asked);
   }
 
   @ParameterizedTest
   @ValueSource(longs = {HUNG, REFUSES, 1})
   void nextOrdererIsAskedIfOneFailsOrLags(long answer) {
-    format = new TwoOrderers();
-    newest.heights = host -> newest.asked.size() == 1 ? answer : 601L;
+    format = new Orderers(2);
+    newest.heights =
+        host -> newest.asked.isEmpty() ? HUNG : newest.asked.size() == 1 ? answer : 601L;
     ChannelLifecycle channel = start(Leadership.STATIC);
 
     receive(1, 0);
@@ -203,8 +205,10 @@ class OrdererHeightTest extends ChannelFixture {
 
   @Test
   void honestOrdererOverrulesALiar() {
-    format = new TwoOrderers();
-    newest.heights = host -> host.equals(newest.asked.getFirst()) ? LIE : ledger.height();
+    format = new Orderers(2);
+    newest.heights =
+        host ->
+            newest.asked.isEmpty() || host.equals(newest.asked.getFirst()) ? LIE : ledger.height();
     ChannelLifecycle channel = start(Leadership.STATIC);
 
     receive(20, 1);
@@ -232,7 +236,7 @@ class OrdererHeightTest extends ChannelFixture {
     newest.heights = host -> LIE;
     ChannelLifecycle channel = start(Leadership.STATIC);
 
-    receive((int) MAX_WAIT.toMinutes() / 4, 240);
+    receive((int) MAX_WAIT.toMinutes() / 4 - 1, 240);
     assertThat(channel.ordererLag()).isPresent();
     receive(2, 240);
 
@@ -253,11 +257,120 @@ class OrdererHeightTest extends ChannelFixture {
     assertThat(channel.ordererLag()).contains("is at height 3, but an orderer reports height 601");
   }
 
-  private static final class TwoOrderers implements BlockFormat {
+  // ---- Failed questions
+
+  @Test
+  void leaderAsksAgainAfterARefusedConnection() {
+    newest.heights = host -> newest.asked.size() <= 1 ? REFUSES : 601L;
+    ChannelLifecycle channel = start(Leadership.STATIC);
+
+    for (int second = 0; second < 30; second++) {
+      receive(1, 1);
+      assertThat(channel.ordererLag()).isPresent();
+    }
+  }
+
+  @Test
+  void leaderThatLearnsLateThatItIsFarBehindStopsBeingReadyUntilItHasCaughtUp() {
+    ChannelLifecycle channel = start(Leadership.STATIC);
+    receive(20, 1);
+    assertThat(channel.ordererLag()).isEmpty();
+
+    newest.heights = host -> 601L;
+    receive(45, 1);
+    assertThat(channel.lastingOrdererLag())
+        .contains("is at height 66, but an orderer reports height 601");
+
+    receive(535, 1);
+    assertThat(channel.lastingOrdererLag()).isEmpty();
+  }
+
+  @Test
+  void burstOfBlocksDoesNotMakeAHealthyLeaderUnready() {
+    newest.heights = host -> 1L;
+    ChannelLifecycle channel = start(Leadership.STATIC);
+    loop.advance(600);
+
+    newest.heights = host -> 401L;
+    for (int second = 0; second < 60; second++) {
+      receive(second < 8 ? 50 : 0, 0);
+      loop.advance(1);
+      assertThat(channel.lastingOrdererLag()).isEmpty();
+    }
+
+    assertThat(newest.asked).isNotEmpty();
+  }
+
+  @Test
+  void fiveSilentOrderersDelayReadinessNoLongerThanOne() {
+    format = new Orderers(5);
+    newest.heights = host -> HUNG;
+    ChannelLifecycle channel = start(Leadership.STATIC);
+
+    receive(1, 0);
+    loop.advance(ANSWER_TIMEOUT.toSeconds() + 1);
+
+    assertThat(channel.ordererLag()).isEmpty();
+  }
+
+  // ---- Second answers
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void laggingOrdererDoesNotEndTheWait(boolean answersFirst) {
+    format = new Orderers(2);
+    newest.heights =
+        host ->
+            newest.asked.isEmpty() || host.equals(newest.asked.getFirst()) == answersFirst
+                ? 8L
+                : 601L;
+    ChannelLifecycle channel = start(Leadership.STATIC);
+
+    receive(7, 0);
+    for (int second = 0; second < 120; second++) {
+      loop.advance(1);
+      assertThat(channel.ordererLag()).isPresent();
+    }
+  }
+
+  @Test
+  void ordererThatIsDownDoesNotDelayANodeThatHasAnAnswer() {
+    format = new Orderers(2);
+    newest.heights = host -> newest.asked.size() <= 1 ? ledger.height() + 1 : REFUSES;
+    ChannelLifecycle channel = start(Leadership.STATIC);
+
+    receive(1, 0);
+    loop.advance(1);
+    assertThat(channel.ordererLag()).isEmpty();
+
+    receive(50, 1);
+    assertThat(newest.asked).hasSize(2);
+  }
+
+  // ---- Restarts
+
+  @ParameterizedTest
+  @EnumSource(names = {"STATIC", "ELECTED"})
+  void nodeThatHasMissedNothingDownloadsNoBlockTwice(Leadership role) {
+    newest.heights = host -> ledger.height();
+    ChannelLifecycle channel = start(role);
+
+    loop.advance(4);
+    assertThat(channel.ordererLag()).isEmpty();
+    receive(20, 10);
+
+    assertThat(channel.ordererLag()).isEmpty();
+    assertThat(newest.asked).isEmpty();
+  }
+
+  private record Orderers(int count) implements BlockFormat {
     @Override
     public Optional<OrderingService> orderingService(Bytes block) {
       List<Orderer> orderers =
-          Stream.of("a", "b").map(host -> new Orderer(Endpoint.of(host, 7050), List.of())).toList();
+          Stream.of("a", "b", "c", "d", "e")
+              .limit(count)
+              .map(host -> new Orderer(Endpoint.of(host, 7050), List.of()))
+              .toList();
       return configTransaction(block).map(found -> new OrderingService("etcdraft", orderers));
     }
 

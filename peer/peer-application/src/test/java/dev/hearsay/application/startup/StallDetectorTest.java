@@ -256,14 +256,31 @@ class StallDetectorTest extends ChannelFixture {
     leadership = Leadership.ELECTED;
     orderer.isUnreachable = true;
     claim("peer", 1);
+    newest.heights = host -> 1L;
     ChannelLifecycle channel = join(CHAIN, 0);
-    observe(channel);
+    after(4, channel);
     assertThat(detector.awaitedSources()).singleElement().asString().contains("elected a leader");
 
     gossip.candidate.accept(new LeadershipMessage(PEER, new PeerTime(1, 1), true));
     observe(channel);
 
     assertThat(detector.awaitedSources()).isEmpty();
+  }
+
+  @Test
+  void lateAnswerOfAnOrdererIsALagEvenIfTheNodeHadStoppedWaiting() {
+    leadership = Leadership.STATIC;
+    ChannelLifecycle channel = join(CHAIN, 0);
+    deliver(CHAIN, 1);
+    after(20, channel);
+    assertThat(detector.awaitedSources()).isEmpty();
+
+    newest.heights = host -> 601L;
+    deliver(CHAIN, 2);
+    after(25, channel);
+
+    assertThat(detector.lags())
+        .containsExactly("channel 'trade' is at height 3, but an orderer reports height 601");
   }
 
   @Test

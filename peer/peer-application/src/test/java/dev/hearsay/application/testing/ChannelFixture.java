@@ -84,7 +84,7 @@ public abstract class ChannelFixture {
                 listeners,
                 new DeliveryClientSettings(
                     leadership, ElectionSettings.defaults(), delivery, List.of(), true),
-                () -> newest.before(orderer.newClient()),
+                () -> newest.before(orderer.newClient(), loop::now),
                 backfillTurns,
                 batchMemory)));
   }

@@ -3,16 +3,22 @@ package dev.hearsay.application.testing;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererListener;
+import dev.hearsay.domain.time.Now;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Answers the requests for a channel's newest block, and passes all others to another client. */
+/**
+ * Answers the questions of {@code OrdererHeight}, and passes all other requests to another client.
+ * Its watch is the only client that asks for a header as soon as it has been created.
+ */
 public final class NewestBlocks {
   /** The height of an orderer that never answers. */
   public static final long HUNG = 0;
@@ -33,10 +39,12 @@ public final class NewestBlocks {
     sendPart.run();
   }
 
-  OrdererClient before(OrdererClient other) {
+  OrdererClient before(OrdererClient other, Supplier<Now> clock) {
+    Now created = clock.get();
     return new OrdererClient() {
       private @Nullable OrdererListener listener;
       private boolean usesOther;
+      private boolean isWatch;
 
       @Override
       public void start(OrdererListener events) {
@@ -55,8 +63,16 @@ public final class NewestBlocks {
       @Override
       public void deliverThrough(
           long delivery, Orderer orderer, DeliverRequest request, long last) {
+        isWatch |=
+            !usesOther && request.content() == Content.HEADERS && clock.get().equals(created);
         if (request.asksForNewest()) {
           deliver(delivery, orderer, request);
+        } else if (isWatch) {
+          watch(
+              delivery,
+              orderer.endpoint().host(),
+              request.first(),
+              Objects.requireNonNull(listener));
         } else {
           other().deliverThrough(delivery, orderer, request, last);
         }
@@ -102,6 +118,15 @@ public final class NewestBlocks {
     } else if (height != HUNG) {
       to.received(delivery, Bytes.utf8("main " + (height - 1) + " . 0 0 0"));
       to.ended(delivery, DeliveryEnd.SUCCESS, "");
+    }
+  }
+
+  private void watch(long delivery, String host, long block, OrdererListener to) {
+    long height = heights.apply(host);
+    if (height == REFUSES || (height != HUNG && height < block)) {
+      to.ended(delivery, DeliveryEnd.NOT_FOUND, "no such block");
+    } else if (height > block) {
+      to.received(delivery, Bytes.utf8("main " + block + " . 0 0 0"));
     }
   }
 }

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.delivery;
+
+import dev.hearsay.application.eventloop.LoopScope;
+import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.delivery.DeliveryPorts;
+import dev.hearsay.domain.delivery.DeliveryTimer;
+import dev.hearsay.domain.delivery.OrdererSelector;
+import dev.hearsay.domain.delivery.OrdererWatch;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.DeliveryEnd;
+import dev.hearsay.domain.port.OrdererClient;
+import dev.hearsay.domain.port.OrdererListener;
+
+/** Connects an {@link OrdererWatch} to an orderer client and to the loop that runs the watch. */
+@InternalApi
+public final class OrdererWatches implements OrdererListener {
+  private final LoopScope scope;
+  private final OrdererWatch watch;
+  private long lastDelivery;
+
+  private OrdererWatches(
+      ChannelId channel,
+      OrdererClient client,
+      OrdererSelector selector,
+      LoopScope scope,
+      OrdererWatch.Listener listener) {
+    this.scope = scope;
+    DeliveryPorts ports =
+        new DeliveryPorts(client, () -> ++lastDelivery, scope.timers(this::wake), selector);
+    this.watch = new OrdererWatch(channel, ports, listener);
+  }
+
+  /**
+   * Returns a watch that is confined to {@code scope}.
+   *
+   * @param client a client that has not been started; closed with the scope
+   */
+  public static OrdererWatch connect(
+      ChannelId channel,
+      OrdererClient client,
+      OrdererSelector selector,
+      LoopScope scope,
+      OrdererWatch.Listener listener) {
+    OrdererWatches events = new OrdererWatches(channel, client, selector, scope, listener);
+    scope.onClose(client::close);
+    client.start(events);
+    return events.watch;
+  }
+
+  private void wake(DeliveryTimer timer) {
+    watch.wake(timer, scope.now());
+  }
+
+  @Override
+  public void received(long delivery, Bytes header) {
+    receiving(delivery, header.length());
+  }
+
+  @Override
+  public void receiving(long delivery, int bytes) {
+    scope.execute(() -> watch.answered(delivery, scope.now()));
+  }
+
+  @Override
+  public void ended(long delivery, DeliveryEnd cause, String detail) {
+    scope.execute(() -> watch.ended(delivery, cause, scope.now()));
+  }
+}
