@@ -24,9 +24,10 @@ import org.jspecify.annotations.Nullable;
  * Runs a server's HTTP exchanges on at most {@value #MAX_THREADS} threads.
  *
  * <p>The JDK's server blocks a thread from the first byte of a request to the last byte of its
- * response, so stalled clients can occupy all threads. Other exchanges then wait. For each one that
- * waits, the exchange that has spent the most time on its client is interrupted, provided that it
- * has had half a second. Time that a handler needs to prepare a response does not count.
+ * response, so stalled clients can occupy all threads. If there are more exchanges than threads for
+ * a whole check interval, each excess exchange interrupts the one that has spent the most time on
+ * its client, provided that it has had half a second. Time that a handler needs to prepare a
+ * response does not count.
  *
  * <p>Free threads go to the oldest waiting exchange, so that clients that keep reconnecting starve
  * no request. Every third one goes to the newest instead, so that a health check does not have to
@@ -59,6 +60,9 @@ final class HttpExchangeExecutor implements Executor {
   private final Map<Thread, Running> running = new HashMap<>();
   private boolean isCheckScheduled;
   private long turn;
+
+  /** The lowest {@link #excess} since the last check. */
+  private int lastingExcess;
 
   /** The progress of an exchange that has a thread. */
   private static final class Running {
@@ -112,8 +116,17 @@ final class HttpExchangeExecutor implements Executor {
     } finally {
       synchronized (this) {
         running.remove(Thread.currentThread());
+        lastingExcess = Math.min(lastingExcess, excess());
       }
     }
+  }
+
+  /**
+   * Returns how many exchanges cannot have a thread. The result does not depend on whether a free
+   * thread has already taken its exchange from the queue.
+   */
+  private int excess() {
+    return Math.max(0, running.size() + waiting.size() - MAX_THREADS);
   }
 
   /** Notes that the calling thread has read a request's headers, and is about to handle it. */
@@ -175,8 +188,9 @@ final class HttpExchangeExecutor implements Executor {
         .filter(exchange -> !exchange.isInterrupted && exchange.isOnClient())
         .filter(exchange -> exchange.checksOnClient > GRACE_CHECKS)
         .sorted(Comparator.comparingInt(exchange -> -exchange.checksOnClient))
-        .limit(waiting.size())
+        .limit(lastingExcess)
         .forEach(Running::interrupt);
+    lastingExcess = excess();
   }
 
   /**

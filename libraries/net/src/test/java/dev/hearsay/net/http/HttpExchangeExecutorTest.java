@@ -81,4 +81,49 @@ class HttpExchangeExecutorTest {
 
     assertThat(wasInterrupted.join()).isFalse();
   }
+
+  @Test
+  void requestThatAFreeThreadIsAboutToTakeDisconnectsNoClient() throws InterruptedException {
+    assertThat(disconnectedClients(1, 1, 2 * HttpExchangeExecutor.GRACE_CHECKS)).isZero();
+  }
+
+  @Test
+  void requestThatWaitsOnlyBrieflyDisconnectsNoClient() throws InterruptedException {
+    assertThat(disconnectedClients(HttpExchangeExecutor.MAX_THREADS, 1, 1)).isZero();
+  }
+
+  @Test
+  void oneClientIsDisconnectedForEachRequestWithoutAThread() throws InterruptedException {
+    assertThat(disconnectedClients(HttpExchangeExecutor.MAX_THREADS - 2, 5, 2)).isEqualTo(3);
+  }
+
+  /**
+   * Starts slow clients and uses up their grace period. Then submits requests, and returns how many
+   * clients are disconnected by the checks that happen before any thread takes a request.
+   */
+  private long disconnectedClients(int clients, int requests, int checks)
+      throws InterruptedException {
+    CountDownLatch begun = new CountDownLatch(clients);
+    BlockingQueue<Boolean> wasInterrupted = new LinkedBlockingQueue<>();
+    for (int i = 0; i < clients; i++) {
+      executor.execute(() -> {
+        begun.countDown();
+        disk.join();
+        wasInterrupted.add(Thread.interrupted());
+      });
+    }
+    begun.await();
+    // The executor's lock holds back its threads and its timer.
+    synchronized (executor) {
+      IntStream.rangeClosed(0, HttpExchangeExecutor.GRACE_CHECKS).forEach(i -> executor.check());
+      IntStream.range(0, requests).forEach(i -> executor.execute(() -> {}));
+      IntStream.range(0, checks).forEach(i -> executor.check());
+      disk.complete(null);
+      long disconnected = 0;
+      for (int i = 0; i < clients; i++) {
+        disconnected += wasInterrupted.take() ? 1 : 0;
+      }
+      return disconnected;
+    }
+  }
 }
