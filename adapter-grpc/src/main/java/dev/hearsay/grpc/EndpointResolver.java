@@ -119,17 +119,16 @@ final class EndpointResolver extends NameResolver {
     }
   }
 
-  /** Looks up the next hop, and settles for its last answer if the lookup is slow. */
   private CompletableFuture<InetAddress[]> lookUp() {
-    NameLookups lookups = transports.lookups();
-    CompletableFuture<InetAddress[]> found = lookups.lookUp(next.hostToDial()).copy();
+    CompletableFuture<Void> slow = new CompletableFuture<>();
+    CompletableFuture<InetAddress[]> found = transports.lookups().lookUp(next.hostToDial(), slow);
     if (!found.isDone()) {
       Future<?> timer =
           transports.schedule(
               NameLookups.slowAfter(timeout),
               () -> {
                 isLookupSlow = true;
-                lookups.lastAnswer(next.hostToDial()).ifPresent(found::complete);
+                slow.complete(null);
               });
       var ignored = found.whenComplete((answer, failure) -> timer.cancel(false));
     }

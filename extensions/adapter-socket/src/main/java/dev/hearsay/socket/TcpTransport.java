@@ -12,6 +12,7 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -103,19 +104,16 @@ public final class TcpTransport implements StreamTransport {
     }
   }
 
-  /**
-   * Waits for a lookup, and settles for the last answer if the lookup is slow. Gives up before the
-   * dial's timeout, so that the failure names the lookup.
-   */
+  /** Gives up before the dial's timeout, so that the failure names the lookup. */
   private InetAddress[] lookUp(String host, Duration timeout) throws IOException {
-    Future<InetAddress[]> lookup = lookups.lookUp(host);
-    Duration slow = NameLookups.slowAfter(timeout);
-    Optional<InetAddress[]> found = await(lookup, slow).or(() -> lookups.lastAnswer(host));
-    if (found.isPresent()) {
-      return found.get();
+    CompletableFuture<Void> slow = new CompletableFuture<>();
+    Future<InetAddress[]> lookup = lookups.lookUp(host, slow);
+    Duration wait = NameLookups.slowAfter(timeout);
+    if (await(lookup, wait).isEmpty()) {
+      slow.complete(null);
     }
-    return await(lookup, slow.multipliedBy(2))
-        .orElseThrow(() -> new IOException(NameLookups.unfinished(host, slow.multipliedBy(3))));
+    return await(lookup, wait.multipliedBy(2))
+        .orElseThrow(() -> new IOException(NameLookups.unfinished(host, wait.multipliedBy(3))));
   }
 
   /** Does not wait for the name server, because the order is only an optimization. */

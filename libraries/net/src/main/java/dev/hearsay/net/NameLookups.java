@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -27,7 +28,11 @@ import java.util.stream.Stream;
  *
  * <p>A lookup outlives the dial that started it, and its answer is remembered. Every dial asks
  * again, because peers move. If the new answer takes longer than {@link #slowAfter}, the dial uses
- * the {@link #lastAnswer}, as in RFC 8767.
+ * the last answer, as in RFC 8767.
+ *
+ * <p>A lookup that fails sooner fails the dial. RFC 8767 forbids stale answers for a name that no
+ * longer exists, and the JDK reports such a name in the same way as a server failure. The last
+ * answer is still kept, because the lookups of an unreachable name server also end in failure.
  *
  * <p>Concurrent dials share a lookup, so a name that hangs occupies only one thread. IP addresses
  * need no thread. Thread-safe.
@@ -100,6 +105,19 @@ public final class NameLookups implements AutoCloseable {
     return locked(() -> Objects.requireNonNullElseGet(pending.get(host), () -> start(host)));
   }
 
+  /**
+   * Looks up a host for a dial. The result is the host's last answer, if there is one, when {@code
+   * slow} completes before the lookup does.
+   *
+   * @param slow completed by the caller after {@link #slowAfter}
+   * @throws RejectedExecutionException if this object is closed
+   */
+  public CompletableFuture<InetAddress[]> lookUp(String host, CompletionStage<?> slow) {
+    CompletableFuture<InetAddress[]> found = lookUp(host).copy();
+    var ignored = slow.thenRun(() -> lastAnswer(host).ifPresent(found::complete));
+    return found;
+  }
+
   private static Optional<InetAddress[]> parse(String host) throws UnknownHostException {
     if (host.contains(":")) {
       // The brackets keep the JDK from treating a malformed address as a name.
@@ -136,9 +154,7 @@ public final class NameLookups implements AutoCloseable {
     lock.lock();
     try {
       pending.remove(host);
-      if (found.length == 0) {
-        answers.remove(host);
-      } else {
+      if (found.length > 0) {
         answers.put(host, Arrays.copyOf(found, Math.min(found.length, MAX_REMEMBERED_ADDRESSES)));
       }
       if (answers.size() > MAX_NAMES) {
@@ -149,7 +165,7 @@ public final class NameLookups implements AutoCloseable {
     }
   }
 
-  /** Returns the addresses that the host's last completed lookup found, unless it failed. */
+  /** Returns the addresses that the host's last successful lookup found. */
   public Optional<InetAddress[]> lastAnswer(String host) {
     return locked(() -> Optional.ofNullable(answers.get(host)));
   }

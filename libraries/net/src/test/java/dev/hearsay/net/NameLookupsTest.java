@@ -27,9 +27,10 @@ class NameLookupsTest {
   private final NameLookups lookups =
       new NameLookups(this::lookUp, Threads.pool("lookup", NameLookups.MAX_THREADS));
   private volatile boolean exists = true;
+  private volatile boolean isServerSlow;
 
   private InetAddress[] lookUp(String host) throws UnknownHostException {
-    if (host.startsWith("slow")) {
+    if (isServerSlow || host.startsWith("slow")) {
       slowCalls.incrementAndGet();
       return slowAnswer.join();
     }
@@ -58,15 +59,42 @@ class NameLookupsTest {
   }
 
   @Test
-  void answerIsRememberedUntilALookupFails() {
+  void failedLookupKeepsTheLastAnswerButDoesNotReturnIt() {
     assertThat(lookups.lastAnswer("name")).isEmpty();
     assertThat(lookups.addressesOf("name")).hasSize(1);
-    assertThat(lookups.lastAnswer("name").orElseThrow()).isEqualTo(FOUND);
 
     exists = false;
 
     assertThat(lookups.addressesOf("name")).isEmpty();
-    assertThat(lookups.lastAnswer("name")).isEmpty();
+    assertThat(lookups.lastAnswer("name").orElseThrow()).isEqualTo(FOUND);
+  }
+
+  @Test
+  void dialUsesTheLastAnswerOnceItsLookupIsSlowEvenAfterAFailure() {
+    lookups.lookUp("name").join();
+    exists = false;
+    assertThatThrownBy(lookups.lookUp("name", new CompletableFuture<Void>())::join)
+        .hasCauseInstanceOf(UnknownHostException.class);
+    isServerSlow = true;
+    CompletableFuture<Void> slow = new CompletableFuture<>();
+    CompletableFuture<InetAddress[]> dial = lookups.lookUp("name", slow);
+    assertThat(dial).isNotDone();
+
+    slow.complete(null);
+
+    assertThat(dial.resultNow()).isEqualTo(FOUND);
+    assertThat(lookups.lookUp("name")).isNotDone();
+  }
+
+  @Test
+  void dialWithoutALastAnswerKeepsWaitingForASlowLookup() {
+    CompletableFuture<InetAddress[]> dial =
+        lookups.lookUp("slow", CompletableFuture.completedFuture("slow"));
+    assertThat(dial).isNotDone();
+
+    slowAnswer.complete(FOUND);
+
+    assertThat(dial.join()).isEqualTo(FOUND);
   }
 
   @Test
