@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures the rate of long work, estimates the remaining time, and decides when to log both. The
- * rate covers the last 30 to 60 seconds. Confined to one thread, except for {@link #reading}.
+ * rate covers the last 30 to 60 seconds. If the total grows, the estimate assumes that it keeps
+ * growing at its recent rate. Confined to one thread, except for {@link #reading}.
  */
 public final class WorkMeter {
 
@@ -24,19 +25,23 @@ public final class WorkMeter {
    *
    * @param unit the plural name of what is counted
    * @param perSecond the recent rate, or empty if it is not known yet
+   * @param growth how the total is growing
    */
-  public record Reading(long done, long total, String unit, OptionalDouble perSecond) {
+  public record Reading(
+      long done, long total, String unit, OptionalDouble perSecond, Growth growth) {
 
     /** Returns the amount of work that is left. */
     public long remaining() {
       return Long.compareUnsigned(done, total) < 0 ? total - done : 0;
     }
 
-    /** Returns the estimated time, or empty unless the work is making progress. */
+    /**
+     * Returns the estimated time, or empty unless the work advances faster than the total grows.
+     */
     public OptionalLong secondsLeft() {
-      double rate = perSecond.orElse(0);
-      return rate > 0
-          ? OptionalLong.of((long) Math.ceil(unsigned(remaining()) / rate))
+      double gain = perSecond.orElse(0) - growth.perSecond();
+      return gain > 0
+          ? OptionalLong.of((long) Math.ceil((unsigned(remaining()) + growth.unreported()) / gain))
           : OptionalLong.empty();
     }
 
@@ -46,11 +51,14 @@ public final class WorkMeter {
       String counts =
           "%s%% (%s of %s %s)"
               .formatted(percent, Long.toUnsignedString(done), Long.toUnsignedString(total), unit);
-      if (secondsLeft().isEmpty()) {
+      if (perSecond.orElse(0) <= 0) {
         return perSecond.isEmpty() ? counts : counts + ", no recent progress";
       }
-      return "%s, %s %s/s, about %s left"
-          .formatted(counts, rate(perSecond.orElse(0)), unit, time(secondsLeft().orElse(0)));
+      String outlook =
+          secondsLeft().isEmpty()
+              ? "no faster than the total grows"
+              : "about " + time(secondsLeft().orElse(0)) + " left";
+      return "%s, %s %s/s, %s".formatted(counts, rate(perSecond.orElse(0)), unit, outlook);
     }
 
     private static String rate(double value) {
@@ -66,13 +74,62 @@ public final class WorkMeter {
       long minutes = Math.round(seconds / 60.0);
       return minutes < 120 ? minutes + " min" : Math.round(minutes / 60.0) + " h";
     }
+  }
 
-    private static double unsigned(long value) {
-      return value < 0 ? value + 0x1p64 : (double) value;
+  /**
+   * The growth of a total.
+   *
+   * @param unreported the estimated growth since the total last changed
+   */
+  public record Growth(double perSecond, double unreported) {
+    /** The growth of a fixed total. */
+    public static final Growth NONE = new Growth(0, 0);
+  }
+
+  private record Sample(long count, long nanos) {
+    double rateSince(Sample earlier) {
+      return unsigned(count - earlier.count()) * 1e9 / (nanos - earlier.nanos());
     }
   }
 
-  private record Sample(long done, long nanos) {}
+  /**
+   * The recent changes of a total. A total may be updated only every few minutes, so its growth is
+   * measured from one change to another.
+   */
+  private static final class Trend {
+    /** The growth has ended if the next change takes this many times as long as the last one. */
+    private static final int OVERDUE_FACTOR = 3;
+
+    private Sample older;
+    private Sample newer;
+    private Sample latest;
+    private Duration expiry = INTERVAL;
+
+    Trend(Sample first) {
+      older = first;
+      newer = first;
+      latest = first;
+    }
+
+    void add(Sample change) {
+      long gapNanos = change.nanos() - latest.nanos();
+      expiry = Duration.ofNanos(Math.max(INTERVAL.toNanos(), OVERDUE_FACTOR * gapNanos));
+      latest = change;
+      if (change.nanos() - newer.nanos() >= INTERVAL.toNanos()) {
+        older = newer;
+        newer = change;
+      }
+    }
+
+    Growth growth(Now now) {
+      if (latest.nanos() - older.nanos() < MIN_SAMPLE_TIME.toNanos()
+          || now.hasPassed(expiry, latest.nanos())) {
+        return Growth.NONE;
+      }
+      double rate = latest.rateSince(older);
+      return new Growth(rate, rate * (now.elapsedNanos() - latest.nanos()) / 1e9);
+    }
+  }
 
   private final String unit;
   private final Duration quietTime;
@@ -81,6 +138,7 @@ public final class WorkMeter {
   private @Nullable Sample older;
 
   private Sample newer = new Sample(0, 0);
+  private Trend totals = new Trend(newer);
   private long startNanos;
   private @Nullable Sample logged;
   private volatile @Nullable Reading reading;
@@ -104,27 +162,43 @@ public final class WorkMeter {
    */
   public Optional<Reading> update(long done, long total, Now now) {
     Sample current = new Sample(done, now.elapsedNanos());
-    if (older == null || Long.compareUnsigned(done, newer.done()) < 0) {
+    if (older == null || Long.compareUnsigned(done, newer.count()) < 0) {
       older = current;
       newer = current;
       startNanos = now.elapsedNanos();
+      totals = new Trend(new Sample(total, startNanos));
     } else if (now.hasPassed(INTERVAL, newer.nanos())) {
       older = newer;
       newer = current;
     }
+    recordTotal(total, now);
     if (!now.hasPassed(quietTime, startNanos)) {
       return Optional.empty();
     }
     OptionalDouble rate =
         now.hasPassed(MIN_SAMPLE_TIME, older.nanos())
-            ? OptionalDouble.of((done - older.done()) * 1e9 / (current.nanos() - older.nanos()))
+            ? OptionalDouble.of(current.rateSince(older))
             : OptionalDouble.empty();
-    reading = new Reading(done, total, unit, rate);
-    if (logged != null && (logged.done() == done || !now.hasPassed(INTERVAL, logged.nanos()))) {
+    reading = new Reading(done, total, unit, rate, totals.growth(now));
+    if (logged != null && (logged.count() == done || !now.hasPassed(INTERVAL, logged.nanos()))) {
       return Optional.empty();
     }
     logged = current;
     return reading();
+  }
+
+  /** A total that shrinks, or changes right after the start, is a correction rather than growth. */
+  private void recordTotal(long total, Now now) {
+    int change = Long.compareUnsigned(total, totals.latest.count());
+    if (change > 0 && now.hasPassed(quietTime, startNanos)) {
+      totals.add(new Sample(total, now.elapsedNanos()));
+    } else if (change != 0) {
+      totals = new Trend(new Sample(total, now.elapsedNanos()));
+    }
+  }
+
+  private static double unsigned(long value) {
+    return value < 0 ? value + 0x1p64 : (double) value;
   }
 
   /** Ends the work. */

@@ -54,6 +54,20 @@ class ChannelProgressTest extends ChannelFixture {
   }
 
   @Test
+  void estimateIncludesTheBlocksThatAreStillToBeOrdered() {
+    gossip.provenHeight = 401;
+    ChannelLifecycle channel = join(CHAIN, 0);
+
+    for (int second = 0; second < 20; second++) {
+      gossip.provenHeight += 5;
+      receive(1, 10);
+    }
+
+    assertThat(ChannelProgress.describe(reading(channel, Task.CATCH_UP)))
+        .isEqualTo("300 to go, 40% (201 of 501 blocks), 10 blocks/s, about 60 s left");
+  }
+
+  @Test
   void steadyTrafficIsNoCatchUp() {
     ChannelLifecycle channel = join(CHAIN, 0);
 
