@@ -80,7 +80,7 @@ class NodeBackfillTest extends NodeFixture {
         NodeProcess ignored = start(latest)) {
       awaitChannels("mychannel cannot be backfilled right now: no peer or orderer can be asked");
       assertThat(channels())
-          .contains("mychannel is being backfilled: 21 to go, 4% (1 of 22 blocks)");
+          .contains("mychannel is backfilling old blocks: 21 to go, 4% (1 of 22 blocks)");
       assertThat(Cli.run(List.of("channels", "--json", "--admin", admin.text())).out())
           .contains("BACKFILL", "\"done\"", "\"total\"", "\"message\"");
       assertThat(remaining()).isEqualTo(21);
@@ -90,7 +90,7 @@ class NodeBackfillTest extends NodeFixture {
         awaitLog(log, "backfill is complete", 1);
       }
 
-      assertThat(channels()).contains("is stored starting at block 0").doesNotContain("backfilled");
+      assertThat(channels()).contains("is stored starting at block 0").doesNotContain("backfill");
       assertThat(remaining()).isZero();
     }
   }
@@ -104,7 +104,7 @@ class NodeBackfillTest extends NodeFixture {
         await().atMost(TIMEOUT).until(() -> !late.service().peersOfChannel(CHANNEL).isEmpty());
         assertThat(channels())
             .contains("is stored starting at block 21")
-            .doesNotContain("backfilled");
+            .doesNotContain("backfill");
       }
       try (Stream<Path> files = Files.walk(temporary)) {
         assertThat(files).noneMatch(file -> file.endsWith("mychannel.blocks.history"));

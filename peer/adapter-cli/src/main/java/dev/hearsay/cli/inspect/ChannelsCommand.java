@@ -2,6 +2,7 @@
 
 package dev.hearsay.cli.inspect;
 
+import dev.hearsay.application.history.ChannelProgress.Task;
 import dev.hearsay.cli.client.JsonObject;
 import dev.hearsay.cli.support.TextTable;
 import dev.hearsay.domain.limit.PrintableText;
@@ -45,14 +46,13 @@ public final class ChannelsCommand extends StateCommand {
     return isLeader ? "leader" : "";
   }
 
-  private static String activity(String task) {
-    return switch (task) {
-      case "CATCH_UP" -> "is catching up";
-      case "BACKFILL" -> "is being backfilled";
-      case "CONFIGURATION_SEARCH" -> "is searching old blocks for a configuration";
-      case "SIGNATURE_AUDIT" -> "is verifying the signatures of old blocks";
-      default -> "is running " + task;
-    };
+  /** A node of a later version may report a task that this version does not know. */
+  private static String activity(String name) {
+    return Stream.of(Task.values())
+        .filter(task -> task.name().equals(name))
+        .map(Task::activity)
+        .findFirst()
+        .orElse("running " + name);
   }
 
   /** Returns a sentence for each value that the node reports about a channel. */
@@ -67,13 +67,13 @@ public final class ChannelsCommand extends StateCommand {
     add.accept("is stored starting at block %s", "firstBlock");
     for (JsonObject task : channel.objects("progress")) {
       sentences.add(
-          "%s %s: %s"
+          "%s is %s: %s"
               .formatted(channel.text("name"), activity(task.text("task")), task.text("message")));
     }
     // Earlier versions report no progress.
     if (!channel.fields().containsKey("progress")
         && !channel.text("backfillRemaining").equals("0")) {
-      add.accept("is being backfilled: %s to go", "backfillRemaining");
+      add.accept("is " + Task.BACKFILL.activity() + ": %s to go", "backfillRemaining");
     }
     add.accept("cannot be backfilled right now: %s", "backfillProblem");
     if (channel.text("member").equals("false")) {

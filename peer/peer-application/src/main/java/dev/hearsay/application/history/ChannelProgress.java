@@ -50,6 +50,11 @@ public final class ChannelProgress {
       this.activity = activity;
       this.quietTime = Duration.ofSeconds(quietSeconds);
     }
+
+    /** Returns a phrase like {@code catching up}, for the log and the CLI. */
+    public String activity() {
+      return activity;
+    }
   }
 
   private final ChannelId channel;
@@ -82,13 +87,8 @@ public final class ChannelProgress {
     if (isRunning) {
       meter
           .update(done, total, now)
-          .ifPresent(due ->
-              LOG.info(
-                  "channel '{}': {}, {} to go, {}",
-                  channel,
-                  task.activity,
-                  Long.toUnsignedString(due.remaining()),
-                  due.describe()));
+          .ifPresent(
+              due -> LOG.info("channel '{}': {}, {}", channel, task.activity, describe(due)));
     } else {
       meter.stop();
     }
