@@ -181,7 +181,8 @@ public final class PrometheusGossipMetrics implements InlineListener, Metric.Sin
   private final Gauge backfillRemaining =
       gauge(
           "gossip_state_backfill_remaining",
-          "old blocks that the ledger still has to backfill",
+          "old blocks that the ledger still has to fetch or, once all are fetched, to verify;"
+              + " rises again when fetching ends",
           CHANNEL);
   private final Gauge leader =
       gauge(

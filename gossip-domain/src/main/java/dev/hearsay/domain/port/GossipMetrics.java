@@ -76,7 +76,8 @@ public interface GossipMetrics {
    * Reports how many old blocks a ledger still has to backfill. Called when the node joins the
    * channel and whenever the number changes, but only for ledgers that are being backfilled.
    *
-   * @param remaining the number of missing blocks, unsigned; 0 if the ledger starts at block 0
+   * @param remaining the unsigned number of missing blocks or, once all are fetched, of unverified
+   *     blocks, so it rises again when fetching ends; 0 if the ledger starts at block 0
    */
   default void backfilling(ChannelId channel, long remaining) {}
 

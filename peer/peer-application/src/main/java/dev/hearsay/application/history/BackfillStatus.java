@@ -4,7 +4,8 @@ package dev.hearsay.application.history;
 /**
  * The progress of backfilling a ledger.
  *
- * @param remaining the number of missing blocks, unsigned; 0 if the ledger is complete
+ * @param remaining the unsigned number of missing blocks or, once all are fetched, of unverified
+ *     blocks; 0 if the ledger is complete
  * @param source the peer or orderer that was asked last, or empty if there is none
  * @param problem the reason why the last batch failed, or empty if it did not fail
  */
