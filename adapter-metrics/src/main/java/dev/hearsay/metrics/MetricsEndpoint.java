@@ -2,9 +2,11 @@
 
 package dev.hearsay.metrics;
 
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import dev.hearsay.net.http.OperationsServer;
-import io.prometheus.metrics.exporter.httpserver.MetricsHandler;
+import io.prometheus.metrics.exporter.common.PrometheusScrapeHandler;
+import io.prometheus.metrics.exporter.httpserver.HttpExchangeAdapter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -52,7 +54,23 @@ public final class MetricsEndpoint implements AutoCloseable {
 
   /** Returns a handler that serves the metrics, for applications that run their own HTTP server. */
   public static HttpHandler handler(PrometheusGossipMetrics metrics) {
-    return new MetricsHandler(metrics.registry());
+    PrometheusScrapeHandler scrapes = new PrometheusScrapeHandler(metrics.registry());
+    return exchange -> scrapes.handleRequest(new ScrapeExchange(exchange));
+  }
+
+  /**
+   * An exchange that leaves I/O errors to the HTTP server, which closes the connection. The
+   * Prometheus library would log an error for every scraper that disconnects.
+   */
+  private static final class ScrapeExchange extends HttpExchangeAdapter {
+    ScrapeExchange(HttpExchange exchange) {
+      super(exchange);
+    }
+
+    @Override
+    public void handleException(IOException disconnected) throws IOException {
+      throw disconnected;
+    }
   }
 
   /** Returns the port that the server listens on. */
