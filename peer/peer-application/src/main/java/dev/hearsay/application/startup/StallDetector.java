@@ -61,8 +61,12 @@ public final class StallDetector implements InlineListener {
   /** How much later than the previous observation a connection attempt may have begun. */
   private static final Duration OBSERVATION_LAG = Duration.ofSeconds(1);
 
-  private static final String SIZE_ADVICE =
+  private static final String PEER_SIZE_ADVICE =
       "; increase the heap or peer.maxRecvMsgSize, as 'hearsay doctor' recommends";
+
+  /** {@code peer.maxRecvMsgSize} does not apply to blocks from orderers. */
+  private static final String ORDERER_SIZE_ADVICE =
+      "; increase the heap: a block from an orderer is limited to 25% of the heap, and to 100 MiB";
 
   private final AtomicLong oversizedMessages = new AtomicLong();
   private final Map<ChannelLifecycle, Watch> watches = new HashMap<>();
@@ -284,7 +288,8 @@ public final class StallDetector implements InlineListener {
           .delivery()
           .filter(orderers -> !orderers.problem().isEmpty())
           .filter(orderers -> orderers.ends().containsKey(DeliveryEnd.BLOCK_TOO_LARGE))
-          .flatMap(orderers -> stall(Cause.BLOCK_TOO_LARGE, orderers.problem() + SIZE_ADVICE));
+          .flatMap(
+              orderers -> stall(Cause.BLOCK_TOO_LARGE, orderers.problem() + ORDERER_SIZE_ADVICE));
     }
 
     /**
@@ -300,7 +305,7 @@ public final class StallDetector implements InlineListener {
         return stall(
             Cause.BLOCK_TOO_LARGE,
             "block %s has not arrived, and peers are sending messages that are too large%s"
-                .formatted(Long.toUnsignedString(height), SIZE_ADVICE));
+                .formatted(Long.toUnsignedString(height), PEER_SIZE_ADVICE));
       }
       return isBelow(height, higher(heights.proven(), heights.majorityClaim()))
           ? stall(Cause.BLOCK_MISSING, waiting)

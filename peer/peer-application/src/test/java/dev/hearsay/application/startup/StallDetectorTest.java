@@ -120,6 +120,9 @@ class StallDetectorTest extends ChannelFixture {
     orderer.end(DeliveryEnd.BLOCK_TOO_LARGE);
 
     assertThat(after(1, channel)).containsExactly(Cause.BLOCK_TOO_LARGE);
+    assertThat(detector.stalls().getFirst().describe())
+        .contains("increase the heap")
+        .doesNotContain("peer.maxRecvMsgSize");
   }
 
   @Test
