@@ -181,14 +181,23 @@ final class DemoRun {
       return "no node is running; 'start %s' starts one%s"
           .formatted(network.names().getFirst(), blocks());
     }
-    String membership =
-        progress.isComplete()
-            ? "all nodes know each other"
-            : "%s of %s pairs know each other".formatted(progress.known(), progress.expected());
+    String membership = membership(progress);
     return membershipMillis == null
         ? membership
         : String.format(
             Locale.ROOT, "%s; formed in %.2f s%s", membership, membershipMillis / 1e3, blocks());
+  }
+
+  /** Describes the progress, which covers only the nodes that are running and not paused. */
+  private String membership(FormationProgress progress) {
+    if (!progress.isComplete()) {
+      return "%s of %s pairs know each other".formatted(progress.known(), progress.expected());
+    }
+    int running = network.running().size();
+    int all = network.names().size();
+    return running == all
+        ? "all nodes know each other"
+        : "%s of %s nodes are running and know each other".formatted(running, all);
   }
 
   private String blocks() {

@@ -70,6 +70,19 @@ class DemoRunTest {
   }
 
   @Test
+  void statusSaysThatANodeIsDown() throws InterruptedException {
+    display
+        .thenType(new PromptCommand.Kill(NODE), all(Opinion.ALIVE))
+        .thenType(
+            new PromptCommand.Quit(),
+            snapshot -> network.running().size() == 5 && network.membershipProgress().isComplete());
+
+    run();
+
+    assertThat(display.finalStatus()).startsWith("5 of 6 nodes are running");
+  }
+
+  @Test
   void commandsWithoutEffectAreAnswered() throws InterruptedException {
     // Only the first command is certain to run before the network has formed.
     commands.add(new PromptCommand.Publish(1));
