@@ -87,7 +87,6 @@ public final class OrdererHeight {
   private final Supplier<Optional<DeliveryView>> delivery;
   private final HistoryPorts ports;
   private final long firstHeight;
-
   private final OrdererSelector selector;
 
   /** Separate, so that the watch's backoff during an outage does not delay the first question. */
@@ -316,6 +315,7 @@ public final class OrdererHeight {
 
   private void doWithoutSecondAnswer() {
     if (phase == Phase.ASKING) {
+      hasLagged = false;
       phase = Phase.LEVEL;
     }
   }
