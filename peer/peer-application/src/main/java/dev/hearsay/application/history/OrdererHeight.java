@@ -50,7 +50,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An answer is only a claim, because its signatures may depend on a configuration that the
  * ledger has not reached. The node therefore waits for no height indefinitely, and once it has
- * reached a confirmed height, no claim affects its readiness again.
+ * reached a confirmed height or has been level for {@link #TRUSTED_AFTER}, no claim affects its
+ * readiness again.
  *
  * <p>Confined to the follower's loop, except where noted.
  */
@@ -70,6 +71,9 @@ public final class OrdererHeight {
 
   /** How long a reported height is believed while the ledger does not grow. */
   static final Duration STALL_TIMEOUT = Duration.ofMinutes(5);
+
+  /** A node that has been level for this long falls behind because of new traffic, if at all. */
+  private static final Duration TRUSTED_AFTER = Duration.ofMinutes(5);
 
   /** How long a starting node waits at most, even if its ledger keeps growing. */
   static final Duration MAX_WAIT = Duration.ofDays(1);
@@ -122,6 +126,9 @@ public final class OrdererHeight {
   private int answers;
   private long startedNanos;
   private long answeredNanos;
+
+  /** The last time that the node was not in {@link Phase#LEVEL}. */
+  private long unsureNanos;
 
   /** When the node began to need an answer. */
   private long waitingNanos;
@@ -230,6 +237,11 @@ public final class OrdererHeight {
       phase = Phase.SETTLED;
     }
     if (phase == Phase.ASKING && now.hasPassed(MAX_WAIT, startedNanos)) {
+      phase = Phase.SETTLED;
+    }
+    if (phase != Phase.LEVEL) {
+      unsureNanos = now.elapsedNanos();
+    } else if (now.hasPassed(TRUSTED_AFTER, unsureNanos)) {
       phase = Phase.SETTLED;
     }
     if (phase == Phase.WATCHING && (height != firstHeight || follower.hasSeenLargeBlock())) {

@@ -289,11 +289,27 @@ class OrdererHeightTest extends ChannelFixture {
   void burstOfBlocksDoesNotMakeAHealthyLeaderUnready() {
     newest.heights = host -> 1L;
     ChannelLifecycle channel = start(Leadership.STATIC);
-    loop.advance(600);
+    loop.advance(60);
 
     newest.heights = host -> 401L;
     for (int second = 0; second < 60; second++) {
       receive(second < 8 ? 50 : 0, 0);
+      loop.advance(1);
+      assertThat(channel.lastingOrdererLag()).isEmpty();
+    }
+
+    assertThat(newest.asked).isNotEmpty();
+  }
+
+  @Test
+  void leaderThatHasLongBeenLevelStaysReadyDuringASlowBurst() {
+    newest.heights = host -> 1L;
+    ChannelLifecycle channel = start(Leadership.STATIC);
+    loop.advance(600);
+
+    newest.heights = host -> 601L;
+    for (int second = 0; second < 120; second++) {
+      receive(5, 0);
       loop.advance(1);
       assertThat(channel.lastingOrdererLag()).isEmpty();
     }
