@@ -61,6 +61,9 @@ final class DeliverCall implements DeliverStream.Reader {
 
   private @Nullable DeliverStream stream;
 
+  /** Runs whenever the orderer has sent a response, or a part of one. */
+  private volatile Runnable onAnswer = () -> {};
+
   /** Whether the stream was idle and has not responded since, so the orderer may have closed it. */
   private boolean mayBeStale;
 
@@ -133,6 +136,7 @@ final class DeliverCall implements DeliverStream.Reader {
       connection.release();
       return;
     }
+    onAnswer = () -> connection.onAnswer(request);
     stream = new DeliverStream(orderer, connection, channels, pool, context);
     send(signed);
   }
@@ -194,6 +198,7 @@ final class DeliverCall implements DeliverStream.Reader {
 
   @Override
   public void onResponse(byte[] response) {
+    onAnswer.run();
     mayBeStale = false;
     isReading = false;
     switch (DeliverCodec.decode(response)) {
@@ -218,6 +223,7 @@ final class DeliverCall implements DeliverStream.Reader {
 
   @Override
   public void onProgress(int bytes) {
+    onAnswer.run();
     listener.report(target -> target.receiving(delivery, bytes));
   }
 

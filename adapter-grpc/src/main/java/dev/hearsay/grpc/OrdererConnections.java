@@ -104,11 +104,7 @@ final class OrdererConnections {
     if (request.content() == Content.BLOCKS) {
       return connect(target, orderer, false);
     }
-    Connection connection = acquireShared(target, orderer);
-    if (!request.asksForNewest()) {
-      connection.outlastsStreams = true;
-    }
-    return connection;
+    return acquireShared(target, orderer);
   }
 
   private Connection acquireShared(Target target, Orderer orderer) {
@@ -184,7 +180,7 @@ final class OrdererConnections {
     private @Nullable Future<?> idle;
     private volatile boolean wasEstablished;
 
-    /** Whether more streams are likely. Requests for the newest block are too rare for that. */
+    /** Whether more streams are likely. */
     private volatile boolean outlastsStreams;
 
     private Connection(Target target, @Nullable SslContext context, boolean isShared) {
@@ -212,6 +208,16 @@ final class OrdererConnections {
     /** Records that a stream has reached the orderer. */
     void onEstablished() {
       wasEstablished = true;
+    }
+
+    /**
+     * Records that the orderer has begun to answer a request. A node that has waited for one block
+     * will wait for the next one too, but it rarely asks for the newest block.
+     */
+    void onAnswer(DeliverRequest request) {
+      if (!request.asksForNewest()) {
+        outlastsStreams = true;
+      }
     }
 
     /** Records that a delivery is about to send its request, and returns the time. */

@@ -97,6 +97,18 @@ class OrdererConnectionsTest {
   }
 
   @Test
+  void watchThatIsCanceledBeforeAnyAnswerLeavesNoConnectionOpen()
+      throws InterruptedException, TimeoutException {
+    long watch = watch(1);
+    // The answer to this request shows that the connection has been established.
+    assertSucceeds(watch(DeliverRequest.newest(CHANNEL).first()));
+
+    client.cancel(watch);
+
+    orderer.awaitNoConnections();
+  }
+
+  @Test
   void cancelingOneDeliveryLeavesTheOthersAlone() throws InterruptedException {
     long watch = watch(1);
 
@@ -172,11 +184,12 @@ class OrdererConnectionsTest {
       ClientChannels channels =
           new ClientChannels(
               transports, HttpsProxy.at(""), minute, minute, minute, GrpcLimits.Sizes.DEFAULTS);
+      DeliverRequest request = new DeliverRequest(CHANNEL, 0, Content.HEADERS);
       OrdererConnections.Connection connection =
-          new OrdererConnections(channels, null, Duration.ZERO)
-              .acquire(orderer.orderer(), new DeliverRequest(CHANNEL, 0, Content.HEADERS));
+          new OrdererConnections(channels, null, Duration.ZERO).acquire(orderer.orderer(), request);
       ManagedChannel channel = connection.channel();
       connection.onEstablished();
+      connection.onAnswer(request);
       assertThat(channel.getState(false)).isNotEqualTo(ConnectivityState.SHUTDOWN);
 
       connection.release();
