@@ -25,7 +25,6 @@ import dev.hearsay.domain.time.Progress;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.function.Supplier;
@@ -121,7 +120,12 @@ public final class OrdererHeight {
   /** The last two orderers that have answered, with the latest at the end. */
   private final SequencedSet<Orderer> answerers = new LinkedHashSet<>();
 
-  private @Nullable OrdererWatch watch;
+  /**
+   * Closed as soon as the watch has done its job. Otherwise, a Fabric 2.5 orderer would answer its
+   * open requests with copies of the next block.
+   */
+  private final LoopScope watchScope;
+
   private @Nullable Request request;
   private int answers;
   private long startedNanos;
@@ -169,6 +173,7 @@ public final class OrdererHeight {
     this.selector = new OrdererSelector(ports.delivery().patience(), ports.loop().randomness());
     this.watchSelector =
         new OrdererSelector(ports.delivery().patience(), ports.loop().randomness());
+    this.watchScope = ports.loop().child();
     this.phase = ports.delivery().leadership() == Leadership.NONE ? Phase.SETTLED : Phase.WATCHING;
   }
 
@@ -181,12 +186,12 @@ public final class OrdererHeight {
     startedNanos = now.elapsedNanos();
     waitingNanos = startedNanos;
     answeredNanos = startedNanos;
-    watch =
+    OrdererWatch watch =
         OrdererWatches.connect(
             ports.gossip().channel(),
             ports.orderers().get(),
             watchSelector,
-            ports.loop(),
+            watchScope,
             new NextBlock());
     watch.start(firstHeight, orderers(), now);
     check();
@@ -275,7 +280,7 @@ public final class OrdererHeight {
 
   /** A leader begins with the orderer that it uses. */
   private void beginAsking(Now now) {
-    Objects.requireNonNull(watch).stop();
+    watchScope.close();
     waitingNanos = now.elapsedNanos();
     hasWaitedEnough = false;
     phase = Phase.ASKING;
@@ -374,7 +379,7 @@ public final class OrdererHeight {
     public void connected(boolean isConnected) {
       if (isConnected && phase == Phase.WATCHING && ledger.height() == firstHeight) {
         phase = Phase.LEVEL;
-        ports.loop().execute(Objects.requireNonNull(watch)::stop);
+        ports.loop().execute(watchScope::close);
       }
     }
   }

@@ -379,6 +379,17 @@ class OrdererHeightTest extends ChannelFixture {
     assertThat(newest.asked).isEmpty();
   }
 
+  @Test
+  void nodeThatIsLevelLeavesNoRequestOpen() {
+    newest.heights = host -> 1L;
+    start(Leadership.STATIC);
+    assertThat(newest.openWatches).isOne();
+
+    loop.advance(4);
+
+    assertThat(newest.openWatches).isZero();
+  }
+
   private record Orderers(int count) implements BlockFormat {
     @Override
     public Optional<OrderingService> orderingService(Bytes block) {

@@ -32,6 +32,9 @@ public final class NewestBlocks {
   /** Returns the height that a host reports. */
   public Function<String, Long> heights = host -> REFUSES;
 
+  /** The number of watches whose client has not been closed. */
+  public int openWatches;
+
   private Runnable sendPart = () -> {};
 
   /** Reports the progress of a large block in response to the last request. */
@@ -63,8 +66,13 @@ public final class NewestBlocks {
       @Override
       public void deliverThrough(
           long delivery, Orderer orderer, DeliverRequest request, long last) {
-        isWatch |=
-            !usesOther && request.content() == Content.HEADERS && clock.get().equals(created);
+        if (!isWatch
+            && !usesOther
+            && request.content() == Content.HEADERS
+            && clock.get().equals(created)) {
+          isWatch = true;
+          openWatches++;
+        }
         if (request.asksForNewest()) {
           deliver(delivery, orderer, request);
         } else if (isWatch) {
@@ -102,6 +110,9 @@ public final class NewestBlocks {
 
       @Override
       public void close() {
+        if (isWatch) {
+          openWatches--;
+        }
         if (usesOther) {
           other.close();
         }
