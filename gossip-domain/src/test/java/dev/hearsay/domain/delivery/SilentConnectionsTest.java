@@ -31,7 +31,7 @@ class SilentConnectionsTest {
   private final class Link implements SilentConnections.Connection {
     private final String host;
     private long roundTripMillis = newRoundTripMillis;
-    private long heardMillis = millis;
+    private long readMillis = millis;
     private long usedMillis = millis;
     private int probes;
 
@@ -47,7 +47,7 @@ class SilentConnectionsTest {
 
     @Override
     public long heardNanos() {
-      return heardMillis * 1_000_000;
+      return readMillis * 1_000_000;
     }
 
     @Override
@@ -58,7 +58,7 @@ class SilentConnectionsTest {
     @Override
     public void probe() {
       probes++;
-      after(roundTripMillis, () -> heardMillis = millis);
+      after(roundTripMillis, () -> readMillis = millis);
     }
 
     @Override
@@ -122,7 +122,7 @@ class SilentConnectionsTest {
 
     for (int block = 0; block < 20; block++) {
       run(1_000);
-      link.heardMillis = millis;
+      link.readMillis = millis;
     }
 
     assertThat(link.probes).isZero();
