@@ -52,8 +52,8 @@ public final class Closer implements AutoCloseable {
   }
 
   /**
-   * Closes all resources after {@code failure}, which the caller goes on to throw. An exception
-   * from closing is added to {@code failure} as suppressed, so that it does not hide the cause.
+   * Closes all resources after {@code failure}, which the caller then throws. An exception from
+   * closing is added to {@code failure} as suppressed, so that it does not hide the cause.
    */
   public void closeAfter(Throwable failure) {
     try {
