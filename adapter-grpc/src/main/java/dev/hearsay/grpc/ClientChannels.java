@@ -8,8 +8,11 @@ import io.grpc.netty.shaded.io.grpc.netty.NegotiationType;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.grpc.netty.shaded.io.netty.channel.ChannelPromise;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -67,6 +70,32 @@ record ClientChannels(
         DialOrder.AS_RESOLVED,
         window,
         tuning.andThen(socket -> socket.pipeline().addFirst(new ReadObserver(onRead))));
+  }
+
+  /** Creates a gRPC channel whose TLS handshake may take as long as its calls wait. */
+  ManagedChannel newTrialChannel(Endpoint endpoint, @Nullable SslContext tls) {
+    return newChannel(
+            endpoint,
+            tls,
+            DialOrder.AS_RESOLVED,
+            sizes.window(),
+            socket -> socket.pipeline().addFirst(new NoHandshakeTimeout()))
+        .grpc();
+  }
+
+  /**
+   * Disables Netty's ten-second timeout for TLS handshakes, for which gRPC has no option. Netty
+   * starts that timer right after it has written the ClientHello.
+   */
+  static final class NoHandshakeTimeout extends ChannelOutboundHandlerAdapter {
+    @Override
+    public void write(ChannelHandlerContext context, Object bytes, ChannelPromise promise) {
+      SslHandler tls = context.pipeline().get(SslHandler.class);
+      if (tls != null) {
+        tls.setHandshakeTimeoutMillis(0);
+      }
+      var ignored = context.write(bytes, promise);
+    }
   }
 
   private static final class ReadObserver extends ChannelInboundHandlerAdapter {

@@ -7,7 +7,6 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
-import dev.hearsay.net.DialOrder;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -274,7 +273,7 @@ final class OrdererConnections {
     @Override
     public void tryNewConnection(Consumer<Boolean> result) {
       OrdererProbe.connect(
-          channels.newChannel(target.endpoint(), context, DialOrder.AS_RESOLVED).grpc(),
+          channels.newTrialChannel(target.endpoint(), context),
           channels.connectTimeout(),
           hasOpened -> checks.execute(() -> result.accept(hasOpened)));
     }

@@ -24,6 +24,9 @@ final class OrdererProbe extends ClientCall.Listener<byte[]> {
   private static final MethodDescriptor<byte[], byte[]> PROBE =
       RawMethods.of("orderer.AtomicBroadcast/Probe", MethodType.UNARY);
 
+  /** After this time, keepalive ends the deliveries from a paused orderer anyway. */
+  private static final Duration LINGER = Duration.ofSeconds(80);
+
   private final Runnable onEnd;
 
   private OrdererProbe(Runnable onEnd) {
@@ -35,16 +38,25 @@ final class OrdererProbe extends ClientCall.Listener<byte[]> {
     call(channel, CallOptions.DEFAULT, () -> {});
   }
 
-  /** Opens a channel, reports whether the orderer has answered on it in time, and closes it. */
+  /**
+   * Opens a channel, reports whether the orderer has answered on it in time, and closes it.
+   *
+   * <p>A late channel stays open for {@link #LINGER}. Otherwise, an orderer that was only paused
+   * would log a failed TLS handshake for each attempt.
+   */
   static void connect(ManagedChannel channel, Duration timeout, Consumer<Boolean> result) {
     call(
         channel,
         CallOptions.DEFAULT.withDeadlineAfter(timeout),
         () -> {
           // A channel is ready only once the server's HTTP/2 settings have arrived.
-          boolean hasAnswered = channel.getState(false) == ConnectivityState.READY;
-          channel.shutdownNow();
-          result.accept(hasAnswered);
+          ConnectivityState state = channel.getState(false);
+          if (state == ConnectivityState.CONNECTING) {
+            call(channel, CallOptions.DEFAULT.withDeadlineAfter(LINGER), channel::shutdownNow);
+          } else {
+            channel.shutdownNow();
+          }
+          result.accept(state == ConnectivityState.READY);
         });
   }
 
