@@ -47,10 +47,7 @@ public final class WorkMeter {
 
     /** Returns a text like {@code 25% (500 of 2000 blocks), 10 blocks/s, about 3 min left}. */
     public String describe() {
-      long percent = remaining() == 0 ? 100 : (long) (100 * unsigned(done) / unsigned(total));
-      String counts =
-          "%s%% (%s of %s %s)"
-              .formatted(percent, Long.toUnsignedString(done), Long.toUnsignedString(total), unit);
+      String counts = counts();
       if (perSecond.orElse(0) <= 0) {
         return perSecond.isEmpty() ? counts : counts + ", no recent progress";
       }
@@ -59,6 +56,14 @@ public final class WorkMeter {
               ? "no faster than the total grows"
               : "about " + time(secondsLeft().orElse(0)) + " left";
       return "%s, %s %s/s, %s".formatted(counts, rate(perSecond.orElse(0)), unit, outlook);
+    }
+
+    /** Omits the percentage while the total grows, because it could go backward. */
+    private String counts() {
+      String counts =
+          "%s of %s %s".formatted(Long.toUnsignedString(done), Long.toUnsignedString(total), unit);
+      long percent = remaining() == 0 ? 100 : (long) (100 * unsigned(done) / unsigned(total));
+      return growth.perSecond() > 0 ? counts : "%s%% (%s)".formatted(percent, counts);
     }
 
     private static String rate(double value) {

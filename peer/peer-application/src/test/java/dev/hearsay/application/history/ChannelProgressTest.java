@@ -64,7 +64,7 @@ class ChannelProgressTest extends ChannelFixture {
     }
 
     assertThat(ChannelProgress.describe(reading(channel, Task.CATCH_UP)))
-        .isEqualTo("300 to go, 40% (201 of 501 blocks), 10 blocks/s, about 60 s left");
+        .isEqualTo("300 to go, 201 of 501 blocks, 10 blocks/s, about 60 s left");
   }
 
   @Test

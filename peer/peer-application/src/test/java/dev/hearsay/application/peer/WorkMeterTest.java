@@ -95,7 +95,7 @@ class WorkMeterTest {
 
     assertThat(reading.secondsLeft()).isEmpty();
     assertThat(reading.describe())
-        .isEqualTo("25% (200 of 800 blocks), 10 blocks/s, no faster than the total grows");
+        .isEqualTo("200 of 800 blocks, 10 blocks/s, no faster than the total grows");
   }
 
   @Test
