@@ -14,9 +14,11 @@ import dev.hearsay.domain.port.OrdererListener;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
@@ -25,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives an orderer client's deliveries the connections that the gRPC client would give them.
- * Deliveries of headers share one connection per orderer, which stays open, and every other
- * delivery has its own. Like the gRPC client, this one relies on {@link SilentConnections} to
- * replace silent connections.
+ * Deliveries of headers share one connection per orderer, which stays open once it has carried an
+ * awaited header, and every other delivery has its own. Like the gRPC client, this one relies on
+ * {@link SilentConnections} to replace silent connections.
  */
 final class SimulatedConnections implements OrdererClient {
   private static final Duration ROUND_TRIP = Duration.ofMillis(10);
@@ -46,6 +48,10 @@ final class SimulatedConnections implements OrdererClient {
   private final List<Connection> open = new ArrayList<>();
 
   private final Map<Long, Connection> deliveries = new TreeMap<>();
+
+  /** The deliveries that ask for the newest block. */
+  private final Set<Long> questions = new HashSet<>();
+
   private @Nullable OrdererListener listener;
   private boolean isCheckPlanned;
 
@@ -68,6 +74,8 @@ final class SimulatedConnections implements OrdererClient {
           @Override
           public void received(long delivery, Bytes block) {
             if (arrives(delivery)) {
+              Objects.requireNonNull(deliveries.get(delivery)).outlastsDeliveries |=
+                  !questions.contains(delivery);
               target.received(delivery, block);
             }
           }
@@ -99,6 +107,9 @@ final class SimulatedConnections implements OrdererClient {
             .orElseGet(() -> new Connection(orderer.endpoint(), isShared));
     connection.usedNanos = now();
     deliveries.put(delivery, connection);
+    if (request.asksForNewest()) {
+      questions.add(delivery);
+    }
     client.deliver(delivery, orderer, request);
     check();
   }
@@ -116,7 +127,8 @@ final class SimulatedConnections implements OrdererClient {
 
   private void release(long delivery, boolean isBroken) {
     Connection connection = deliveries.remove(delivery);
-    if (connection != null && (isBroken || !connection.isShared)) {
+    questions.remove(delivery);
+    if (connection != null && (isBroken || !connection.staysOpen())) {
       open.remove(connection);
     }
   }
@@ -150,12 +162,17 @@ final class SimulatedConnections implements OrdererClient {
     private final boolean isShared;
     private long heardNanos = now();
     private long usedNanos;
+    private boolean outlastsDeliveries;
     private final int earlierResets = firewallResets.getAsInt();
 
     Connection(Endpoint orderer, boolean isShared) {
       this.orderer = orderer;
       this.isShared = isShared;
       open.add(this);
+    }
+
+    boolean staysOpen() {
+      return isShared && (outlastsDeliveries || deliveries.containsValue(this));
     }
 
     /** Receives bytes from the orderer, and returns whether they have arrived. */
@@ -197,6 +214,7 @@ final class SimulatedConnections implements OrdererClient {
       open.remove(this);
       for (long delivery : List.copyOf(deliveries.keySet())) {
         if (deliveries.remove(delivery, this)) {
+          questions.remove(delivery);
           client.cancel(delivery);
           Objects.requireNonNull(listener)
               .ended(delivery, DeliveryEnd.CONNECTION_LOST, "the connection went silent");
