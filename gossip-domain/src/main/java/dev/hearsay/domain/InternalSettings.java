@@ -14,9 +14,11 @@ import java.util.function.Consumer;
  * @param compresses whether the node compresses the blocks that it sends to other Hearsay nodes
  * @param startsListed whether Fabric's service discovery lists the node, until the application
  *     changes that
+ * @param extendsBlocks whether channels have parts, compression and lazy push. No configuration key
+ *     turns them off, but a simulation can, to run only the basic protocol
  */
 @InternalApi
-public record InternalSettings(boolean compresses, boolean startsListed) {
+public record InternalSettings(boolean compresses, boolean startsListed, boolean extendsBlocks) {
 
   /** Returns the default settings. */
   public static InternalSettings defaults() {
@@ -28,6 +30,7 @@ public record InternalSettings(boolean compresses, boolean startsListed) {
     Builder builder = new Builder();
     builder.compresses = compresses;
     builder.startsListed = startsListed;
+    builder.extendsBlocks = extendsBlocks;
     changes.accept(builder);
     return builder.build();
   }
@@ -36,11 +39,12 @@ public record InternalSettings(boolean compresses, boolean startsListed) {
   public static final class Builder {
     public boolean compresses = true;
     public boolean startsListed = true;
+    public boolean extendsBlocks = true;
 
     private Builder() {}
 
     private InternalSettings build() {
-      return new InternalSettings(compresses, startsListed);
+      return new InternalSettings(compresses, startsListed, extendsBlocks);
     }
   }
 }

@@ -49,7 +49,7 @@ final class Departures {
   private boolean isReady(Departure departure, Now now) {
     return now.hasPassed(TIMEOUT, departure.calledNanos())
         || (components.push.pendingBlocks() == 0
-            && !components.channels.isSendingParts(departure.channel()));
+            && !components.channels.isSendingBlocks(departure.channel()));
   }
 
   private void leave(Departure departure, Now now) {

@@ -74,7 +74,7 @@ final class GracefulStop {
   private Duration timeToWait(Duration timeout, Now now) {
     if (isWithin(IN_TRANSIT, lastData, now)
         || components.connections.unsentBytes() > 0
-        || components.channels.isSendingParts()
+        || components.channels.isSendingBlocks()
         || components.order.hasWaiting()) {
       return timeout;
     }
@@ -103,7 +103,7 @@ final class GracefulStop {
   private boolean areQueuesEmpty() {
     return !components.order.hasWaiting()
         && components.push.holdsOnlyHeartbeats()
-        && !components.channels.isSendingParts()
+        && !components.channels.isSendingBlocks()
         && !components.connections.hasMessagesForReachablePeers();
   }
 

@@ -14,7 +14,6 @@ import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.TagRules;
-import dev.hearsay.domain.parts.BlockParts;
 import dev.hearsay.domain.time.Now;
 import java.util.List;
 
@@ -53,9 +52,6 @@ final class MessageRouter implements ConnectionListener {
       case Content.MembershipResponse ignored -> components.discovery.receive(message, now);
       case Content.Pull pull when pull.type() == PullType.IDENTITY ->
           components.certStore.receive(message, now);
-      // The parts of large blocks travel as pull messages, which every codec can encode.
-      case Content.Pull ignored when BlockParts.isPartMessage(message.signed().message()) ->
-          components.channels.receivePart(message, now);
       case Content.Pull ignored -> components.channels.receive(message, now);
       case Content.DataMessage ignored -> components.channels.receive(message, now);
       case Content.StateInfo ignored -> components.channels.receive(message, now);

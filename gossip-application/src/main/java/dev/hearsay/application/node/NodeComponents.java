@@ -5,6 +5,7 @@ import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.block.BlockMemory;
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.block.serve.StateTransferResponder;
+import dev.hearsay.domain.block.state.BlockExtension;
 import dev.hearsay.domain.block.state.LookAhead;
 import dev.hearsay.domain.channel.ChannelContext;
 import dev.hearsay.domain.channel.ChannelState;
@@ -18,6 +19,7 @@ import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.discovery.Discovery;
 import dev.hearsay.domain.discovery.DiscoveryContext;
 import dev.hearsay.domain.discovery.SelfDescription;
+import dev.hearsay.domain.extension.HearsayBlockExtension;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.identity.CertStore;
@@ -181,7 +183,9 @@ final class NodeComponents {
                         .submit(
                             new Comm.Resolver.Lookup(name),
                             () -> new Input.Resolved(name, resolver.addressesOf(name))),
-                push.strategy().splitsLargeBlocks() ? HeartbeatFlags.SPLITS_BLOCKS : 0),
+                internal.extendsBlocks() && push.strategy().splitsLargeBlocks()
+                    ? HeartbeatFlags.SPLITS_BLOCKS
+                    : 0),
             created);
     certStore =
         new CertStore(
@@ -193,7 +197,6 @@ final class NodeComponents {
     blockVerifications =
         new BlockVerificationQueue(
             verifier,
-            compression.format(),
             Offload.mapping(environment.offload(), Input.BlockVerified::new),
             ports.metrics(),
             settings.trust().checks().newLimiter(),
@@ -202,7 +205,6 @@ final class NodeComponents {
         new StateTransferResponder(
             services,
             ports.crypto(),
-            compression,
             ledgers,
             connections::unsentBytes,
             Offload.mapping(environment.offload(), Input.BlocksRead::new),
@@ -219,6 +221,10 @@ final class NodeComponents {
                 signatures,
                 blockVerifications,
                 transferResponder,
+                internal.extendsBlocks()
+                    ? HearsayBlockExtension.factory(
+                        settings.channels().blocks().checks(), compression)
+                    : (host, session) -> BlockExtension.NONE,
                 events,
                 push.strategy().isPrefixTree()));
     channels.listInServiceDiscovery(internal.startsListed(), created);
@@ -247,7 +253,7 @@ final class NodeComponents {
   }
 
   private static Function<ChannelId, Load> unsplit(ChannelState channels) {
-    return channel -> new Load(0, channels.partBacklogBytes(channel));
+    return channel -> new Load(0, channels.backlogBytes(channel));
   }
 
   /**

@@ -27,11 +27,11 @@ class BlockCompressionTest {
   private final BlockCompression format = new BlockCompression(deflate, codec);
   private final SignedMessage original = message(REPETITIVE);
   private final Payload compressed =
-      new BlockCompression(new Deflate(), codec).compress(original).orElseThrow();
+      new BlockCompression(new Deflate(), codec).encode(original).orElseThrow();
 
   @Test
   void originalMessageIsRestored() {
-    assertThat(format.decompress(CHANNEL, compressed)).contains(original);
+    assertThat(format.decode(CHANNEL, compressed)).contains(original);
   }
 
   @Test
@@ -45,7 +45,7 @@ class BlockCompressionTest {
   void declaredSizeCountsTowardMemoryBudgets() {
     SignedMessage sent = BlockMessages.encode(codec, CHANNEL, compressed);
 
-    assertThat(BlockCompression.weightOf(sent)).isEqualTo(sent.weight() + original.weight());
+    assertThat(format.weightOf(sent)).isEqualTo(sent.weight() + original.weight());
   }
 
   @Test
@@ -53,13 +53,13 @@ class BlockCompressionTest {
     byte[] random = new byte[2_000_000];
     new Random(1).nextBytes(random);
 
-    assertThat(format.compress(message(Bytes.wrap(random)))).isEmpty();
+    assertThat(format.encode(message(Bytes.wrap(random)))).isEmpty();
     assertThat(deflate.bytes).isEqualTo(16 << 10);
   }
 
   @Test
   void privateDataIsNeverCompressed() {
-    assertThat(format.compress(message(REPETITIVE, Bytes.utf8("secret")))).isEmpty();
+    assertThat(format.encode(message(REPETITIVE, Bytes.utf8("secret")))).isEmpty();
     assertThat(deflate.bytes).isZero();
   }
 
@@ -67,18 +67,16 @@ class BlockCompressionTest {
   void excessiveRatioIsRejectedBeforeDecompressing() {
     Bytes tooShort = compressed.block().slice(0, compressed.block().length() - 1);
 
-    assertThat(format.decompress(CHANNEL, new Payload(1, tooShort, compressed.privateData())))
+    assertThat(format.decode(CHANNEL, new Payload(1, tooShort, compressed.privateData())))
         .isEmpty();
     assertThat(deflate.bytes).isZero();
   }
 
   @Test
   void blockWithAnotherNumberOrChannelIsRejected() {
-    assertThat(
-            format.decompress(
-                CHANNEL, new Payload(2, compressed.block(), compressed.privateData())))
+    assertThat(format.decode(CHANNEL, new Payload(2, compressed.block(), compressed.privateData())))
         .isEmpty();
-    assertThat(format.decompress(ChannelId.of("other"), compressed)).isEmpty();
+    assertThat(format.decode(ChannelId.of("other"), compressed)).isEmpty();
   }
 
   private SignedMessage message(Bytes block, Bytes... privateData) {

@@ -47,7 +47,7 @@ class CompressionQueueTest {
   void segmentsThatFinishInReverseOrderFormTheBlock() {
     SignedMessage block = transactions(500);
 
-    assertThat(format.decompress(CHANNEL, compress(block).orElseThrow())).contains(block);
+    assertThat(format.decode(CHANNEL, compress(block).orElseThrow())).contains(block);
   }
 
   @Test
@@ -59,7 +59,7 @@ class CompressionQueueTest {
   @Test
   void segmentsAddLessThanOnePercent() {
     SignedMessage block = transactions(500);
-    int inOnePiece = format.compress(block).orElseThrow().block().length();
+    int inOnePiece = format.encode(block).orElseThrow().block().length();
 
     assertThat(compress(block).orElseThrow().block().length()).isLessThan(inOnePiece * 101 / 100);
   }

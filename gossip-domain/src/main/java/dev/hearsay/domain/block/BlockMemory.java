@@ -4,7 +4,6 @@ package dev.hearsay.domain.block;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.msgstore.MemoryBudget;
-import dev.hearsay.domain.parts.PartBudgets;
 
 /** The memory for blocks that all of a node's channels share. Owned by the node loop. */
 @InternalApi
@@ -17,14 +16,12 @@ public final class BlockMemory {
   private static final int MIN_MESSAGE_CHECK_BYTES = 256 * 1_024;
 
   private final MemoryBudget stored = new MemoryBudget(Long.MAX_VALUE);
-  private final PartBudgets parts;
   private final long offers;
   private final long fetchedAtOnce;
   private int channels;
 
   /** Creates an instance in which only the per-channel limit applies to stored blocks. */
   public BlockMemory(BlockSettings.Checks limits) {
-    this.parts = PartBudgets.of(limits.maxBlockBytes(), limits.maxBytes());
     this.offers = forOffers(limits) / OFFER_BYTES;
     this.fetchedAtOnce = forBlockChecks(limits) / 3;
   }
@@ -47,10 +44,6 @@ public final class BlockMemory {
   /** Returns the budget for the blocks that the node stores for other peers. */
   public MemoryBudget stored() {
     return stored;
-  }
-
-  public PartBudgets parts() {
-    return parts;
   }
 
   /**

@@ -2,7 +2,6 @@
 package dev.hearsay.domain.block;
 
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.parts.BlockParts;
 import dev.hearsay.domain.pull.PullTimer;
 
 /** The timers used to manage a channel's blocks. */
@@ -12,8 +11,8 @@ public sealed interface BlockTimer {
   /** A pull timer. */
   record Pull(PullTimer timer) implements BlockTimer {}
 
-  /** The timer for blocks that are sent in parts. */
-  record Parts(BlockParts.Tick tick) implements BlockTimer {}
+  /** A timer of the channel's {@code BlockExtension}, which alone knows what the name means. */
+  record OfExtension(String name) implements BlockTimer {}
 
   /**
    * Triggers the removal of expired blocks from the store, as well as a check for a persistent gap.
@@ -28,13 +27,4 @@ public sealed interface BlockTimer {
 
   /** Fires when a gap is old enough for its blocks to be pulled. */
   record GapDue() implements BlockTimer {}
-
-  /**
-   * Fires when no new block has arrived for a while, so that the newest blocks can be advertised to
-   * peers.
-   */
-  record DigestDue() implements BlockTimer {}
-
-  /** Fires when the push of an expected block, or a lazy push response, may be overdue. */
-  record RequestDue() implements BlockTimer {}
 }

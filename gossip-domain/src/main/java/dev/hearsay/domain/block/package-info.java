@@ -16,6 +16,9 @@
  *   <li>{@link dev.hearsay.domain.block.state} records which blocks the node has.
  * </ol>
  *
+ * <p>None of these packages knows Hearsay's parts, compression or lazy push, which attach through
+ * {@link dev.hearsay.domain.block.state.BlockExtension}.
+ *
  * <p>A heuristic's comment names the test that needs it. Names in capitals are constants of the
  * simulator's {@code RecoveryScenario}.
  *

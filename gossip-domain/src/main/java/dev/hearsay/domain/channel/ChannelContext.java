@@ -27,6 +27,7 @@ import dev.hearsay.domain.trust.SigningQueue;
  * @param signatures the queue that signs this node's StateInfos
  * @param blockVerifications the queue that verifies blocks
  * @param transferResponder the responder that serves range requests
+ * @param extensions the additions to Fabric's block gossip
  * @param listener the listener for channel events
  * @param inTree whether this node participates in the {@link dev.hearsay.domain.routing.PrefixTree}
  */
@@ -41,6 +42,7 @@ public record ChannelContext(
     SigningQueue signatures,
     BlockVerificationQueue blockVerifications,
     StateTransferResponder transferResponder,
+    BlockExtensionFactory extensions,
     ChannelListener listener,
     boolean inTree) {
 
@@ -57,7 +59,7 @@ public record ChannelContext(
   }
 
   /** Returns whether a feature bit is set in the nonce of a member's latest heartbeat. */
-  boolean signals(PkiId peer, long bit) {
+  public boolean signals(PkiId peer, long bit) {
     return members
         .lookup(peer)
         .map(member -> services.codec().decode(member.envelope()))

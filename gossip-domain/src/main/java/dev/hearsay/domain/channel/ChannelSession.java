@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.channel;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockTimer;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.Rejections;
@@ -20,7 +21,8 @@ import java.util.function.BiConsumer;
  * One period of this node's membership in a channel. A session tracks its current phase and guards
  * the operations that depend on that phase. Rejoining a channel creates a new session.
  */
-final class ChannelSession {
+@InternalApi
+public final class ChannelSession {
 
   /** The phases of a session, in order. */
   private enum Phase {
@@ -53,7 +55,8 @@ final class ChannelSession {
     this.rejections = services.rejections().about(channel + ": ");
   }
 
-  ChannelContext node() {
+  /** Returns the parts of the node that channels use. */
+  public ChannelContext node() {
     return node;
   }
 
@@ -131,7 +134,7 @@ final class ChannelSession {
    * Queues a message for verification. The message is rejected if the node leaves the channel in
    * the meantime.
    */
-  void verifyWhileJoined(
+  public void verifyWhileJoined(
       MessageCheck check,
       PkiId from,
       Now now,
@@ -164,7 +167,7 @@ final class ChannelSession {
    * Queues an outgoing message for signing. Neither callback is invoked if the node rejoins the
    * channel in the meantime.
    */
-  void sign(
+  public void sign(
       GossipMessage draft,
       BiConsumer<SignedMessage, Now> onSigned,
       BiConsumer<String, Now> onFailed) {

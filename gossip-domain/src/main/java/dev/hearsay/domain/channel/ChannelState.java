@@ -302,15 +302,6 @@ public final class ChannelState implements ChannelAudience.Lookup {
     }
   }
 
-  /** Handles a message of the protocol for block parts. */
-  public void receivePart(ReceivedMessage message, Now now) {
-    if (!stopped) {
-      channelOf(message, now)
-          .ifPresentOrElse(
-              channel -> channel.receivePart(message, now), () -> rejectUnknownChannel(message));
-    }
-  }
-
   private void rejectUnknownChannel(ReceivedMessage message) {
     String kind = message.content().getClass().getSimpleName();
     rejections.add(Rejection.UNKNOWN_CHANNEL, message.from().peer().pkiId(), kind);
@@ -429,21 +420,20 @@ public final class ChannelState implements ChannelAudience.Lookup {
   }
 
   /**
-   * Returns the size in bytes of a channel's blocks that are waiting to be sent in parts. A block
-   * is counted once for each member that is expected to need it.
+   * Returns the size of the blocks that are waiting in a channel's extension, counting each copy.
    */
-  public long partBacklogBytes(ChannelId channel) {
-    return joined(channel).map(found -> found.blocks().parts().backlogBytes()).orElse(0L);
+  public long backlogBytes(ChannelId channel) {
+    return blocksOf(channel).map(ChannelBlocks::backlogBytes).orElse(0L);
   }
 
-  /** Returns whether any channel is distributing a block in parts. */
-  public boolean isSendingParts() {
-    return directory.all().stream().anyMatch(channel -> isSendingParts(channel.id()));
+  /** Returns whether any channel's extension is still sending blocks. */
+  public boolean isSendingBlocks() {
+    return directory.all().stream().anyMatch(channel -> isSendingBlocks(channel.id()));
   }
 
-  /** Returns whether a channel is distributing a block in parts. */
-  public boolean isSendingParts(ChannelId channel) {
-    return blocksOf(channel).filter(blocks -> blocks.parts().isSending()).isPresent();
+  /** Returns whether a channel's extension is still sending blocks. */
+  public boolean isSendingBlocks(ChannelId channel) {
+    return blocksOf(channel).filter(ChannelBlocks::isSending).isPresent();
   }
 
   /** Returns how a block can reach this node, or empty if the node is not in the channel. */

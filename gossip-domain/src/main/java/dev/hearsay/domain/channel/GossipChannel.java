@@ -105,7 +105,7 @@ final class GossipChannel implements ChannelAudience {
     publisher = new StateInfoPublisher(session, own, store);
     responder = new StateInfoResponder(node, id(), store);
     requests = new StateInfoRequests(session, orgs, own.mac(), responder);
-    admission = new StateInfoAdmission(session, orgs, store, own, publisher, blocks.fetcher());
+    admission = new StateInfoAdmission(session, orgs, store, own, publisher, blocks);
     revalidation = new StateInfoRevalidation(session, store);
     leadership = new LeadershipMessages(session);
   }
@@ -116,10 +116,10 @@ final class GossipChannel implements ChannelAudience {
         node.settings().blocks(),
         session.blockServices(),
         peers,
-        new ChannelPartPeers(session, peers),
         node.blockVerifications(),
         node.transferResponder(),
         memory,
+        host -> node.extensions().attachTo(host, session),
         (event, now) -> node.listener().onBlocks(id(), event, now));
   }
 
@@ -129,7 +129,7 @@ final class GossipChannel implements ChannelAudience {
     own.hide(hidden, now);
     orgs.set(config);
     // The ledger already has the genesis block, because that block is used to join the channel.
-    blocks.ledgerHeight(1, now);
+    blocks.ledgerHeight(1, Bytes.EMPTY, now);
     blocks.start(now);
     publisher.start(now);
     requests.start(now);
@@ -219,33 +219,17 @@ final class GossipChannel implements ChannelAudience {
       case Content.StateInfoSnapshot snapshot -> receive(message, snapshot, now);
       // After this node has left the channel, it handles only the StateInfo messages above.
       case Content ignored when hasLeft() -> rejectAfterLeaving(message);
-      case Content.DataMessage ignored -> {
-        if (node.isOwn(from.peer().org())) {
-          blocks.fetcher().onPushFrom(from.peer().pkiId());
-        }
-        blocks.receivePushed(message, now);
-      }
+      case Content.DataMessage ignored ->
+          blocks.receivePushed(message, node.isOwn(from.peer().org()), now);
       case Content.Pull ignored -> {
         if (admitPull(message)) {
-          blocks.fetcher().receivePull(message, now);
+          blocks.receivePull(message, now);
         }
       }
       case Content.RemoteStateRequest ignored -> blocks.receiveStateTransfer(message, now);
       case Content.RemoteStateResponse ignored -> blocks.receiveStateTransfer(message, now);
       case Content.LeadershipMessage content -> leadership.receive(message, content, now);
       default -> rejections.add(Rejection.UNEXPECTED_ELEMENT, from, "not a channel message");
-    }
-  }
-
-  /** Handles a message of the protocol for block parts, which has the same senders as pull. */
-  void receivePart(ReceivedMessage message, Now now) {
-    if (!admitSender(message)) {
-      return;
-    }
-    if (hasLeft()) {
-      rejectAfterLeaving(message);
-    } else if (admitPull(message)) {
-      blocks.parts().receive(message, now);
     }
   }
 
@@ -379,7 +363,7 @@ final class GossipChannel implements ChannelAudience {
 
   BlockSupply supplyOf(long number, boolean exists, Now now) {
     return new BlockSupply(
-        blocks.fetcher().arrivalOf(number, exists, now),
+        blocks.arrivalOf(number, exists, now),
         peers.ofOwnOrg().stream()
             .map(Reachable::pkiId)
             .filter(peer -> node.signals(peer, HeartbeatFlags.STANDS_BY))
@@ -425,7 +409,7 @@ final class GossipChannel implements ChannelAudience {
 
   @Override
   public Set<PkiId> recipientsOfParts(long number) {
-    return blocks.parts().recipientsOf(number);
+    return blocks.exemptFromPush(number);
   }
 
   private List<ChannelPeer> peers() {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.channel;
 
-import dev.hearsay.domain.block.fetch.BlockFetcher;
+import dev.hearsay.domain.block.accept.ChannelBlocks;
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.id.BlockNumbers;
@@ -44,7 +44,7 @@ final class StateInfoAdmission {
   private final StateInfoStore store;
   private final LocalStateInfo own;
   private final StateInfoPublisher publisher;
-  private final BlockFetcher fetcher;
+  private final ChannelBlocks blocks;
 
   StateInfoAdmission(
       ChannelSession session,
@@ -52,7 +52,7 @@ final class StateInfoAdmission {
       StateInfoStore store,
       LocalStateInfo own,
       StateInfoPublisher publisher,
-      BlockFetcher fetcher) {
+      ChannelBlocks blocks) {
     this.session = session;
     this.node = session.node();
     this.messenger = node.services().messenger();
@@ -63,7 +63,7 @@ final class StateInfoAdmission {
     this.store = store;
     this.own = own;
     this.publisher = publisher;
-    this.fetcher = fetcher;
+    this.blocks = blocks;
   }
 
   // ---- arrival
@@ -236,9 +236,9 @@ final class StateInfoAdmission {
     if (claimsBlocks(entry)) {
       long height = entry.properties().ledgerHeight();
       publisher.heightClaimed(entry.author(), height);
-      fetcher.heightClaimed(height);
+      blocks.heightClaimed(height);
     } else if (!node.isOwn(entry.org()) && !entry.properties().leftChannel()) {
-      fetcher.heightClaimedByOtherOrg(entry.properties().ledgerHeight(), now);
+      blocks.heightClaimedByOtherOrg(entry.properties().ledgerHeight(), now);
     }
     if (pushed) {
       messenger.gossip(entry.message(), from, now);

@@ -3,6 +3,7 @@ package dev.hearsay.domain.compression;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.message.BlockEncoding;
 import dev.hearsay.domain.message.Content.DataMessage;
 import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.SignedMessage;
@@ -21,7 +22,7 @@ import java.util.stream.IntStream;
  *
  * <p>Stateless. Compression and decompression run outside the node loop.
  */
-public final class BlockCompression {
+public final class BlockCompression implements BlockEncoding {
   /** Smaller blocks have too few transactions to be worth compressing. */
   public static final int MIN_BYTES = 16 << 10;
 
@@ -77,18 +78,22 @@ public final class BlockCompression {
     return header.getInt() == MAGIC ? Math.max(0, header.getInt()) : 0;
   }
 
-  /** Returns the memory that a message occupies, including its decompressed block. */
-  public static int weightOf(SignedMessage message) {
-    long declared =
-        message.content() instanceof DataMessage data ? declaredBytes(data.payload()) : 0;
-    return (int) Math.min(Integer.MAX_VALUE, message.weight() + declared);
+  @Override
+  public int decodedBytes(Payload payload) {
+    return declaredBytes(payload);
+  }
+
+  @Override
+  public boolean suits(int blockBytes) {
+    return blockBytes >= MIN_BYTES;
   }
 
   /**
    * Compresses a data message. Returns empty if the message has private data, or if it would shrink
    * by less than a quarter.
    */
-  public Optional<Payload> compress(SignedMessage message) {
+  @Override
+  public Optional<Payload> encode(SignedMessage message) {
     return isCompressible(message)
         ? payloadOf(message, compressor.compress(message.envelope().payload()))
         : Optional.empty();
@@ -153,7 +158,8 @@ public final class BlockCompression {
    *
    * @return the message, or empty if its size, channel or block number is not as declared
    */
-  public Optional<SignedMessage> decompress(ChannelId channel, Payload compressed) {
+  @Override
+  public Optional<SignedMessage> decode(ChannelId channel, Payload compressed) {
     int length = declaredBytes(compressed);
     if (length > MAX_BYTES || length / MAX_RATIO > compressed.block().length()) {
       return Optional.empty();

@@ -120,7 +120,7 @@ public final class CompressionQueue {
     List<Payload> result = new ArrayList<>();
     for (Payload block : blocks) {
       if (BlockCompression.isCompressed(block)) {
-        format.decompress(channel, block).map(BlockMessages::payloadOf).ifPresent(result::add);
+        format.decode(channel, block).map(BlockMessages::payloadOf).ifPresent(result::add);
       } else {
         result.add(block);
       }

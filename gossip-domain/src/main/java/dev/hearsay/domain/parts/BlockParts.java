@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.parts;
 
+import dev.hearsay.domain.block.state.BlockCarrier;
 import dev.hearsay.domain.compression.CompressionQueue;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.Reachable;
@@ -35,7 +36,7 @@ import java.util.stream.Collectors;
  *
  * <p>Owned by the node loop. Block numbers are unsigned.
  */
-public final class BlockParts {
+public final class BlockParts implements BlockCarrier {
 
   /** How often deadlines and send queues are checked while a block is in progress. */
   private static final Duration TICK = Duration.ofMillis(25);
@@ -203,6 +204,7 @@ public final class BlockParts {
   }
 
   /** Stops waiting for the parts and acknowledgments of a member that is no longer connected. */
+  @Override
   public void disconnected(PkiId member, Now now) {
     assembler.disconnected(member, now);
     dealer.disconnected(member);
@@ -230,6 +232,7 @@ public final class BlockParts {
   }
 
   /** Drops all blocks in progress. The owner must not pass any further input. */
+  @Override
   public void stop() {
     dealer.stop();
     assembler.stop();
@@ -245,17 +248,20 @@ public final class BlockParts {
   }
 
   /** Returns the lowest block that is {@linkplain #isInTransit in transit}. */
+  @Override
   public Optional<Long> firstInTransit() {
     return assembler.firstExpected();
   }
 
   /** Returns whether a block is {@linkplain #isInTransit in transit} and its parts keep coming. */
+  @Override
   public boolean isArriving(long number, Now now) {
     return isInTransit(number)
         && assembler.reliableCopiesOf(number, now).anyMatch(copy -> !copy.hasStalled(now));
   }
 
   /** Returns whether a block is waiting to be sent in parts, or a member has yet to confirm one. */
+  @Override
   public boolean isSending() {
     return !dealer.isIdle() || !forwarder.isIdle();
   }
@@ -266,11 +272,13 @@ public final class BlockParts {
   }
 
   /** Returns whether this node is sending, or is about to send, the block's parts to the peer. */
+  @Override
   public boolean isSending(PkiId peer, long number) {
     return dealer.isDealingTo(peer, number) && recipientsOf(number).contains(peer);
   }
 
   /** Returns the members that receive the block in parts, or an empty set if it is sent whole. */
+  @Override
   public Set<PkiId> recipientsOf(long number) {
     return split.contains(number)
         ? services.peers().members().stream()
@@ -283,11 +291,13 @@ public final class BlockParts {
    * Returns the size in bytes of the blocks waiting to be sent in parts. A block is counted once
    * for each member that is expected to need it.
    */
+  @Override
   public long backlogBytes() {
     return dealer.backlogBytes();
   }
 
   /** Returns the resource usage of the outgoing queue and the assembly buffer. */
+  @Override
   public List<ResourceUsage> usages() {
     return List.of(dealer.usage(), assembler.usage());
   }

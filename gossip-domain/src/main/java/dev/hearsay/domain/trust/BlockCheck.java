@@ -4,8 +4,10 @@ package dev.hearsay.domain.trust;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.message.BlockEncoding;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.SignedMessage;
+import java.util.Optional;
 
 /**
  * A block to verify.
@@ -16,13 +18,15 @@ import dev.hearsay.domain.message.SignedMessage;
  * @param route whether the block was pushed or requested
  * @param ledgerHeight the height below which every configuration block has either been added to the
  *     ledger or been skipped; 0 if this node has no ledger
+ * @param encoding the format that the block may have instead of Fabric's
  */
 public record BlockCheck(
     ChannelId channel,
     SignedMessage message,
     Content.DataMessage data,
     BlockRoute route,
-    long ledgerHeight)
+    long ledgerHeight,
+    BlockEncoding encoding)
     implements Check {
 
   /** Returns the block number claimed in the message, as an unsigned value. */
@@ -35,10 +39,27 @@ public record BlockCheck(
     return data.payload().block();
   }
 
-  /** Returns the same check for the decompressed message. */
-  BlockCheck with(SignedMessage original) {
-    return new BlockCheck(
-        channel, original, (Content.DataMessage) original.content(), route, ledgerHeight);
+  boolean isEncoded() {
+    return encoding.decodedBytes(data.payload()) > 0;
+  }
+
+  /** Returns the same check for the decoded message, or empty if the encoding is invalid. */
+  Optional<BlockCheck> decoded() {
+    return encoding
+        .decode(channel, data.payload())
+        .map(original ->
+            new BlockCheck(
+                channel,
+                original,
+                (Content.DataMessage) original.content(),
+                route,
+                ledgerHeight,
+                encoding));
+  }
+
+  @Override
+  public int weight() {
+    return encoding.weightOf(message);
   }
 
   @Override

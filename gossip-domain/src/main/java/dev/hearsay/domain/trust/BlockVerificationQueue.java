@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.trust;
 
-import dev.hearsay.domain.compression.BlockCompression;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.msgstore.FairShares;
@@ -15,7 +14,7 @@ import java.util.function.Supplier;
  * The verification queue for blocks. Blocks are large, so the queue is limited by bytes as well as
  * by count. Requested blocks are not rate-limited.
  *
- * <p>A compressed block counts with its declared size, and is decompressed as part of its check.
+ * <p>An encoded block counts with its declared size, and is decoded as part of its check.
  */
 public class BlockVerificationQueue extends VerificationQueue<BlockCheck, VerifiedBlock> {
 
@@ -35,7 +34,6 @@ public class BlockVerificationQueue extends VerificationQueue<BlockCheck, Verifi
   private static final int SMALL_BLOCK_BYTES = 32 * 1024;
 
   private final MessageVerifier verifier;
-  private final BlockCompression compression;
   private final Offload<Completed<VerifiedBlock>> offload;
 
   /**
@@ -53,7 +51,6 @@ public class BlockVerificationQueue extends VerificationQueue<BlockCheck, Verifi
    */
   public BlockVerificationQueue(
       MessageVerifier verifier,
-      BlockCompression compression,
       Offload<Completed<VerifiedBlock>> offload,
       GossipMetrics metrics,
       RateLimiter<PkiId> pushLimiter,
@@ -66,7 +63,6 @@ public class BlockVerificationQueue extends VerificationQueue<BlockCheck, Verifi
         pushLimiter,
         metrics);
     this.verifier = verifier;
-    this.compression = compression;
     this.offload = offload;
   }
 
@@ -74,7 +70,7 @@ public class BlockVerificationQueue extends VerificationQueue<BlockCheck, Verifi
   int submit(Key key, BlockCheck check, PkiId from, Now now) {
     BlocksFrom lane = new BlocksFrom(from);
     Supplier<Completed<VerifiedBlock>> job = () -> new Completed<>(key, run(check), 1);
-    if (BlockCompression.weightOf(check.message()) <= SMALL_BLOCK_BYTES) {
+    if (check.weight() <= SMALL_BLOCK_BYTES) {
       offload.submitShort(lane, job);
     } else {
       offload.submit(lane, job);
@@ -83,12 +79,12 @@ public class BlockVerificationQueue extends VerificationQueue<BlockCheck, Verifi
   }
 
   private VerificationResult<VerifiedBlock> run(BlockCheck check) {
-    if (!BlockCompression.isCompressed(check.data().payload())) {
+    if (!check.isEncoded()) {
       return verifier.verify(check);
     }
-    return compression
-        .decompress(check.channel(), check.data().payload())
-        .map(original -> verifier.verify(check.with(original)))
+    return check
+        .decoded()
+        .map(verifier::verify)
         .orElseGet(() ->
             new VerificationResult.Failed<>(
                 Rejection.BAD_BLOCK, "it does not decompress to the declared block and size"));

@@ -18,4 +18,9 @@ public sealed interface Check permits MessageCheck, BlockCheck {
 
   /** Returns whether this check counts toward the sender's limit on checks per second. */
   boolean isRateLimited();
+
+  /** Returns the memory that the item occupies during its check. */
+  default int weight() {
+    return message().weight();
+  }
 }

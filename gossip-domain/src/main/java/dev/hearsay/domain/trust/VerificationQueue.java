@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.trust;
 
-import dev.hearsay.domain.compression.BlockCompression;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.ChannelId;
@@ -82,7 +81,7 @@ public abstract class VerificationQueue<C extends Check, V> {
       C check, PkiId from, Now asked, BiConsumer<VerificationResult<V>, Now> callback) {
 
     int weight() {
-      return BlockCompression.weightOf(check.message());
+      return check.weight();
     }
 
     Owner owner() {

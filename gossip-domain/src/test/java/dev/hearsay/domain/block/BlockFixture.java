@@ -3,7 +3,10 @@ package dev.hearsay.domain.block;
 
 import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.block.accept.ChannelBlocks;
+import dev.hearsay.domain.block.fetch.BlockFetcher;
 import dev.hearsay.domain.block.serve.StateTransferResponder;
+import dev.hearsay.domain.block.state.BlockExtension;
+import dev.hearsay.domain.block.state.BlockStore;
 import dev.hearsay.domain.compression.CompressionQueue;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.PeerAddress;
@@ -11,6 +14,7 @@ import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.connection.Transfer;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
+import dev.hearsay.domain.extension.HearsayBlockExtension;
 import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -24,6 +28,7 @@ import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.Tag;
+import dev.hearsay.domain.parts.PartBudgets;
 import dev.hearsay.domain.parts.PartPeers;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.testing.FakeCodec;
@@ -47,11 +52,13 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Nodes with the blocks of one channel, in memory and in virtual time. */
 public final class BlockFixture {
@@ -157,6 +164,9 @@ public final class BlockFixture {
     public final RecordedEvents events = new RecordedEvents();
     public final ChannelBlocks blocks;
     final BlockMemory memory;
+    public final BlockFetcher fetcher;
+    public final BlockStore store;
+    private ChannelBlocks.@Nullable Host host;
 
     /** The blocks that this node has in its ledger only. */
     public final Map<Long, Bytes> ledger = new LinkedHashMap<>();
@@ -216,7 +226,6 @@ public final class BlockFixture {
           new StateTransferResponder(
               services,
               crypto,
-              new CompressionQueue(NoCompressor.FORMAT, (lane, job) -> {}, /* isEnabled= */ true),
               channel -> number -> Optional.ofNullable(ledger.get(number)),
               () -> unsentBytes,
               (lane, job) -> time.after(readDuration, now -> responder().complete(job.get(), now)),
@@ -228,11 +237,23 @@ public final class BlockFixture {
               settings,
               services,
               this,
-              new WithoutParts(),
               FakeQueues.blockVerifications(this::verify),
               responder,
               memory,
+              this::attach,
               this::happened);
+      this.fetcher = Objects.requireNonNull(host).fetcher();
+      this.store = host.context().store();
+    }
+
+    private BlockExtension attach(ChannelBlocks.Host host) {
+      this.host = host;
+      BlockSettings.Checks limits = host.context().settings().checks();
+      return new HearsayBlockExtension(
+          host,
+          new WithoutParts(),
+          PartBudgets.of(limits.maxBlockBytes(), limits.maxBytes()),
+          new CompressionQueue(NoCompressor.FORMAT, (lane, job) -> {}, /* isEnabled= */ true));
     }
 
     @Override
@@ -283,7 +304,7 @@ public final class BlockFixture {
     /** The ledger has all blocks below, and their configurations are in force. */
     public void commit(long height) {
       crypto.reach(height);
-      blocks.ledgerHeight(height, time.now());
+      blocks.ledgerHeight(height, Bytes.EMPTY, time.now());
     }
 
     /** Receives a block; each call uses another sender. */
@@ -301,6 +322,7 @@ public final class BlockFixture {
       blocks.receivePushed(
           new ReceivedMessage(
               message, TestIdentities.connectionTo(TestIdentities.peer(peer, TestIdentities.ORG2))),
+          /* isFromOwnOrg= */ false,
           time.now());
     }
 
@@ -309,7 +331,7 @@ public final class BlockFixture {
       lastNonce = message.nonce();
       ReceivedMessage received = new ReceivedMessage(signed, TestIdentities.connectionTo(from));
       if (message.content() instanceof Content.Pull) {
-        blocks.fetcher().receivePull(received, now);
+        blocks.receivePull(received, now);
       } else {
         blocks.receiveStateTransfer(received, now);
       }

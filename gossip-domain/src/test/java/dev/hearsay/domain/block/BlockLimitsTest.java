@@ -119,26 +119,26 @@ class BlockLimitsTest {
     for (int number = 0; number < 20; number++) {
       small.push(fixture.block(number, 200));
       fixture.advance(CHECK);
-      assertThat(small.blocks.store().bytes()).isLessThanOrEqualTo(1_000);
+      assertThat(small.store.bytes()).isLessThanOrEqualTo(1_000);
     }
 
     assertThat(small.delivered).hasSize(20);
-    assertThat(small.blocks.store().numbers()).containsExactly(16L, 17L, 18L, 19L);
+    assertThat(small.store.numbers()).containsExactly(16L, 17L, 18L, 19L);
     small.push(fixture.block(20, 1_000));
     fixture.advance(CHECK);
     assertThat(small.delivered).endsWith(20L);
-    assertThat(small.blocks.store().numbers()).as("too large to be stored").doesNotContain(20L);
+    assertThat(small.store.numbers()).as("too large to be stored").doesNotContain(20L);
   }
 
   @Test
   void blocksAreOfferedFor100PullIntervalsAndRejectedAsKnownAfterwards() {
     node.started().push(0);
     fixture.advance(PullSettings.defaults().pullInterval().multipliedBy(99));
-    assertThat(node.blocks.store().numbers()).containsExactly(0L);
+    assertThat(node.store.numbers()).containsExactly(0L);
 
     fixture.advance(PullSettings.defaults().pullInterval().multipliedBy(3));
-    assertThat(node.blocks.store().numbers()).isEmpty();
-    assertThat(node.blocks.store().bytes()).isZero();
+    assertThat(node.store.numbers()).isEmpty();
+    assertThat(node.store.bytes()).isZero();
     node.push(0);
     assertThat(node.rejections()).containsExactly(Rejection.KNOWN_BLOCK);
   }

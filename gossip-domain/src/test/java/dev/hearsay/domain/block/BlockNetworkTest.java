@@ -39,7 +39,7 @@ class BlockNetworkTest {
         node.checkDuration = Duration.ofMillis(1 + random.nextInt(5));
         node.push(arrival);
         fixture.advanceMillis(random.nextInt(3));
-        assertThat(node.blocks.store().bytes()).isLessThanOrEqualTo(2_000);
+        assertThat(node.store.bytes()).isLessThanOrEqualTo(2_000);
       }
       fixture.advanceMillis(10);
       pushWhatIsMissing(fixture, node, 60);
@@ -87,7 +87,7 @@ class BlockNetworkTest {
       nodes.stream().skip(1).filter(n -> random.nextBoolean()).forEach(n -> n.push(block));
       fixture.advanceMillis(5);
     }
-    nodes.forEach(node -> node.blocks.fetcher().heightClaimed(200));
+    nodes.forEach(node -> node.blocks.heightClaimed(200));
     fixture.advance(Duration.ofSeconds(1));
 
     for (Node node : nodes.subList(1, 8)) {
@@ -101,7 +101,7 @@ class BlockNetworkTest {
     BlockFixture fixture = new BlockFixture();
     List<Node> nodes = meshOfEight(fixture);
     nodes.getFirst().has(0);
-    nodes.forEach(node -> node.blocks.fetcher().heightClaimed(1));
+    nodes.forEach(node -> node.blocks.heightClaimed(1));
     fixture.advance(Duration.ofSeconds(2));
 
     assertThat(nodes.subList(1, 8)).allSatisfy(n -> assertThat(n.delivered).containsExactly(0L));

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hearsay.domain.block.BlockFixture.Node;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
@@ -30,7 +31,7 @@ class BlockPublishingTest {
 
     assertThat(node.delivered).isEmpty();
     assertThat(node.forwarded).isEmpty();
-    assertThat(node.blocks.store().numbers()).containsExactly(0L);
+    assertThat(node.store.numbers()).containsExactly(0L);
     assertThat(node.height()).isEqualTo(1);
     assertThat(node.events.of(GossipEvent.BlockDelivered.class).getFirst())
         .extracting(GossipEvent.BlockDelivered::route, GossipEvent.BlockDelivered::from)
@@ -54,16 +55,16 @@ class BlockPublishingTest {
     node.publish(fixture.linked(1, "a", "a"));
 
     assertThat(node.publish(fixture.linked(1, "a", "a"))).isEmpty();
-    assertThat(node.blocks.store().numbers()).containsExactly(1L);
+    assertThat(node.store.numbers()).containsExactly(1L);
     assertThat(node.events.of(GossipEvent.BlockDelivered.class)).hasSize(1);
   }
 
   @Test
   void blockThatIsInTheLedgerAlreadyIsOffered() {
-    node.blocks.ledgerHeight(6, fixture.time.now());
+    node.blocks.ledgerHeight(6, Bytes.EMPTY, fixture.time.now());
 
     assertThat(node.publish(fixture.linked(5, "a", "a"))).isEmpty();
-    assertThat(node.blocks.store().numbers()).containsExactly(5L);
+    assertThat(node.store.numbers()).containsExactly(5L);
     assertThat(node.height()).isEqualTo(6);
   }
 
@@ -73,7 +74,7 @@ class BlockPublishingTest {
 
     assertThat(node.publish(fixture.linked(1, "b", "a"))).isPresent();
     assertThat(node.publish(fixture.linked(2, "b", "b"))).isPresent();
-    assertThat(node.blocks.store().numbers()).containsExactly(1L);
+    assertThat(node.store.numbers()).containsExactly(1L);
     assertThat(node.height()).isZero();
     assertThat(node.rejections())
         .containsExactly(Rejection.WRONG_PREVIOUS_HASH, Rejection.WRONG_PREVIOUS_HASH);

@@ -72,7 +72,7 @@ final class EarlyBlocksTest {
                 n, FakeCrypto.blockUnder((n - 1) / 50 * 50, BlockFixture.CHANNEL, n)));
     node.knows(source).statedHeights.put(source, height);
     node.commit(1);
-    node.started().blocks.fetcher().heightClaimed(height);
+    node.started().blocks.heightClaimed(height);
 
     for (int i = 0; i < 1_000; i++) {
       fixture.advanceMillis(10);
@@ -89,7 +89,7 @@ final class EarlyBlocksTest {
     source.publish(under(5, 7));
     node.knows(source).statedHeights.put(source, 8L);
     node.commit(1);
-    node.started().blocks.fetcher().heightClaimed(8);
+    node.started().blocks.heightClaimed(8);
     fixture.advance(Duration.ofSeconds(20));
 
     source.ledger.put(1L, FakeCrypto.blockUnder(0, BlockFixture.CHANNEL, 1));

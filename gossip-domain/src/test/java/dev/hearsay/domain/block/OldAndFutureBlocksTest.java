@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.domain.block.BlockFixture.Node;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.BlockNumbers;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Rejection;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ class OldAndFutureBlocksTest {
 
   @Test
   void blockBelowTheLedgerHeightIsRejectedAsOld() {
-    node.blocks.ledgerHeight(10, fixture.time.now());
+    node.blocks.ledgerHeight(10, Bytes.EMPTY, fixture.time.now());
     node.push(9, 10);
     fixture.advance(CHECK);
 
@@ -32,7 +33,7 @@ class OldAndFutureBlocksTest {
   @Test
   void blockInVerificationIsRejectedIfTheLedgerPassesIt() {
     node.push(3);
-    node.blocks.ledgerHeight(10, fixture.time.now());
+    node.blocks.ledgerHeight(10, Bytes.EMPTY, fixture.time.now());
     fixture.advance(CHECK);
 
     assertThat(node.delivered).isEmpty();
@@ -44,10 +45,10 @@ class OldAndFutureBlocksTest {
   void ledgerHeightClosesTheGapBelowDeliveredBlocks() {
     node.push(5, 6, 9);
     fixture.advance(CHECK);
-    node.blocks.ledgerHeight(5, fixture.time.now());
+    node.blocks.ledgerHeight(5, Bytes.EMPTY, fixture.time.now());
     assertThat(node.height()).isEqualTo(7);
 
-    node.blocks.ledgerHeight(3, fixture.time.now());
+    node.blocks.ledgerHeight(3, Bytes.EMPTY, fixture.time.now());
     assertThat(node.height()).isEqualTo(7);
   }
 
@@ -117,8 +118,8 @@ class OldAndFutureBlocksTest {
 
   @Test
   void highestPossibleHeightIsAccepted() {
-    node.blocks.ledgerHeight(BlockNumbers.HIGHEST, fixture.time.now());
-    node.blocks.fetcher().heightClaimed(BlockNumbers.HIGHEST);
+    node.blocks.ledgerHeight(BlockNumbers.HIGHEST, Bytes.EMPTY, fixture.time.now());
+    node.blocks.heightClaimed(BlockNumbers.HIGHEST);
     node.push(BlockNumbers.HIGHEST, BlockNumbers.HIGHEST - 1, BlockNumbers.HIGHEST);
     fixture.advance(CHECK);
 
@@ -137,11 +138,11 @@ class OldAndFutureBlocksTest {
 
     assertThat(likeFabric.rejections()).isEmpty();
     assertThat(likeFabric.delivered).containsExactly(20L, 9L, 10L);
-    assertThat(likeFabric.blocks.store().numbers()).containsExactly(10L, 20L);
+    assertThat(likeFabric.store.numbers()).containsExactly(10L, 20L);
     likeFabric.push(9);
     assertThat(likeFabric.rejections()).containsExactly(Rejection.KNOWN_BLOCK);
     likeFabric.push(25);
     fixture.advance(CHECK);
-    assertThat(likeFabric.blocks.store().numbers()).containsExactly(20L, 25L);
+    assertThat(likeFabric.store.numbers()).containsExactly(20L, 25L);
   }
 }

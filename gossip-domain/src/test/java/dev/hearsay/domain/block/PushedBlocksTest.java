@@ -33,7 +33,7 @@ class PushedBlocksTest {
     assertThat(node.delivered).containsExactly(0L);
     assertThat(node.routes()).containsExactly(BlockRoute.PUSHED);
     assertThat(node.forwarded).containsExactly(0L);
-    assertThat(node.blocks.store().numbers()).containsExactly(0L);
+    assertThat(node.store.numbers()).containsExactly(0L);
     assertThat(node.height()).isEqualTo(1);
     assertThat(node.rejections()).isEmpty();
     assertThat(node.blocks.status()).isEqualTo(new ChannelBlocks.Status(1, 1, 1, false));
@@ -103,7 +103,7 @@ class PushedBlocksTest {
     fixture.advance(CHECK);
     assertThat(node.rejections()).containsExactly(Rejection.BAD_BLOCK);
     assertThat(node.events.of(GossipEvent.Rejected.class).getFirst().detail()).startsWith("0: ");
-    assertThat(node.blocks.store().numbers()).isEmpty();
+    assertThat(node.store.numbers()).isEmpty();
 
     pushAndVerify(0);
     assertThat(node.delivered).containsExactly(0L);
@@ -178,7 +178,7 @@ class PushedBlocksTest {
     fixture.advance(Duration.ofSeconds(30));
 
     assertThat(node.delivered).isEmpty();
-    assertThat(node.blocks.store().numbers()).isEmpty();
+    assertThat(node.store.numbers()).isEmpty();
     assertThat(node.checks).isEqualTo(1);
     assertThat(fixture.time.pending()).isZero();
   }
@@ -191,7 +191,7 @@ class PushedBlocksTest {
 
     node.blocks.stop();
     node.blocks.stop();
-    node.blocks.fetcher().heightClaimed(5);
+    node.blocks.heightClaimed(5);
     node.receive(
         node.identity, GossipMessage.of(new Content.RemoteStateRequest(0, 0)), fixture.time.now());
 

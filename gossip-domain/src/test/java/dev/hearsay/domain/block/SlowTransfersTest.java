@@ -47,7 +47,7 @@ final class SlowTransfersTest {
     owner.publish(block);
     long height = ((Content.DataMessage) block.content()).payload().number() + 1;
     node.statedHeights.put(owner, height);
-    node.blocks.fetcher().heightClaimed(height);
+    node.blocks.heightClaimed(height);
   }
 
   private List<Node> owners(int count, SignedMessage block) {
@@ -214,7 +214,7 @@ final class SlowTransfersTest {
     fixture.advanceMillis(500);
     assertThat(asked()).containsExactly("dealer");
 
-    node.blocks.fetcher().assembled(1, TestIdentities.pki("dealer"), fixture.time.now());
+    node.fetcher.assembled(1, TestIdentities.pki("dealer"), fixture.time.now());
     Node other = fixture.node("other").has(1);
     other.tree.add(node);
     node.tree.add(other);
@@ -363,14 +363,12 @@ final class SlowTransfersTest {
   void awaitedPushCountsAsArrivingOnlyWhileBytesArrive() {
     node.push(fixture.block(0, 4 * MIB));
     fixture.advanceMillis(10);
-    assertThat(node.blocks.fetcher().arrivalOf(1, true, fixture.time.now()))
-        .isEqualTo(Arrival.AWAITED);
+    assertThat(node.blocks.arrivalOf(1, true, fixture.time.now())).isEqualTo(Arrival.AWAITED);
 
     streamFrom(source, 5);
     fixture.advanceMillis(10);
 
-    assertThat(node.blocks.fetcher().arrivalOf(1, true, fixture.time.now()))
-        .isEqualTo(Arrival.ARRIVING);
+    assertThat(node.blocks.arrivalOf(1, true, fixture.time.now())).isEqualTo(Arrival.ARRIVING);
   }
 
   @Test
@@ -380,7 +378,7 @@ final class SlowTransfersTest {
     node.statedHeights.put(source, Long.MAX_VALUE);
     source.has(0);
 
-    node.blocks.fetcher().heightClaimed(Long.MAX_VALUE);
+    node.blocks.heightClaimed(Long.MAX_VALUE);
     fixture.advance(Duration.ofMinutes(1));
 
     assertThat(node.delivered).containsExactly(1L, 0L);

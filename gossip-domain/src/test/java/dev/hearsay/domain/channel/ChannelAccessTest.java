@@ -120,7 +120,7 @@ final class ChannelAccessTest {
     Content empty = new Content.DataUpdate(0, List.of(), PullType.BLOCK);
     SignedMessage part =
         fixture.signed(new GossipMessage(3, channel, Tag.CHAN_AND_ORG, empty), from.pkiId());
-    fixture.state.receivePart(
+    fixture.state.receive(
         new ReceivedMessage(part, TestIdentities.connectionTo(from)), fixture.time.now());
   }
 

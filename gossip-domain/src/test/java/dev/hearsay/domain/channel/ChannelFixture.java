@@ -11,6 +11,7 @@ import dev.hearsay.domain.discovery.MembershipView;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.extension.HearsayBlockExtension;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
@@ -121,7 +122,6 @@ final class ChannelFixture extends PartialMessenger
         new StateTransferResponder(
             services,
             crypto,
-            NoCompressor.queue(),
             channel -> number -> Optional.empty(),
             () -> 0,
             (lane, job) -> time.after(CRYPTO, now -> responder().complete(job.get(), now)),
@@ -141,6 +141,7 @@ final class ChannelFixture extends PartialMessenger
             FakeQueues.signatures(this::sign),
             FakeQueues.blockVerifications(this::verifyBlock),
             responder,
+            HearsayBlockExtension.factory(settings.blocks().checks(), NoCompressor.queue()),
             this,
             false);
     state = new ChannelState(node);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.connection.Rejections;
+import dev.hearsay.domain.extension.ChannelPartPeers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;

@@ -64,12 +64,7 @@ public final class FakeQueues {
   public static BlockVerificationQueue blockVerifications(
       Verification<BlockCheck, VerifiedBlock> test) {
     return new BlockVerificationQueue(
-        VERIFIER,
-        NoCompressor.FORMAT,
-        (lane, job) -> {},
-        event -> {},
-        RateLimiter.perSecond(1, 1, 1),
-        1) {
+        VERIFIER, (lane, job) -> {}, event -> {}, RateLimiter.perSecond(1, 1, 1), 1) {
       @Override
       public void verify(
           BlockCheck check,

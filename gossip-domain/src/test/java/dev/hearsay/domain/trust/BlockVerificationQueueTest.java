@@ -8,6 +8,7 @@ import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.BlockEncoding;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
@@ -17,7 +18,6 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.testing.FakeCodec;
 import dev.hearsay.domain.testing.ManualOffload;
-import dev.hearsay.domain.testing.NoCompressor;
 import dev.hearsay.domain.testing.TestIdentities;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.time.RateLimiter;
@@ -48,7 +48,6 @@ class BlockVerificationQueueTest {
   private final BlockVerificationQueue queue =
       new BlockVerificationQueue(
           new MessageVerifier(crypto, new FakeCodec()),
-          NoCompressor.FORMAT,
           offload,
           events::add,
           RateLimiter.perSecond(4_000, BURST, 100),
@@ -264,7 +263,12 @@ class BlockVerificationQueueTest {
     Content.DataMessage data = new Content.DataMessage(new Content.Payload(7, block, List.of()));
     GossipMessage message = new GossipMessage(0, CHANNEL, Tag.CHAN_AND_ORG, data);
     return new BlockCheck(
-        CHANNEL, new SignedMessage(envelope(block), message), data, BlockRoute.PUSHED, 0);
+        CHANNEL,
+        new SignedMessage(envelope(block), message),
+        data,
+        BlockRoute.PUSHED,
+        0,
+        BlockEncoding.NONE);
   }
 
   private static Envelope envelope(Bytes block) {

@@ -43,7 +43,7 @@ final class DomainPackagesTest {
     allow("privatedata", "id", "message", "port");
     allow("emitter", "id", "message", "port", "time");
     allow("compression", "id", "message", "port", "time");
-    allow("trust", "compression", "event", "id", "message", "msgstore", "port", "time");
+    allow("trust", "event", "id", "message", "msgstore", "port", "time");
     allow("configupdate", "config", "id", "policy", "port");
     allow("delivery", "config", "id", "port", "time");
     allow("election", "delivery", "id", "message", "port", "time");
@@ -78,6 +78,7 @@ final class DomainPackagesTest {
         "trust");
     allow(
         "parts",
+        "block",
         "compression",
         "connection",
         "event",
@@ -89,13 +90,11 @@ final class DomainPackagesTest {
         "trust");
     allow(
         "block",
-        "compression",
         "connection",
         "event",
         "id",
         "message",
         "msgstore",
-        "parts",
         "port",
         "pull",
         "time",
@@ -110,10 +109,26 @@ final class DomainPackagesTest {
         "id",
         "message",
         "msgstore",
-        "parts",
         "port",
         "pull",
         "routing",
+        "time",
+        "trust");
+    // what attaches to the protocol
+    allow("lazypush", "block", "connection", "event", "id", "message", "port", "pull", "time");
+    allow(
+        "extension",
+        "block",
+        "channel",
+        "compression",
+        "connection",
+        "discovery",
+        "event",
+        "id",
+        "lazypush",
+        "message",
+        "parts",
+        "port",
         "time",
         "trust");
   }

@@ -71,6 +71,10 @@ final class HexagonTest {
           .or(named("domain.port.(BackfillableLedger|BlockFormat|Ledger|Orderer(Client|Listener))"))
           .or(named("domain.(port.TransientStore|provider.TransientStoreProvider)"));
 
+  /** Hearsay's additions to Fabric's block gossip. */
+  private static final DescribedPredicate<JavaClass> BLOCK_EXTENSIONS =
+      in("domain.(compression|extension|lazypush|parts)..");
+
   /** Matches the module's directory, and also the copy of its JAR in bootstrap/target/lib. */
   private static final DescribedPredicate<JavaClass> PEER_APPLICATION =
       describe(
@@ -193,6 +197,14 @@ final class HexagonTest {
           .should()
           .dependOnClassesThat(PEER_DOMAIN)
           .because("gossip can be read and used without ledgers, orderers or private data");
+
+  @ArchTest
+  static final ArchRule PROTOCOL_DOES_NOT_KNOW_THE_BLOCK_EXTENSIONS =
+      noClasses()
+          .that(in("domain..").and(not(BLOCK_EXTENSIONS)))
+          .should()
+          .dependOnClassesThat(BLOCK_EXTENSIONS)
+          .because("channel state and block gossip can be read and run without them");
 
   @ArchTest
   static final ArchRule DOMAIN_IS_PURE =

@@ -12,6 +12,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
+import dev.hearsay.domain.message.BlockEncoding;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
@@ -155,7 +156,14 @@ final class TypeAdapters {
   private VerifiedBlock verified(StoredBlock stored) {
     if (stored.message.content() instanceof Content.DataMessage data
         && new MessageVerifier(new AcceptAllCrypto(stored.link), codec)
-                .verify(new BlockCheck(stored.channel, stored.message, data, BlockRoute.PULLED, 0))
+                .verify(
+                    new BlockCheck(
+                        stored.channel,
+                        stored.message,
+                        data,
+                        BlockRoute.PULLED,
+                        0,
+                        BlockEncoding.NONE))
             instanceof VerificationResult.Passed(VerifiedBlock block)) {
       return block;
     }

@@ -9,6 +9,7 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
+import dev.hearsay.domain.message.BlockEncoding;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
@@ -160,7 +161,12 @@ final class Samples {
         new Content.DataMessage(new Content.Payload(7, Bytes.utf8("block"), List.of()));
     BlockCheck check =
         new BlockCheck(
-            ChannelId.of("trade"), signed(GossipMessage.of(data)), data, BlockRoute.PUSHED, 0);
+            ChannelId.of("trade"),
+            signed(GossipMessage.of(data)),
+            data,
+            BlockRoute.PUSHED,
+            0,
+            BlockEncoding.NONE);
     return switch (new MessageVerifier(new TypeAdapters.AcceptAllCrypto(), codec).verify(check)) {
       case VerificationResult.Passed(VerifiedBlock yes) -> yes;
       case VerificationResult.Failed<?> no -> throw new AssertionError(no);

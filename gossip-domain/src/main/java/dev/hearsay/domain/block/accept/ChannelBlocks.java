@@ -12,20 +12,20 @@ import dev.hearsay.domain.block.BlockReports;
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.block.BlockTimer;
 import dev.hearsay.domain.block.fetch.BlockFetcher;
-import dev.hearsay.domain.block.fetch.LazyPush;
+import dev.hearsay.domain.block.missing.Arrival;
 import dev.hearsay.domain.block.serve.BlockServer;
 import dev.hearsay.domain.block.serve.StateTransferResponder;
+import dev.hearsay.domain.block.state.BlockCarrier;
 import dev.hearsay.domain.block.state.BlockContext;
+import dev.hearsay.domain.block.state.BlockExtension;
 import dev.hearsay.domain.block.state.BlockGate;
 import dev.hearsay.domain.block.state.BlockStore;
 import dev.hearsay.domain.block.state.DeliveredBlocks;
 import dev.hearsay.domain.block.state.OversizedBlocks;
 import dev.hearsay.domain.block.state.PendingBlocks;
 import dev.hearsay.domain.block.state.PendingBlocks.Copy;
-import dev.hearsay.domain.compression.BlockCompression;
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.NodeServices;
-import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
@@ -34,13 +34,12 @@ import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.BlockEncoding;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.parts.BlockParts;
-import dev.hearsay.domain.parts.PartPeers;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.time.Now;
@@ -51,25 +50,25 @@ import dev.hearsay.domain.trust.VerifiedBlock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Manages a node's blocks for one channel. It verifies blocks, delivers each block once, and stores
- * blocks for other peers. Missing blocks are handled by the {@link BlockFetcher}.
+ * Takes each of a channel's blocks through five steps, whether the block was pushed or fetched:
  *
- * <pre>
- *   pushed ──┐                                            ┌→ stored, offered to others
- *            ├→ BlockGate: new? room? → verified → new? ──┼→ delivered to subscribers
- *   fetched ─┘                                            └→ forwarded, if it was pushed
- * </pre>
+ * <ol>
+ *   <li><b>Admit</b> the block, unless it is known or there is no room for it.
+ *   <li><b>Verify</b> its signatures on another thread, and check that it belongs to the chain.
+ *   <li><b>Store</b> it, so that other peers can pull it.
+ *   <li><b>Deliver</b> it to the subscribers.
+ *   <li><b>Forward</b> it, if it was pushed.
+ * </ol>
  *
- * <p>Large blocks are pushed in parts. {@link BlockParts} splits a block at the node where it
- * enters the prefix tree, and reassembles it at the other nodes.
- *
- * <p>Blocks can arrive in any order, and each block number is delivered once. If a block fails
- * verification or does not belong to the chain (see {@link HashChain}), its number is not marked as
- * delivered, because another copy may be valid.
+ * <p>Blocks can arrive in any order, and each block number is delivered once. If a block fails step
+ * 2, its number is not marked as delivered, because another copy may be valid. The {@link
+ * BlockFetcher} requests missing blocks. The steps work without the {@link BlockExtension}.
  *
  * <p>Not every block is delivered. Blocks that no peer has anymore are skipped, as are the lowest
  * missing blocks if there are more gaps than {@link BlockSettings#rememberedNumbers}. Both cases
@@ -81,27 +80,26 @@ import java.util.stream.Stream;
 public final class ChannelBlocks {
 
   private static final int SWEEPS_PER_TTL = 100;
-  private static final String FORKED = "do not extend the preceding block, which arrived later";
+
+  /** The components of a channel that its {@link BlockExtension} may use. */
+  public record Host(BlockContext context, ChannelBlocks blocks, BlockFetcher fetcher) {}
 
   private final ChannelId channel;
   private final Duration sweepInterval;
-  private final Duration lifetime;
   private final Messenger messenger;
   private final Scheduler<BlockTimer> timers;
   private final BlockVerificationQueue verifications;
-  private final BlockServer server;
   private final BiConsumer<BlockEvent, Now> listener;
   private final BlockReports reports;
+  private final BlockMemory memory;
   private final DeliveredBlocks delivered;
   private final PendingBlocks pending;
   private final BlockStore store;
-  private final BlockMemory memory;
-  private final HashChain chain;
   private final BlockGate gate;
+  private final AcceptedBlocks accepted;
+  private final BlockServer server;
   private final BlockFetcher fetcher;
-  private final LazyPush lazyPush;
-  private final BlockPeers peers;
-  private final BlockParts parts;
+  private final BlockExtension extension;
   private final DuplicatePushDetector duplicatePushes = new DuplicatePushDetector();
   private boolean stopped;
   private long pushedBlocks;
@@ -110,16 +108,13 @@ public final class ChannelBlocks {
   /** The number after the highest block that was delivered or published. */
   private long seenHeight;
 
-  /** The time when the highest delivered block arrived. */
-  private long highestNanos;
-
   /**
    * Creates an instance with no known blocks.
    *
    * @param peers the peers from which blocks may be fetched
-   * @param partPeers the peers that accept large blocks in parts
    * @param responder the responder that serves range requests
    * @param memory the memory shared by all of the node's channels
+   * @param extensions creates the channel's extension
    * @param listener the listener for block events, which may be called from within any method of
    *     this class
    */
@@ -128,108 +123,178 @@ public final class ChannelBlocks {
       BlockSettings settings,
       NodeServices<BlockTimer> services,
       BlockPeers peers,
-      PartPeers partPeers,
       BlockVerificationQueue verifications,
       StateTransferResponder responder,
       BlockMemory memory,
+      Function<Host, BlockExtension> extensions,
       BiConsumer<BlockEvent, Now> listener) {
     this.channel = channel;
     this.sweepInterval = settings.store().ttl().dividedBy(SWEEPS_PER_TTL);
-    this.lifetime = settings.store().ttl();
     this.messenger = services.messenger();
     this.timers = services.timers();
     this.verifications = verifications;
-
     this.listener = listener;
     this.reports = new BlockReports(channel, services);
+    this.memory = memory;
+    memory.channelJoined();
     this.delivered = new DeliveredBlocks(settings.rememberedNumbers());
     this.pending = new PendingBlocks(settings.checks());
     this.store = new BlockStore(settings, services.randomness(), memory.stored());
-    this.memory = memory;
-    memory.channelJoined();
-    this.chain = new HashChain(delivered);
     OversizedBlocks oversized = new OversizedBlocks(channel, settings.checks().maxBlockBytes());
     this.gate = new BlockGate(oversized, delivered, pending, store, memory);
-    this.peers = peers;
-    this.parts =
-        new BlockParts(
-            channel,
-            settings.checks().maxBlockBytes(),
-            settings.checks().maxBytes(),
-            memory.parts(),
-            services.withTimers(BlockTimer.Parts::new),
-            partPeers,
-            responder.compression(),
-            new Assembled());
-    this.server = new BlockServer(channel, store, parts, partPeers, messenger, responder);
     BlockContext context =
         new BlockContext(
-            channel, settings, services, peers, delivered, pending, store, gate, parts);
+            channel, settings, services, peers, delivered, pending, store, gate, this::extension);
+    this.accepted = new AcceptedBlocks(context, listener);
+    this.server = new BlockServer(context, responder);
     this.fetcher = new BlockFetcher(context, server, new Fetched());
-    this.lazyPush = fetcher.lazyPush();
+    this.extension = extensions.apply(new Host(context, this, fetcher));
   }
 
-  /** Starts pulling. Requests from other peers are answered even before this method is called. */
-  public void start(Now now) {
-    fetcher.start();
-    timers.schedule(sweepInterval, new BlockTimer.Sweep());
+  private BlockExtension extension() {
+    return extension;
   }
 
-  /** Stops pulling and discards the stored blocks. All later input is ignored. */
-  public void stop() {
+  // ---- 1. admit
+
+  /**
+   * Handles a pushed block.
+   *
+   * @param message a data message for this channel. It must have a legal tag and come from a peer
+   *     whose organization belongs to the channel
+   * @param isFromOwnOrg whether that peer is in the local organization
+   */
+  public void receivePushed(ReceivedMessage message, boolean isFromOwnOrg, Now now) {
     if (stopped) {
       return;
     }
-    stopped = true;
-    fetcher.stop();
-    parts.stop();
-    memory.channelLeft();
-    store.remove(new BlockRange(0, BlockNumbers.HIGHEST));
+    SignedMessage block = message.signed();
+    long number = dataOf(block).payload().number();
+    PkiId from = message.from().peer().pkiId();
+    if (isFromOwnOrg) {
+      fetcher.onPushFrom(from);
+    }
+    extension.pushArrived(number, from, now);
+    admit(block, from, BlockRoute.PUSHED, /* isAssembled= */ false, now)
+        .ifPresent(reason -> rejectPush(block, number, reason, from, now));
   }
 
-  /** Handles a timer. */
-  public void timer(BlockTimer timer, Now now) {
+  private void rejectPush(SignedMessage block, long number, Rejection reason, PkiId from, Now now) {
+    reports.rejected(reason, from, gate.detailOf(reason, from, number));
+    extension.pushRejected(block, number, from, now);
+    if (reason == Rejection.KNOWN_BLOCK) {
+      duplicatePushes.add();
+      fetcher.pushedWhole(number, Math.min(store.sizeOf(number), block.weight()), from, now);
+    }
+  }
+
+  /**
+   * Starts verifying a block from a peer, if the gate admits it.
+   *
+   * @param isAssembled see {@link Copy}
+   * @return the reason if the block is rejected, which the caller must report
+   */
+  public Optional<Rejection> admit(
+      SignedMessage block, PkiId from, BlockRoute route, boolean isAssembled, Now now) {
+    Copy copy = Copy.of(block, extension.acceptedEncoding(), from, route, isAssembled);
+    Optional<Rejection> rejection = gate.admit(copy, now);
+    if (rejection.isEmpty()) {
+      verify(block, copy, now);
+    }
+    return rejection;
+  }
+
+  // ---- 2. verify
+
+  private void verify(SignedMessage block, Copy copy, Now now) {
+    BlockEncoding encoding = extension.acceptedEncoding();
+    BlockCheck check =
+        new BlockCheck(channel, block, dataOf(block), copy.route(), delivered.floor(), encoding);
+    verifications.verify(check, copy.from(), now, (result, later) -> verified(copy, result, later));
+  }
+
+  private void verified(Copy copy, VerificationResult<VerifiedBlock> result, Now now) {
+    Duration sinceArrival = pending.complete(copy, now);
     if (stopped) {
+      String detail = named(copy.number(), "the node left the channel during verification");
+      reports.rejected(Rejection.CHANNEL_LEFT, copy.from(), detail);
       return;
     }
-    switch (timer) {
-      case BlockTimer.Parts ignored -> parts.tick(now);
-      case BlockTimer.Sweep ignored -> {
-        store.expire(now);
-        withdrawIsolated(now);
-        fetcher.timer(timer, now);
-        timers.schedule(sweepInterval, timer);
-      }
-      default -> fetcher.timer(timer, now);
+    extension.verified(copy, result, now);
+    switch (result) {
+      case VerificationResult.Passed(VerifiedBlock block) -> passed(block, copy, sinceArrival, now);
+      case VerificationResult.Failed(Rejection reason, String detail) ->
+          failed(copy, reason, detail, now);
     }
+  }
+
+  private void failed(Copy copy, Rejection reason, String detail, Now now) {
+    reports.rejected(reason, copy.from(), named(copy.number(), detail));
+    fetcher.rejected(copy, reason, now);
+  }
+
+  /** Another copy may have passed first, and valid signatures do not rule out a fork. */
+  private void passed(VerifiedBlock block, Copy copy, Duration sinceArrival, Now now) {
+    long number = block.number();
+    if (delivered.isPast(number)) {
+      reports.rejected(gate.rejectionOfKnown(number), copy.from(), number);
+      fetcher.duplicateVerified(number, now);
+      return;
+    }
+    Optional<String> problem = accepted.problemWith(number, block.link());
+    if (problem.isPresent()) {
+      failed(copy, Rejection.WRONG_PREVIOUS_HASH, problem.get(), now);
+      return;
+    }
+    store(number, block.message().envelope(), block.link(), now);
+    deliver(block, copy, sinceArrival, now);
+    if (copy.isPushed()) {
+      forward(block.message(), number, copy.from(), now);
+    }
+    extension.finished(number, now);
+  }
+
+  // ---- 3. store
+
+  private void store(long number, Envelope envelope, BlockLink link, Now now) {
+    deliveredBlocks++;
+    duplicatePushes.nextBlock();
+    accepted.add(number, envelope, link, now);
+    fetcher.stored(number, envelope.weight(), now);
+  }
+
+  // ---- 4. deliver
+
+  /**
+   * The extension may request earlier blocks, so it learns of the block after the subscribers, when
+   * the gate knows whether they can accept more.
+   */
+  private void deliver(VerifiedBlock block, Copy copy, Duration sinceArrival, Now now) {
+    long number = block.number();
+    seenHeight = BlockNumbers.higher(seenHeight, number + 1);
+    pushedBlocks += copy.isPushed() ? 1 : 0;
+    reports.delivered(number, block.block(), copy.route(), copy.from(), sinceArrival);
+    listener.accept(new BlockEvent.Delivered(block, isBelow(number, delivered.height())), now);
+    extension.delivered(block.message(), number, copy.route(), now);
+    if (copy.isPushed() && !copy.isAssembled()) {
+      fetcher.pushedWhole(number, copy.envelope().weight(), copy.from(), now);
+    }
+  }
+
+  // ---- 5. forward
+
+  /** Pushes a verified block to the peers that the dissemination strategy selects. */
+  public void forward(SignedMessage block, long number, PkiId from, Now now) {
+    extension.forwarding(block, number, from, now);
+    messenger.gossip(block, from, now);
   }
 
   // ---- calls from the application
 
-  /** Sets the height of the application's ledger. All blocks below it are treated as delivered. */
-  public void ledgerHeight(long height, Now now) {
-    ledgerHeight(height, Bytes.EMPTY, now);
-  }
-
   /**
-   * Sets the ledger height like {@link #ledgerHeight(long, Now)}, and also records the hash of the
-   * ledger's last block. The next block must contain this hash.
-   */
-  public void ledgerHeight(long height, Bytes lastHash, Now now) {
-    if (chain.contradictsLedger(height, lastHash)) {
-      withdrawFrom(height, FORKED, now);
-    }
-    delivered.ledgerHolds(height);
-    chain.ledgerEndsWith(height, lastHash);
-    if (!delivered.maySkip()) {
-      store.ledgerHolds(height);
-    }
-  }
-
-  /**
-   * Stores a block published by the application. The block is trusted and is marked as delivered,
-   * but is not passed to subscribers. A block that was already delivered or is in the ledger is
-   * offered to other peers again.
+   * Stores a block published by the application, which the caller then pushes. The block is trusted
+   * and is marked as delivered, but is not passed to subscribers. A block that was already
+   * delivered or is in the ledger is offered to other peers again.
    *
    * @param link the block's hashes, if known
    * @return the reason if the block is rejected because it does not belong to the chain, or empty
@@ -242,27 +307,36 @@ public final class ChannelBlocks {
     if (stopped) {
       return Optional.empty();
     }
-    Optional<String> problem = chain.problemWith(number, link);
+    Optional<String> problem = accepted.problemWith(number, link);
     if (problem.isPresent()) {
       reports.forked("the local publisher", named(number, problem.get()));
       return problem;
     }
-    parts.offer(message, number, PkiId.NONE, peers.inTree().size(), now);
+    extension.forwarding(message, number, PkiId.NONE, now);
     // A leader's ledger may have a block before the leader publishes it.
     boolean isNew = !delivered.isPast(number) || !isBelow(number, seenHeight);
     if (delivered.isPast(number)) {
-      chain.remember(number, link);
-      store.add(number, message.envelope(), now);
+      accepted.offerAgain(number, message.envelope(), link, now);
     } else {
-      take(number, message.envelope(), link, now);
+      store(number, message.envelope(), link, now);
     }
     if (isNew) {
       seenHeight = BlockNumbers.higher(seenHeight, number + 1);
       reports.delivered(number, payload.block(), BlockRoute.PUBLISHED, PkiId.NONE, Duration.ZERO);
-      lazyPush.held(number, BlockRoute.PUBLISHED, now);
-      advertise(number, now);
+      extension.delivered(message, number, BlockRoute.PUBLISHED, now);
+      extension.finished(number, now);
     }
     return problem;
+  }
+
+  /**
+   * Sets the height of the application's ledger. All blocks below it are treated as delivered.
+   *
+   * @param lastHash the hash of the ledger's last block, which the next block must contain, or
+   *     empty if it is unknown
+   */
+  public void ledgerHeight(long height, Bytes lastHash, Now now) {
+    accepted.ledgerHeight(height, lastHash, now);
   }
 
   /**
@@ -281,54 +355,23 @@ public final class ChannelBlocks {
     }
   }
 
-  // ---- messages from peers
+  // ---- missing blocks
 
-  /**
-   * Handles a pushed block.
-   *
-   * @param message a data message for this channel. It must have a legal tag and come from a peer
-   *     whose organization belongs to the channel
-   */
-  public void receivePushed(ReceivedMessage message, Now now) {
-    if (!stopped) {
-      long number = dataOf(message.signed()).payload().number();
-      PkiId from = message.from().peer().pkiId();
-      lazyPush.pushed(number, from, now);
-      admit(copyOf(message.signed(), from, BlockRoute.PUSHED, false), message.signed(), now)
-          .ifPresent(reason -> {
-            reports.rejected(reason, from, gate.detailOf(reason, from, number));
-            pushedAgain(number, message.signed(), from, now);
-            if (reason == Rejection.KNOWN_BLOCK) {
-              duplicatePushes.add();
-              fetcher.pushedWhole(
-                  number, Math.min(store.sizeOf(number), message.signed().weight()), from, now);
-            }
-          });
-    }
+  /** See {@link BlockFetcher#heightClaimed}. */
+  public void heightClaimed(long height) {
+    fetcher.heightClaimed(height);
   }
 
-  /**
-   * Forwards a pushed block even though this node has already pulled it, because this node's
-   * descendants in the prefix tree still depend on the push.
-   */
-  private void pushedAgain(long number, SignedMessage message, PkiId from, Now now) {
-    if (lazyPush.hasOnlyPulled(number)
-        && store.get(number).filter(message.envelope()::equals).isPresent()) {
-      lazyPush.pushedLate(number);
-      forward(message, number, from, now);
-    }
+  /** See {@link BlockFetcher#heightClaimedByOtherOrg}. */
+  public void heightClaimedByOtherOrg(long height, Now now) {
+    fetcher.heightClaimedByOtherOrg(height, now);
   }
 
-  /**
-   * Forwards a block. If the sender is outside the prefix tree, this node becomes the root of the
-   * tree for this block, as if it had published the block itself.
-   */
-  private void forward(SignedMessage block, long number, PkiId from, Now now) {
-    List<Reachable> tree = peers.inTree();
-    if (tree.stream().noneMatch(member -> member.pkiId().equals(from))) {
-      parts.offer(block, number, from, tree.size(), now);
+  /** Handles a pull message that has a legal tag and comes from a local peer that may pull. */
+  public void receivePull(ReceivedMessage message, Now now) {
+    if (!stopped && !extension.receive(message, now)) {
+      fetcher.receivePull(message, now);
     }
-    messenger.gossip(block, from, now);
   }
 
   /** Handles a range request or response from a peer whose organization belongs to the channel. */
@@ -350,185 +393,62 @@ public final class ChannelBlocks {
   public void disconnected(PkiId peer, Now now) {
     if (!stopped) {
       fetcher.disconnected(peer, now);
-      parts.disconnected(peer, now);
+      extension.carrier().disconnected(peer, now);
     }
   }
 
-  // ---- verification
+  /** Receives fetched blocks, and skips the blocks that the fetcher considers lost. */
+  private final class Fetched implements BlockFetcher.Receiver {
 
-  /**
-   * Starts verifying a block.
-   *
-   * @return the reason if the block is rejected without verification, or empty if it is being
-   *     verified
-   */
-  private Optional<Rejection> admit(Copy copy, SignedMessage message, Now now) {
-    Optional<Rejection> rejection = gate.admit(copy, now);
-    if (rejection.isEmpty()) {
-      verifications.verify(
-          new BlockCheck(channel, message, dataOf(message), copy.route(), delivered.floor()),
-          copy.from(),
-          now,
-          (result, later) -> verified(copy, result, later));
+    @Override
+    public Optional<Rejection> admit(SignedMessage block, PkiId from, Now now) {
+      return ChannelBlocks.this.admit(
+          block, from, BlockRoute.PULLED, /* isAssembled= */ false, now);
     }
-    return rejection;
+
+    @Override
+    public void skipBelow(long bound, Now now) {
+      accepted.skipBelow(bound, now);
+    }
   }
 
-  private Copy copyOf(SignedMessage block, PkiId from, BlockRoute route, boolean isAssembled) {
-    Content.Payload payload = dataOf(block).payload();
-    int size = Math.max(block.envelope().weight(), BlockCompression.declaredBytes(payload));
-    return new Copy(
-        payload.number(),
-        block.envelope(),
-        size,
-        BlockCompression.weightOf(block),
-        from,
-        route,
-        isAssembled);
+  // ---- lifecycle
+
+  /** Starts pulling. Requests from other peers are answered even before this method is called. */
+  public void start(Now now) {
+    fetcher.start();
+    timers.schedule(sweepInterval, new BlockTimer.Sweep());
   }
 
-  private void verified(Copy copy, VerificationResult<VerifiedBlock> result, Now now) {
-    Duration sinceArrival = pending.complete(copy, now);
+  /** Handles a timer. */
+  public void timer(BlockTimer timer, Now now) {
     if (stopped) {
-      reports.rejected(
-          Rejection.CHANNEL_LEFT,
-          copy.from(),
-          named(copy.number(), "the node left the channel during verification"));
       return;
     }
-    switch (result) {
-      case VerificationResult.Passed(VerifiedBlock block) -> passed(block, copy, sinceArrival, now);
-      case VerificationResult.Failed(Rejection reason, String detail) ->
-          failed(copy, reason, detail, now);
-    }
-  }
-
-  private void passed(VerifiedBlock block, Copy copy, Duration sinceArrival, Now now) {
-    long number = block.number();
-    if (copy.isAssembled()) {
-      parts.valid(number, copy.from());
-    }
-    if (delivered.isPast(number)) {
-      reports.rejected(gate.rejectionOfKnown(number), copy.from(), number);
-      fetcher.duplicateVerified(number, now);
-      return;
-    }
-    Optional<String> problem = chain.problemWith(number, block.link());
-    if (problem.isPresent()) {
-      failed(copy, Rejection.WRONG_PREVIOUS_HASH, problem.get(), now);
-    } else {
-      deliver(block, copy, sinceArrival, now);
-    }
-  }
-
-  private void failed(Copy copy, Rejection reason, String detail, Now now) {
-    reports.rejected(reason, copy.from(), named(copy.number(), detail));
-    if (copy.isAssembled() && reason == Rejection.BAD_BLOCK) {
-      parts.invalid(copy.from(), now);
-    }
-    fetcher.rejected(copy, reason, now);
-  }
-
-  // ---- delivery
-
-  /**
-   * Delivers a block. A fetched block is forwarded only if a peer has also pushed it in the
-   * meantime.
-   *
-   * <p>Lazy push may request earlier blocks, so it learns of the block after the subscribers, when
-   * the gate knows whether they can accept more. The block is advertised last. Otherwise, peers
-   * might request a block that is about to be pushed to them.
-   */
-  private void deliver(VerifiedBlock block, Copy copy, Duration sinceArrival, Now now) {
-    long number = block.number();
-    take(number, block.message().envelope(), block.link(), now);
-    seenHeight = BlockNumbers.higher(seenHeight, number + 1);
-    reports.delivered(number, block.block(), copy.route(), copy.from(), sinceArrival);
-    if (copy.route() == BlockRoute.PUSHED) {
-      pushedBlocks++;
-    }
-    listener.accept(new BlockEvent.Delivered(block, isBelow(number, delivered.height())), now);
-    Optional<PkiId> pusher = lazyPush.held(number, copy.route(), now);
-    if (copy.isPushed() && !copy.isAssembled()) {
-      fetcher.pushedWhole(number, copy.envelope().weight(), copy.from(), now);
-    }
-    if (copy.isPushed()) {
-      forward(block.message(), number, copy.from(), now);
-    } else {
-      pusher.ifPresent(peer -> forward(block.message(), number, peer, now));
-    }
-    advertise(number, now);
-  }
-
-  /**
-   * A block that is about to be split has its own announcement. A digest would arrive before that
-   * announcement, and make members request the block.
-   */
-  private void advertise(long number, Now now) {
-    if (!parts.isQueued(number)) {
-      lazyPush.advertise(now);
-    }
-  }
-
-  /** Marks a new, trusted block as delivered, and offers it to other peers. */
-  private void take(long number, Envelope envelope, BlockLink link, Now now) {
-    if (chain.displacesNext(number, link)) {
-      withdrawFrom(number + 1, FORKED, now);
-    }
-    deliveredBlocks++;
-    duplicatePushes.nextBlock();
-    highestNanos = isBelow(number, delivered.proven()) ? highestNanos : now.elapsedNanos();
-    long from = delivered.height();
-    reportSkipped(from, delivered.add(number), now);
-    chain.add(number, link);
-    store.add(number, envelope, now);
-    fetcher.stored(number, envelope.weight(), now);
-  }
-
-  /**
-   * Withdraws a delivered block that turned out not to belong to the chain, along with all
-   * consecutive blocks after it, so that the correct blocks can be accepted. The block must be
-   * above the lowest gap.
-   */
-  private void withdrawFrom(long number, String reason, Now now) {
-    BlockRange fork = new BlockRange(number, delivered.firstMissingFrom(number));
-    delivered.remove(fork);
-    store.remove(fork);
-    chain.remove(fork);
-    reports.withdrawn(fork, reason);
-    listener.accept(new BlockEvent.Withdrawn(fork), now);
-  }
-
-  /**
-   * Withdraws the highest blocks if they have expired and no ledger has reached them. An orderer
-   * can sign a block with any number, and such a block would otherwise leave a gap forever.
-   */
-  private void withdrawIsolated(Now now) {
-    if (!delivered.maySkip() && delivered.hasGap() && now.hasPassed(lifetime, highestNanos)) {
-      long first = delivered.firstAboveLastGap();
-      if (peers.ofOwnOrgAbove(first).isEmpty() && peers.ofOtherOrgsAbove(first).isEmpty()) {
-        withdrawFrom(first, "follow a gap, and no peer has committed them", now);
+    switch (timer) {
+      case BlockTimer.OfExtension due -> extension.timer(due, now);
+      case BlockTimer.Sweep ignored -> {
+        accepted.expire(now);
+        fetcher.timer(timer, now);
+        timers.schedule(sweepInterval, timer);
       }
+      default -> fetcher.timer(timer, now);
     }
   }
 
-  private void reportSkipped(long from, long count, Now now) {
-    if (count != 0) {
-      long below = delivered.floor();
-      reports.skipped(below, count);
-      listener.accept(new BlockEvent.Skipped(new BlockRange(from, below)), now);
+  /** Stops pulling and discards the stored blocks. All later input is ignored. */
+  public void stop() {
+    if (stopped) {
+      return;
     }
+    stopped = true;
+    fetcher.stop();
+    extension.carrier().stop();
+    memory.channelLeft();
+    store.remove(new BlockRange(0, BlockNumbers.HIGHEST));
   }
 
   // ---- queries
-
-  /**
-   * Returns the ranges of blocks that were delivered, are in the ledger, or were skipped, in
-   * ascending order.
-   */
-  public List<BlockRange> past() {
-    return delivered.ranges();
-  }
 
   /**
    * A summary of the blocks that have arrived.
@@ -545,24 +465,38 @@ public final class ChannelBlocks {
     return new Status(delivered.proven(), deliveredBlocks, pushedBlocks, duplicatePushes.areMany());
   }
 
-  /** Returns the component that fetches missing blocks and answers pull messages. */
-  public BlockFetcher fetcher() {
-    return fetcher;
+  /**
+   * Returns the ranges of blocks that were delivered, are in the ledger, or were skipped, in
+   * ascending order.
+   */
+  public List<BlockRange> past() {
+    return delivered.ranges();
   }
 
-  /** Returns the component that sends and receives large blocks in parts. */
-  public BlockParts parts() {
-    return parts;
+  /** See {@link BlockFetcher#arrivalOf}. */
+  public Arrival arrivalOf(long number, boolean expectsPush, Now now) {
+    return fetcher.arrivalOf(number, expectsPush, now);
   }
 
-  /** Returns the blocks that are offered to other peers. */
-  public BlockStore store() {
-    return store;
+  /** Returns the peers that need no push of a block, because the extension sends it to them. */
+  public Set<PkiId> exemptFromPush(long number) {
+    return extension.carrier().recipientsOf(number);
   }
 
-  /** Returns the resource usage of the block store and the part buffers. */
+  /** Returns whether the extension has blocks that have yet to reach their recipients. */
+  public boolean isSending() {
+    return extension.carrier().isSending();
+  }
+
+  /** See {@link BlockCarrier#backlogBytes}. */
+  public long backlogBytes() {
+    return extension.carrier().backlogBytes();
+  }
+
+  /** Returns the resource usage of the block store and the extension. */
   public List<ResourceUsage> usages(Now now) {
-    return Stream.concat(store.usages(now).stream(), parts.usages().stream()).toList();
+    return Stream.concat(store.usages(now).stream(), extension.carrier().usages().stream())
+        .toList();
   }
 
   private Content.DataMessage dataOf(SignedMessage message) {
@@ -575,60 +509,5 @@ public final class ChannelBlocks {
 
   private static String named(long number, String detail) {
     return Rejections.describe(Long.toUnsignedString(number), detail);
-  }
-
-  /** Receives the blocks that arrive in parts. */
-  private final class Assembled implements BlockParts.Owner {
-
-    @Override
-    public boolean isPast(long number) {
-      return delivered.isPast(number);
-    }
-
-    @Override
-    public boolean rejectsSize(long number, int bytes, PkiId source) {
-      boolean isOversized = gate.oversized().rejects(source, number, bytes);
-      if (isOversized) {
-        reports.rejected(
-            Rejection.OVERSIZED_MESSAGE, source, gate.oversized().explain(source, number));
-      }
-      return isOversized;
-    }
-
-    @Override
-    public boolean hasRoomFor(long number, PkiId source) {
-      return (delivered.isPast(number) || gate.wants(number)) && !pending.isBusyWith(source);
-    }
-
-    @Override
-    public void assembled(SignedMessage block, PkiId source, Now now) {
-      Copy copy = copyOf(block, source, BlockRoute.PUSHED, true);
-      fetcher.assembled(copy.number(), source, now);
-      admit(copy, block, now)
-          .ifPresent(reason -> {
-            reports.rejected(reason, source, gate.detailOf(reason, source, copy.number()));
-            fetcher.resume(now);
-          });
-    }
-
-    @Override
-    public void abandoned(Now now) {
-      fetcher.resume(now);
-    }
-  }
-
-  /** Receives fetched blocks, and skips the blocks that the fetcher considers lost. */
-  private final class Fetched implements BlockFetcher.Receiver {
-
-    @Override
-    public Optional<Rejection> admit(SignedMessage block, PkiId from, Now now) {
-      return ChannelBlocks.this.admit(copyOf(block, from, BlockRoute.PULLED, false), block, now);
-    }
-
-    @Override
-    public void skipBelow(long bound, Now now) {
-      long from = delivered.height();
-      reportSkipped(from, delivered.skipBelow(bound), now);
-    }
   }
 }

@@ -3,7 +3,7 @@
 /**
  * Verifies a channel's blocks, delivers each block once, and forwards pushed blocks. {@code
  * ChannelBlocks} is the entry point, and owns the channel's components in the other block packages.
- * {@code HashChain} detects forks.
+ * {@code AcceptedBlocks} records the blocks that have passed, and {@code HashChain} detects forks.
  */
 @InternalApi
 @NullMarked

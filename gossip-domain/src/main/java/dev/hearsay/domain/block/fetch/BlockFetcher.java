@@ -12,6 +12,7 @@ import dev.hearsay.domain.block.missing.LargePushDetector;
 import dev.hearsay.domain.block.missing.MissingBlocks;
 import dev.hearsay.domain.block.serve.BlockServer;
 import dev.hearsay.domain.block.state.BlockContext;
+import dev.hearsay.domain.block.state.BlockExtension;
 import dev.hearsay.domain.block.state.BlockGate;
 import dev.hearsay.domain.block.state.DeliveredBlocks;
 import dev.hearsay.domain.block.state.PendingBlocks;
@@ -20,7 +21,9 @@ import dev.hearsay.domain.block.transfer.StateTransfer;
 import dev.hearsay.domain.block.transfer.TransferPeers;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
@@ -30,14 +33,14 @@ import dev.hearsay.domain.pull.PullTopic;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
- * Fetches a channel's missing blocks using {@link LazyPush}, pull, or {@link StateTransfer}. The
- * package documentation compares the three mechanisms.
+ * Fetches a channel's missing blocks by pull or {@link StateTransfer}. The package documentation
+ * compares the two mechanisms.
  *
  * <ul>
- *   <li>Lazy push is tried first. Pull starts when {@link MissingBlocks} finds that a block is
- *       overdue.
+ *   <li>Pull starts when {@link MissingBlocks} finds that a block is overdue.
  *   <li>If the node is far behind, or a gap persists, state transfer requests ranges of blocks.
  *       Pull requests nothing while these ranges are arriving.
  *   <li>While the {@link PushSource} is lost, state transfer requests blocks as soon as another
@@ -49,22 +52,14 @@ import java.util.List;
  *       the lowest of them is arriving.
  * </ul>
  *
- * <p>{@code ChannelBlocks} owns the fetcher and notifies it of block events and timers. The channel
- * passes it pull messages and the heights that peers claim. The fetcher only reads the channel's
- * state and makes all changes through the {@link Receiver}. Pull and lazy push also serve requests
- * from other peers, using the block store.
+ * <p>{@code ChannelBlocks} owns the fetcher, and passes it block events, timers, pull messages and
+ * the heights that peers claim. The fetcher only reads the channel's state and makes all changes
+ * through the {@link Receiver}. Pull also serves requests from other peers, using the block store.
  *
- * <p>With the default settings, lazy push starts after 5 to 500 ms, and pull after at least 100 ms.
- * State transfer starts if the node is more than 100 blocks behind, or if the lowest gap has not
- * moved for 4 to 8 s.
+ * <p>With the default settings, pull starts after at least 100 ms. State transfer starts if the
+ * node is more than 100 blocks behind, or if the lowest gap has not moved for 4 to 8 s.
  */
 public final class BlockFetcher {
-
-  /**
-   * The number of push timeouts that must pass before a block is pulled. The wait gives lazy push
-   * time to request the block from one or two peers. Needed by {@code LargeTransferTest}.
-   */
-  private static final int PUSH_TIMEOUTS_BEFORE_PULL = 4;
 
   /** Receives the results of fetching. */
   public interface Receiver extends StateTransfer.Receiver {
@@ -87,7 +82,7 @@ public final class BlockFetcher {
   private final StateTransfer stateTransfer;
   private final BlockPull blocks;
   private final PullEngine pull;
-  private final LazyPush lazyPush;
+  private final Supplier<BlockExtension> extension;
   private final PushSource source;
   private boolean stopped;
 
@@ -111,18 +106,12 @@ public final class BlockFetcher {
     this.blocks = new BlockPull(context, missing, requests, server, new PulledBlocks());
     this.pull =
         new PullEngine(topic, settings.pull(), blocks, services.withTimers(BlockTimer.Pull::new));
-    this.lazyPush = new LazyPush(context, blocks, pull, missing);
+    this.extension = context::extension;
   }
 
   private Duration gapTimeout() {
-    Duration lazy = lazyPush.pushTimeout().multipliedBy(PUSH_TIMEOUTS_BEFORE_PULL);
-    boolean isUsed = !peers.inTree().isEmpty();
-    return isUsed && lazy.compareTo(settings.gapPatience()) > 0 ? lazy : settings.gapPatience();
-  }
-
-  /** Returns the lazy push mechanism, which must see every block that is pushed or delivered. */
-  public LazyPush lazyPush() {
-    return lazyPush;
+    Duration delay = extension.get().pullDelay();
+    return delay.compareTo(settings.gapPatience()) > 0 ? delay : settings.gapPatience();
   }
 
   public void start() {
@@ -157,16 +146,6 @@ public final class BlockFetcher {
     largePushes.pushed(number, bytes, from, now);
   }
 
-  /**
-   * Called when all parts of a block have arrived. The source ignored any request for the block
-   * while it was sending the parts, so that request must not delay fetching if the block is
-   * rejected. Needed by {@code SlowTransfersTest}.
-   */
-  public void assembled(long number, PkiId source, Now now) {
-    requests.answered(source, number, /* bytes= */ 0, now);
-    onPushFrom(source);
-  }
-
   // ---- duplicate and rejected copies
 
   /** Called when a copy of a block passes verification, but another copy has already passed. */
@@ -184,7 +163,7 @@ public final class BlockFetcher {
       pull.dropped(BlockName.of(copy.number()), now);
     } else {
       pull.rejected(BlockName.of(copy.number()), now);
-      lazyPush.rejected(copy.number(), copy.from(), now);
+      extension.get().copyInvalid(copy.number(), copy.from(), now);
     }
     missing.check();
     if (copy.route() == BlockRoute.PULLED) {
@@ -228,7 +207,7 @@ public final class BlockFetcher {
 
   /**
    * Resumes fetching missing blocks. Called when the gate starts to accept more blocks, or when a
-   * block that was expected in parts will not arrive.
+   * block that was expected from the extension will not arrive.
    */
   public void resume(Now now) {
     if (gate.mayPull()) {
@@ -251,7 +230,7 @@ public final class BlockFetcher {
     stateTransfer.disconnected(peer, now);
     pull.disconnected(peer, now);
     if (wasExpected) {
-      lazyPush.disconnected(peer, now);
+      extension.get().responsesLost(peer, now);
       resume(now);
     }
   }
@@ -263,19 +242,8 @@ public final class BlockFetcher {
    * organization.
    */
   public void receivePull(ReceivedMessage message, Now now) {
-    if (stopped) {
-      return;
-    }
-    if (message.content() instanceof Content.DataUpdate update) {
-      blocks.onUpdate(update.data(), message.from().peer().pkiId(), now);
-    }
-    requests.heardFrom(message.from().peer().pkiId(), now);
-    boolean isLazy =
-        message.content() instanceof Content.Pull content
-            && lazyPush.receive(content, message.from(), now);
-    if (!isLazy) {
-      pull.receive(message, now);
-    }
+    recordArrival(message, now);
+    pull.receive(message, now);
   }
 
   public void receiveRange(long nonce, List<Content.Payload> range, PkiId from, Now now) {
@@ -287,10 +255,8 @@ public final class BlockFetcher {
   public void timer(BlockTimer timer, Now now) {
     switch (timer) {
       case BlockTimer.Pull(var pullTimer) -> pull.timer(pullTimer, now);
-      case BlockTimer.Parts parts -> throw new IllegalArgumentException("not a fetch timer");
+      case BlockTimer.OfExtension other -> throw new IllegalArgumentException("not a fetch timer");
       case BlockTimer.GapDue over -> fetchWhatIsOverdue(now);
-      case BlockTimer.DigestDue over -> lazyPush.digestDue(now);
-      case BlockTimer.RequestDue over -> lazyPush.requestDue(now);
       case BlockTimer.StateResponseOverdue(long nonce) -> stateTransfer.responseOverdue(nonce, now);
       case BlockTimer.TransferPauseOver over -> stateTransfer.pauseOver(now);
       case BlockTimer.Sweep sweep -> {
@@ -329,6 +295,48 @@ public final class BlockFetcher {
   /** See {@link MissingBlocks#arrivalOf}. */
   public Arrival arrivalOf(long number, boolean expectsPush, Now now) {
     return missing.arrivalOf(number, expectsPush, now);
+  }
+
+  // ---- for an extension that requests or receives blocks itself
+
+  /** See {@link MissingBlocks#isInTransit}. */
+  public boolean isInTransit(long number, Now now) {
+    return missing.isInTransit(number, now);
+  }
+
+  /**
+   * Records a request for blocks, so that they are not requested again while they are on their way.
+   */
+  public void requested(PkiId owner, List<Bytes> names, Now now) {
+    blocks.onRequest(owner, names, now);
+  }
+
+  /** Records that a pull message has arrived, which may be the response to a request. */
+  public void recordArrival(ReceivedMessage message, Now now) {
+    if (message.content() instanceof Content.DataUpdate update) {
+      blocks.onUpdate(update.data(), message.from().peer().pkiId(), now);
+    }
+    requests.heardFrom(message.from().peer().pkiId(), now);
+  }
+
+  /** Answers a request that belongs to no pull round. */
+  public void answer(Content.DataRequest request, ConnectionInfo from, Now now) {
+    pull.answer(request, from, now);
+  }
+
+  /** Submits the {@linkplain #requested requested} blocks of a response for verification. */
+  public void takeRequested(Content.DataUpdate response, ConnectionInfo from, Now now) {
+    blocks.takeRequested(response.data(), from, now);
+  }
+
+  /**
+   * Called when the extension has assembled a block. The source ignored any request for the block
+   * while it was sending, so that request must not delay fetching if the block is rejected. Needed
+   * by {@code SlowTransfersTest}.
+   */
+  public void assembled(long number, PkiId source, Now now) {
+    requests.answered(source, number, /* bytes= */ 0, now);
+    onPushFrom(source);
   }
 
   /** Tells the pull mechanism which blocks are wanted, and receives the pulled blocks. */

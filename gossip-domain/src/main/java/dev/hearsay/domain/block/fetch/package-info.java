@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Fetches missing blocks. {@code BlockFetcher} is the entry point, and tries the fastest mechanism
+ * Fetches missing blocks. {@code BlockFetcher} is the entry point, and tries the faster mechanism
  * first. Each mechanism receives a different kind of response, so each keeps its own record of the
  * peers that it has asked:
  *
  * <ol>
- *   <li>{@code LazyPush} requests a block whose push is a few milliseconds late. {@code
- *       ExpectedBlocks} tracks the requests per block number.
- *   <li>{@code BlockPull} pulls the blocks that are still missing, and also runs periodically.
- *       {@code PullRound} tracks the requests until the round ends.
+ *   <li>{@code BlockPull} pulls recent blocks that are missing, and also runs periodically. {@code
+ *       PullRound} tracks the requests until the round ends.
  *   <li>{@code StateTransfer} requests ranges if many blocks are missing, a gap persists, or the
  *       {@code PushSource} is lost. {@code RangeRequests} tracks the requests.
  * </ol>

@@ -8,7 +8,7 @@ public enum Arrival {
   MISSING,
   /** No bytes are arriving yet, but a large push may still be on its way through other peers. */
   AWAITED,
-  /** The block's parts, a message that may hold it, or its verification are making progress. */
+  /** The block, a message that may hold it, or its verification is making progress. */
   ARRIVING,
   /** The block was delivered, is in the ledger, or was skipped. */
   PAST

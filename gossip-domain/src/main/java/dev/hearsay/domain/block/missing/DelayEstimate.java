@@ -5,22 +5,24 @@ package dev.hearsay.domain.block.missing;
  * Estimates an upper bound for a delay from samples, as TCP does for its retransmission timeout
  * (RFC 6298): the smoothed mean plus four times the mean deviation. The caller chooses the unit.
  */
-final class DelayEstimate {
+public final class DelayEstimate {
 
   private long mean;
   private long deviation;
 
   /** Creates an estimate with no samples and a bound of {@code initial}. */
-  DelayEstimate(long initial) {
+  public DelayEstimate(long initial) {
     this.deviation = initial / 4;
   }
 
-  void add(long sample) {
+  /** Records one measured delay. */
+  public void add(long sample) {
     deviation += (Math.abs(sample - mean) - deviation) / 4;
     mean += (sample - mean) / 8;
   }
 
-  long bound() {
+  /** Returns the delay that few samples exceed. */
+  public long bound() {
     return mean + 4 * deviation;
   }
 }

@@ -8,10 +8,10 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.BlockTimer;
+import dev.hearsay.domain.block.state.BlockCarrier;
 import dev.hearsay.domain.block.state.BlockContext;
 import dev.hearsay.domain.block.state.DeliveredBlocks;
 import dev.hearsay.domain.block.state.PendingBlocks;
-import dev.hearsay.domain.parts.BlockParts;
 import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
@@ -60,7 +60,7 @@ public final class MissingBlocks {
 
   private final DeliveredBlocks delivered;
   private final PendingBlocks pending;
-  private final BlockParts parts;
+  private final Supplier<BlockCarrier> carrier;
   private final BlockRequests requests;
   private final LargePushDetector largePushes;
   private final Supplier<Duration> gapTimeout;
@@ -97,7 +97,7 @@ public final class MissingBlocks {
       Supplier<Duration> gapTimeout) {
     this.delivered = context.delivered();
     this.pending = context.pending();
-    this.parts = context.parts();
+    this.carrier = () -> context.extension().carrier();
     this.requests = requests;
     this.largePushes = largePushes;
     this.gapTimeout = gapTimeout;
@@ -189,7 +189,7 @@ public final class MissingBlocks {
     if (delivered.isPast(number)) {
       return Arrival.PAST;
     }
-    if (parts.isArriving(number, now)
+    if (carrier.get().isArriving(number, now)
         || requests.isArriving(number, now)
         || pending.containsExpected(number)) {
       return Arrival.ARRIVING;
@@ -215,18 +215,18 @@ public final class MissingBlocks {
    */
   public boolean isInTransit(long number, Now now) {
     return pending.containsExpected(number)
-        || isBehindParts(number)
+        || isBehindCarrier(number)
         || requests.timeLeft(number, now).isPositive()
         || awaitsPush(number, now);
   }
 
   /**
-   * Returns whether this block or an earlier one is arriving in parts. Blocks are pushed in order,
-   * so a node that is still reading an earlier block may not have seen this block's announcement
-   * yet. Needed by {@code SLOW_FOLLOWER}.
+   * Returns whether this block or an earlier one is arriving through the {@link BlockCarrier}.
+   * Blocks are pushed in order, so a node that is still reading an earlier block may not have seen
+   * this block's announcement yet. Needed by {@code SLOW_FOLLOWER}.
    */
-  private boolean isBehindParts(long number) {
-    return parts.firstInTransit().filter(first -> !isBelow(number, first)).isPresent();
+  private boolean isBehindCarrier(long number) {
+    return carrier.get().firstInTransit().filter(first -> !isBelow(number, first)).isPresent();
   }
 
   // ---- blocks to fetch
@@ -273,14 +273,14 @@ public final class MissingBlocks {
   }
 
   /**
-   * Returns the lowest number that is not delivered, being verified, or behind parts. The search
-   * stops at {@code bound}.
+   * Returns the lowest number that is not delivered, being verified, or {@linkplain
+   * #isBehindCarrier on its way}. The search stops at {@code bound}.
    */
   private long firstMissingFrom(long from, long bound) {
     long number = delivered.firstMissingFrom(from);
     while (isBelow(number, bound) && pending.contains(number)) {
       number = delivered.firstMissingFrom(number + 1);
     }
-    return isBehindParts(number) ? bound : number;
+    return isBehindCarrier(number) ? bound : number;
   }
 }

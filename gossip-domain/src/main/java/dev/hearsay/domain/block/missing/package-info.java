@@ -4,11 +4,10 @@
  * Decides which blocks are worth requesting, without sending any messages. {@code MissingBlocks}
  * knows which blocks are overdue and which are still in transit.
  *
- * <p>The node learns three different delays. Each is a {@code DelayEstimate}, which {@code
- * TransferTimeEstimate} scales by size for the last two:
+ * <p>The node learns two different delays. Each is a {@code DelayEstimate}, which {@code
+ * TransferTimeEstimate} scales by size:
  *
  * <ul>
- *   <li>{@code PushTimeout}: from learning of a block until the prefix tree pushes it.
  *   <li>{@code LargePushDetector}: from missing a large block until it is pushed in one piece,
  *       possibly over several hops.
  *   <li>{@code BlockRequests}: from sending a request until the response arrives.

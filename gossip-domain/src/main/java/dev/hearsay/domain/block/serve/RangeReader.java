@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block.serve;
 
-import dev.hearsay.domain.compression.BlockCompression;
 import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.message.BlockEncoding;
 import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.Payload;
@@ -44,7 +44,6 @@ final class RangeReader {
 
   private final ChannelAuthorizer crypto;
   private final MessageCodec codec;
-  private final BlockCompression compression;
   private final Function<ChannelId, BlockReader> ledgers;
   private final int maxBytes;
 
@@ -54,9 +53,9 @@ final class RangeReader {
    * @param nonce the nonce to return in the response
    * @param isPull whether the response is a pull update rather than a range. The channel has
    *     already checked that the requester may pull
-   * @param compresses whether blocks are compressed if that makes them smaller
+   * @param encoding the format for the blocks that it suits
    */
-  record Format(long nonce, boolean isPull, boolean compresses) {}
+  record Format(long nonce, boolean isPull, BlockEncoding encoding) {}
 
   /**
    * A request for blocks.
@@ -90,12 +89,10 @@ final class RangeReader {
   RangeReader(
       ChannelAuthorizer crypto,
       MessageCodec codec,
-      BlockCompression compression,
       Function<ChannelId, BlockReader> ledgers,
       int maxMessageBytes) {
     this.crypto = crypto;
     this.codec = codec;
-    this.compression = compression;
     this.ledgers = ledgers;
     this.maxBytes = maxMessageBytes - OVERHEAD_BYTES;
   }
@@ -129,21 +126,21 @@ final class RangeReader {
   }
 
   /**
-   * Returns the items of a response. Compression stops at the first incompressible block, because
-   * the next blocks are probably similar.
+   * Returns the items of a response. Encoding stops at the first block that gains nothing from it,
+   * because the next blocks are probably similar.
    *
-   * @param ofMessage converts the incompressible block, which has already been encoded
+   * @param ofMessage converts that block, whose message has already been created
    */
   private <T> List<T> itemsOf(
       Request request, Function<Payload, T> ofPayload, Function<SignedMessage, T> ofMessage) {
     List<T> items = new ArrayList<>();
-    boolean compresses = request.format().compresses();
+    BlockEncoding encoding = request.format().encoding();
     for (Payload block : blocksOf(request)) {
-      if (compresses && block.block().length() >= BlockCompression.MIN_BYTES) {
+      if (encoding.suits(block.block().length())) {
         SignedMessage message = messageFor(request, block);
-        Optional<Payload> compressed = compression.compress(message);
-        compresses = compressed.isPresent();
-        items.add(compressed.map(ofPayload).orElseGet(() -> ofMessage.apply(message)));
+        Optional<Payload> encoded = encoding.encode(message);
+        encoding = encoded.isPresent() ? encoding : BlockEncoding.NONE;
+        items.add(encoded.map(ofPayload).orElseGet(() -> ofMessage.apply(message)));
       } else {
         items.add(ofPayload.apply(block));
       }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block.serve;
 
-import dev.hearsay.domain.compression.CompressionQueue;
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.Rejections;
@@ -31,7 +30,7 @@ import java.util.function.Supplier;
 
 /**
  * Serves range requests for all of a node's channels, and those pull requests whose blocks must be
- * read from a ledger or compressed.
+ * read from a ledger or encoded.
  *
  * <p>A peer that is allowed to read the channel receives a response even if there are no blocks to
  * return, because the peer would otherwise wait for three seconds. As in Fabric, requests from any
@@ -65,7 +64,6 @@ public final class StateTransferResponder {
   static final int MAX_WAITING_PER_PEER = 50;
 
   private final RangeReader reader;
-  private final CompressionQueue compression;
   private final Messenger messenger;
   private final LongSupplier unsentBytes;
   private final Offload<Completed> offload;
@@ -140,14 +138,11 @@ public final class StateTransferResponder {
   public StateTransferResponder(
       NodeServices<?> services,
       ChannelAuthorizer crypto,
-      CompressionQueue compression,
       Function<ChannelId, BlockReader> ledgers,
       LongSupplier unsentBytes,
       Offload<Completed> offload,
       int maxMessageBytes) {
-    this.reader =
-        new RangeReader(crypto, services.codec(), compression.format(), ledgers, maxMessageBytes);
-    this.compression = compression;
+    this.reader = new RangeReader(crypto, services.codec(), ledgers, maxMessageBytes);
     this.messenger = services.messenger();
     this.unsentBytes = unsentBytes;
     this.offload = offload;
@@ -172,10 +167,6 @@ public final class StateTransferResponder {
     } else {
       rejections.add(Rejection.OVERLOADED, peer, "too many requests for blocks");
     }
-  }
-
-  public CompressionQueue compression() {
-    return compression;
   }
 
   /**

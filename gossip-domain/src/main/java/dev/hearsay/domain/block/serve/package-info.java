@@ -3,7 +3,7 @@
 /**
  * Answers other peers' requests for blocks. Each channel has a {@code BlockServer}, which passes
  * requests to the node's {@code StateTransferResponder}. The responder queues them for the {@code
- * RangeReader}, which reads and compresses blocks outside the node loop.
+ * RangeReader}, which reads and encodes blocks outside the node loop.
  */
 @InternalApi
 @NullMarked

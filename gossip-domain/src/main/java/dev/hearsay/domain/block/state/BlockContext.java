@@ -6,7 +6,7 @@ import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.block.BlockTimer;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.parts.BlockParts;
+import java.util.function.Supplier;
 
 /**
  * The state and services that the components that fetch a channel's blocks share. Only {@code
@@ -21,4 +21,12 @@ public record BlockContext(
     PendingBlocks pending,
     BlockStore store,
     BlockGate gate,
-    BlockParts parts) {}
+    Supplier<BlockExtension> attached) {
+
+  /**
+   * Returns the extension, which is attached last, after the other components have been created.
+   */
+  public BlockExtension extension() {
+    return attached.get();
+  }
+}

@@ -79,9 +79,8 @@ public final class BlockGate {
   }
 
   /**
-   * Admits a block for verification. A block that was reassembled from parts is admitted even if it
-   * is already known, because verifying it shows whether the source of the parts distributed a
-   * valid block.
+   * Admits a block for verification. A block that the extension has assembled is admitted even if
+   * it is already known, because verifying it shows whether its source distributed a valid block.
    *
    * @return the reason if the block is rejected, or empty if it is admitted
    */

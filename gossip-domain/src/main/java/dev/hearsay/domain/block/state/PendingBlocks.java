@@ -7,9 +7,13 @@ import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.BlockEncoding;
+import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.msgstore.FairShares;
+import dev.hearsay.domain.port.BlockMessages;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,12 +39,12 @@ public final class PendingBlocks {
    * One copy of a block.
    *
    * @param number the unsigned block number that the copy claims to have
-   * @param size the size of the message, or its declared size if the block is compressed
+   * @param size the size of the message, or its declared size if the block is encoded
    * @param weight the memory used by the decoded message, which is retained during verification
    * @param from the peer that sent the copy
    * @param route whether the copy was pushed or requested
-   * @param isAssembled whether the copy was pushed in parts, in which case {@code from} is the
-   *     source of the parts
+   * @param isAssembled whether the {@link BlockExtension} put the copy together, in which case
+   *     {@code from} is the peer that distributed it
    */
   public record Copy(
       long number,
@@ -50,6 +54,19 @@ public final class PendingBlocks {
       PkiId from,
       BlockRoute route,
       boolean isAssembled) {
+
+    /** Describes a data message, which may be in the given encoding. */
+    public static Copy of(
+        SignedMessage block,
+        BlockEncoding encoding,
+        PkiId from,
+        BlockRoute route,
+        boolean isAssembled) {
+      Content.Payload payload = BlockMessages.payloadOf(block);
+      int size = Math.max(block.envelope().weight(), encoding.decodedBytes(payload));
+      int weight = encoding.weightOf(block);
+      return new Copy(payload.number(), block.envelope(), size, weight, from, route, isAssembled);
+    }
 
     public boolean isPushed() {
       return route == BlockRoute.PUSHED;

@@ -10,11 +10,11 @@ import dev.hearsay.domain.block.BlockTimer;
 import dev.hearsay.domain.block.missing.BlockRequests;
 import dev.hearsay.domain.block.missing.MissingBlocks;
 import dev.hearsay.domain.block.state.BlockContext;
+import dev.hearsay.domain.block.state.BlockExtension;
 import dev.hearsay.domain.block.state.BlockGate;
 import dev.hearsay.domain.block.state.DeliveredBlocks;
 import dev.hearsay.domain.block.state.LookAhead;
 import dev.hearsay.domain.block.transfer.RangeRequests.Request;
-import dev.hearsay.domain.compression.BlockCompression;
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Requests ranges of older blocks from several peers in parallel.
@@ -87,6 +88,7 @@ public final class StateTransfer {
   private final LookAhead lookAhead;
   private final TransferPeers peers;
   private final BlockRequests allRequests;
+  private final Supplier<BlockExtension> extension;
   private final RangeRequests requests = new RangeRequests();
 
   /** The senders of the latest blocks that were submitted for verification. */
@@ -121,6 +123,7 @@ public final class StateTransfer {
     this.delivered = context.delivered();
     this.missing = missing;
     this.gate = context.gate();
+    this.extension = context::extension;
     this.receiver = receiver;
     this.peers = peers;
     this.allRequests = allRequests;
@@ -229,7 +232,7 @@ public final class StateTransfer {
   }
 
   private void send(TransferPeers.Target target, Now now) {
-    long nonce = BlockCompression.newNonce(randomness);
+    long nonce = extension.get().newRangeNonce(randomness);
     requests.add(new Request(nonce, target.peer().pkiId(), target.range()));
     allRequests.sent(target.peer().pkiId(), numbersOf(target.range()), /* isPull= */ false, now);
     GossipMessage message =
@@ -360,11 +363,11 @@ public final class StateTransfer {
 
   /** Wraps a block in a data message, dropping any private data that came with it. */
   private SignedMessage asMessage(Payload payload) {
-    boolean isCompressed = BlockCompression.isCompressed(payload);
+    boolean isEncoded = extension.get().acceptedEncoding().decodedBytes(payload) > 0;
     return BlockMessages.encode(
         codec,
         channel,
-        isCompressed ? payload : new Payload(payload.number(), payload.block(), List.of()));
+        isEncoded ? payload : new Payload(payload.number(), payload.block(), List.of()));
   }
 
   /**

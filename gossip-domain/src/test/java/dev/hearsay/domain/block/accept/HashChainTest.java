@@ -74,7 +74,7 @@ class HashChainTest {
     assertThat(node.withdrawn).containsExactly("2 to 3");
     assertThat(node.rejections()).containsExactly(Rejection.WRONG_PREVIOUS_HASH);
     assertThat(node.height()).isEqualTo(2);
-    assertThat(node.blocks.store().numbers()).containsExactly(0L, 1L, 5L);
+    assertThat(node.store.numbers()).containsExactly(0L, 1L, 5L);
 
     receive(a(2), a(3), a(4), a(5));
     assertThat(node.withdrawn).containsExactly("2 to 3", "5 to 5");

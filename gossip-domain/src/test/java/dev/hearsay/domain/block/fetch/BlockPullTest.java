@@ -83,7 +83,7 @@ class BlockPullTest {
     assertThat(a.delivered).containsExactly(0L, 1L, 2L);
     assertThat(a.routes()).containsOnly(BlockRoute.PULLED);
     assertThat(a.forwarded).isEmpty();
-    assertThat(a.blocks.store().numbers()).containsExactly(0L, 1L, 2L);
+    assertThat(a.store.numbers()).containsExactly(0L, 1L, 2L);
     assertThat(a.rejections()).isEmpty();
   }
 
@@ -101,7 +101,7 @@ class BlockPullTest {
   @Test
   void helloStatesTheHeightBelowWhichNoBlocksAreOffered() {
     b.has(0, 1, 2, 3, 4);
-    a.blocks.ledgerHeight(3, fixture.time.now());
+    a.blocks.ledgerHeight(3, Bytes.EMPTY, fixture.time.now());
     a.knows(b).started();
     fixture.advance(INTERVAL.plus(ROUND));
 
@@ -138,7 +138,7 @@ class BlockPullTest {
 
   @Test
   void deliveredAndCommittedBlocksAreNotRequested() {
-    a.blocks.ledgerHeight(3, fixture.time.now());
+    a.blocks.ledgerHeight(3, Bytes.EMPTY, fixture.time.now());
     a.push(5);
     requestFromAToB("1", "2", "3", "4", "5", "6");
 
@@ -158,7 +158,7 @@ class BlockPullTest {
     List<Bytes> offered = fixture.sent(Content.DataDigest.class).getFirst().digests();
     assertThat(offered).hasSize(limit).doesNotHaveDuplicates();
     List<Bytes> newest =
-        b.blocks.store().numbers().reversed().stream().limit(limit / 2).map(BlockName::of).toList();
+        b.store.numbers().reversed().stream().limit(limit / 2).map(BlockName::of).toList();
     assertThat(offered).containsAll(newest);
     b.receive(a, new Content.GossipHello(8, Bytes.utf8("0"), PullType.BLOCK));
     List<Bytes> later = fixture.sent(Content.DataDigest.class).getLast().digests();
@@ -280,7 +280,7 @@ class BlockPullTest {
     }
 
     assertThat(a.delivered).containsExactlyInAnyOrder(0L, 1L);
-    assertThat(c.blocks.store().numbers()).containsExactly(0L);
+    assertThat(c.store.numbers()).containsExactly(0L);
   }
 
   @Test
@@ -357,7 +357,7 @@ class BlockPullTest {
     a.knows(b).started();
     a.statedHeights.put(b, 1L);
 
-    a.blocks.fetcher().heightClaimed(1);
+    a.blocks.heightClaimed(1);
     fixture.advance(Duration.ofMillis(500));
 
     assertThat(a.delivered).containsExactly(0L);

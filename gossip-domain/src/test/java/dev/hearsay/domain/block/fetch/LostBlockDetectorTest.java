@@ -102,7 +102,7 @@ final class LostBlockDetectorTest {
   void noBlockIsSkippedBeforeTheStateInfoOfAPushingPeerIsKnown() {
     c.has(5);
     a.knows(b).started();
-    a.blocks.fetcher().onPushFrom(c.identity.pkiId());
+    a.fetcher.onPushFrom(c.identity.pkiId());
     a.push(8);
     fixture.advance(SOON.plus(A_FEW_ROUNDS));
     assertThat(a.givenUp).isEmpty();
@@ -117,7 +117,7 @@ final class LostBlockDetectorTest {
   @Test
   void blocksAreSkippedInTheEndIfThePushingPeerStaysUnknown() {
     a.knows(b).started();
-    a.blocks.fetcher().onPushFrom(c.identity.pkiId());
+    a.fetcher.onPushFrom(c.identity.pkiId());
     a.push(8);
 
     fixture.advance(LIFETIME);

@@ -22,7 +22,7 @@ final class PushSourceTest {
   }
 
   private void push(long number) {
-    node.blocks.fetcher().onPushFrom(leader.identity.pkiId());
+    node.fetcher.onPushFrom(leader.identity.pkiId());
     node.push(number);
     fixture.advanceMillis(100);
   }
@@ -30,7 +30,7 @@ final class PushSourceTest {
   private void commitInOtherOrg(long number) {
     foreign.has(number);
     node.statedHeights.put(foreign, number + 1);
-    node.blocks.fetcher().heightClaimedByOtherOrg(number + 1, fixture.time.now());
+    node.blocks.heightClaimedByOtherOrg(number + 1, fixture.time.now());
     fixture.advanceMillis(100);
   }
 

@@ -92,7 +92,7 @@ class MissingBlocksTest {
   @Test
   void greaterHeightOfAnotherPeerStartsAPull() {
     b.has(0, 1, 2);
-    a.blocks.fetcher().heightClaimed(3);
+    a.blocks.heightClaimed(3);
     fixture.advance(TIMEOUT.plus(ROUND));
 
     assertThat(a.delivered).containsExactly(0L, 1L, 2L);
@@ -103,7 +103,7 @@ class MissingBlocksTest {
   void heightThatIsAlreadyReachedStartsNoPull() {
     a.push(0, 1);
     fixture.advanceMillis(10);
-    a.blocks.fetcher().heightClaimed(2);
+    a.blocks.heightClaimed(2);
     fixture.advance(Duration.ofSeconds(3));
 
     assertThat(hellos()).isZero();
@@ -111,7 +111,7 @@ class MissingBlocksTest {
 
   @Test
   void pullIsRepeatedUntilTheMissingBlockIsDelivered() {
-    a.blocks.fetcher().heightClaimed(1);
+    a.blocks.heightClaimed(1);
     fixture.advanceMillis(300);
     assertThat(a.delivered).isEmpty();
 
@@ -124,11 +124,11 @@ class MissingBlocksTest {
   void falseHeightCausesNoMoreThanTheRegularRounds() {
     b.has(0);
     a.push(0);
-    a.blocks.fetcher().heightClaimed(Long.MIN_VALUE);
+    a.blocks.heightClaimed(Long.MIN_VALUE);
     fixture.advance(Duration.ofSeconds(20));
     int before = hellos();
     for (int i = 0; i < 400; i++) {
-      a.blocks.fetcher().heightClaimed(Long.MIN_VALUE + i);
+      a.blocks.heightClaimed(Long.MIN_VALUE + i);
       fixture.advanceMillis(100);
     }
 
@@ -138,7 +138,7 @@ class MissingBlocksTest {
 
   @Test
   void gapIsPulledSoonDespiteAFalseHeight() {
-    a.blocks.fetcher().heightClaimed(1_000_000);
+    a.blocks.heightClaimed(1_000_000);
     fixture.advance(Duration.ofSeconds(30));
     b.has(0, 1, 2);
     a.push(0, 2);
@@ -223,7 +223,7 @@ class MissingBlocksTest {
     a.push(0);
     fixture.advanceMillis(1);
     a.blocks.setAdmission(BlockAdmission.MISSING, fixture.time.now());
-    a.blocks.fetcher().heightClaimed(2);
+    a.blocks.heightClaimed(2);
     fixture.advance(Duration.ofSeconds(3));
 
     assertThat(hellos()).isZero();
@@ -238,7 +238,7 @@ class MissingBlocksTest {
       source.publish(fixture.block(number, 200_000));
     }
     Node target = fixture.node("target").knows(source).started();
-    target.blocks.fetcher().heightClaimed(blocks);
+    target.blocks.heightClaimed(blocks);
     fixture.advance(Duration.ofSeconds(3));
 
     assertThat(target.delivered).as("60 MB in answers of 16 MiB").hasSize((int) blocks);

@@ -8,6 +8,7 @@ import dev.hearsay.domain.block.BlockFixture.Node;
 import dev.hearsay.domain.compression.BlockCompression;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.message.BlockEncoding;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
@@ -15,6 +16,7 @@ import dev.hearsay.domain.message.Content.RemoteStateResponse;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.Tag;
+import dev.hearsay.domain.testing.NoCompressor;
 import dev.hearsay.domain.testing.TestIdentities;
 import java.time.Duration;
 import java.util.List;
@@ -174,7 +176,7 @@ final class StateTransferResponderTest {
   void incompressibleLedgerBlockIsEncodedOnceForAPull() {
     owner.ledger.put(0L, Bytes.wrap(new byte[BlockCompression.MIN_BYTES]));
     var from = TestIdentities.connectionTo(requester.identity);
-    var format = new RangeReader.Format(1, /* isPull= */ true, /* compresses= */ true);
+    var format = new RangeReader.Format(1, /* isPull= */ true, NoCompressor.FORMAT);
     var request =
         new RangeReader.Request(from, BlockFixture.CHANNEL, format, List.of(0L), Map.of());
 
@@ -194,7 +196,7 @@ final class StateTransferResponderTest {
 
   private void hangRead(Node peer, ChannelId channel) {
     var from = TestIdentities.connectionTo(peer.identity);
-    var format = new RangeReader.Format(1, /* isPull= */ false, /* compresses= */ false);
+    var format = new RangeReader.Format(1, /* isPull= */ false, BlockEncoding.NONE);
     var request = new RangeReader.Request(from, channel, format, List.of(0L), Map.of());
     owner.readDuration = Duration.ofHours(1);
     owner.responder.answer(from, channel, fixture.time.now(), () -> Optional.of(request));

@@ -48,7 +48,7 @@ final class StateTransferTest {
 
   private void reportHeightOf(Node owner) {
     late.statedHeights.put(owner, (long) BLOCKS);
-    late.blocks.fetcher().heightClaimed(BLOCKS);
+    late.blocks.heightClaimed(BLOCKS);
   }
 
   @Test
@@ -158,7 +158,7 @@ final class StateTransferTest {
   /** Learns of a height and gets blocks for this long. */
   private void catchUpWith(long height, Duration time) {
     late.started();
-    late.blocks.fetcher().heightClaimed(height);
+    late.blocks.heightClaimed(height);
     fixture.advance(time);
   }
 
@@ -215,7 +215,7 @@ final class StateTransferTest {
     late.foreign.addAll(ledgers(3, 0, 1_000));
     late.known.clear();
     late.started();
-    late.blocks.fetcher().heightClaimedByOtherOrg(1_000, fixture.time.now());
+    late.blocks.heightClaimedByOtherOrg(1_000, fixture.time.now());
     fixture.advance(Duration.ofSeconds(1));
 
     assertThatAllAreDelivered(1_000);
@@ -382,7 +382,7 @@ final class StateTransferTest {
     late.known.clear();
     late.knows(partial).started();
     late.statedHeights.put(partial, 1_000L);
-    late.blocks.fetcher().heightClaimed(1_000);
+    late.blocks.heightClaimed(1_000);
     late.push(999);
     fixture.advance(Duration.ofSeconds(30));
 
@@ -467,7 +467,7 @@ final class StateTransferTest {
     late.known.remove(source);
     fixture.lost = sent -> sent.from().equals("other");
     late.statedHeights.put(other, 5L);
-    late.blocks.fetcher().heightClaimed(5);
+    late.blocks.heightClaimed(5);
     fixture.advance(Duration.ofSeconds(9));
 
     long nonce = other.lastNonce;

@@ -223,7 +223,7 @@ final class CommitFaults {
     private Payload alter(ChannelId channel, Payload sent) {
       Payload payload =
           new BlockCompression(new ZeroRunCompressor(), simulation.codec())
-              .decompress(channel, sent)
+              .decode(channel, sent)
               .map(BlockMessages::payloadOf)
               .orElse(sent);
       Bytes block = KeylessBlock.withMetadata(payload.block(), metadata);

@@ -227,7 +227,7 @@ class CompressionTest extends SimulatedChannelFixture {
   }
 
   private Payload declaringMore(int extraBytes) {
-    Payload honest = format.compress(block(1, SIZE / 10)).orElseThrow();
+    Payload honest = format.encode(block(1, SIZE / 10)).orElseThrow();
     ByteBuffer header = ByteBuffer.wrap(honest.privateData().getFirst().toArray());
     header.putInt(Integer.BYTES, BlockCompression.declaredBytes(honest) + extraBytes);
     return new Payload(1, honest.block(), List.of(Bytes.wrap(header.array())));

@@ -24,7 +24,7 @@ class CompressedBlockFuzzTest {
 
   static Stream<byte[]> seeds() {
     Payload block = new Payload(1, Bytes.utf8("certificate ".repeat(1_500)), List.of());
-    Payload valid = FORMAT.compress(BlockMessages.encode(CODEC, CHANNEL, block)).orElseThrow();
+    Payload valid = FORMAT.encode(BlockMessages.encode(CODEC, CHANNEL, block)).orElseThrow();
     return Stream.of(
             valid.privateData().getFirst().slice(4, 4),
             Bytes.hex("06000000"),
@@ -40,10 +40,8 @@ class CompressedBlockFuzzTest {
     Payload block = new Payload(1, Bytes.wrap(input, split, input.length - split), List.of(header));
 
     ProtobufAllocationTest.MESSAGES.check(
-        "compressed block",
-        (long) MAX_RATIO * input.length,
-        () -> FORMAT.decompress(CHANNEL, block));
-    assertThat(FORMAT.decompress(CHANNEL, block).stream())
+        "compressed block", (long) MAX_RATIO * input.length, () -> FORMAT.decode(CHANNEL, block));
+    assertThat(FORMAT.decode(CHANNEL, block).stream())
         .allMatch(message -> message.envelope().weight() == BlockCompression.declaredBytes(block));
   }
 }

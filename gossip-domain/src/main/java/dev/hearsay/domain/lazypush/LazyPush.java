@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.domain.block.fetch;
+package dev.hearsay.domain.lazypush;
 
 import dev.hearsay.domain.block.BlockName;
 import dev.hearsay.domain.block.BlockPeers;
 import dev.hearsay.domain.block.BlockTimer;
-import dev.hearsay.domain.block.missing.MissingBlocks;
-import dev.hearsay.domain.block.missing.PushTimeout;
+import dev.hearsay.domain.block.fetch.BlockFetcher;
 import dev.hearsay.domain.block.state.BlockContext;
 import dev.hearsay.domain.block.state.BlockStore;
 import dev.hearsay.domain.block.state.DeliveredBlocks;
@@ -23,11 +22,12 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.DataDigest;
 import dev.hearsay.domain.message.Content.DataRequest;
 import dev.hearsay.domain.message.Content.DataUpdate;
+import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.PullType;
+import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.port.Scheduler;
-import dev.hearsay.domain.pull.PullEngine;
 import dev.hearsay.domain.pull.PullTopic;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
@@ -67,6 +67,18 @@ public final class LazyPush {
   private static final Duration PAUSE = Duration.ofMillis(50);
   private static final int MAX_PULLED = 1_024;
 
+  /**
+   * The number of push timeouts that must pass before a block is pulled. The wait gives lazy push
+   * time to request the block from one or two peers. Needed by {@code LargeTransferTest}.
+   */
+  private static final int PUSH_TIMEOUTS_BEFORE_PULL = 4;
+
+  /** Fires when no new block has arrived for a while, so that the newest can be advertised. */
+  private static final BlockTimer DIGEST_DUE = new BlockTimer.OfExtension("DigestDue");
+
+  /** Fires when the push of an expected block, or the response to a request, may be overdue. */
+  private static final BlockTimer REQUEST_DUE = new BlockTimer.OfExtension("RequestDue");
+
   private final PullTopic topic;
   private final Messenger messenger;
   private final Scheduler<BlockTimer> timers;
@@ -75,8 +87,7 @@ public final class LazyPush {
   private final BlockPeers peers;
   private final BlockStore store;
   private final DeliveredBlocks delivered;
-  private final BlockPull pull;
-  private final PullEngine engine;
+  private final BlockFetcher fetcher;
   private final PushTimeout pushTimeout = new PushTimeout();
   private final ExpectedBlocks expected;
 
@@ -93,13 +104,8 @@ public final class LazyPush {
   private boolean requestScheduled;
   private long requestDueNanos;
 
-  /**
-   * Creates an instance that expects no blocks yet.
-   *
-   * @param pull the mediator that checks the blocks in responses
-   * @param engine the engine that answers requests
-   */
-  LazyPush(BlockContext context, BlockPull pull, PullEngine engine, MissingBlocks missing) {
+  /** Creates an instance that expects no blocks yet. */
+  public LazyPush(BlockContext context, BlockFetcher fetcher) {
     this.topic = PullTopic.blocksOf(context.channel());
     this.messenger = context.services().messenger();
     this.timers = context.services().timers();
@@ -108,17 +114,24 @@ public final class LazyPush {
     this.peers = context.peers();
     this.store = context.store();
     this.delivered = context.delivered();
-    this.pull = pull;
-    this.engine = engine;
-    this.expected = new ExpectedBlocks(context, pushTimeout, missing);
+    this.fetcher = fetcher;
+    this.expected = new ExpectedBlocks(context, pushTimeout, fetcher);
   }
 
-  /**
-   * Returns how long a block usually takes to arrive by push after this node learns that the block
-   * exists.
-   */
-  Duration pushTimeout() {
-    return pushTimeout.get();
+  /** Returns how long pull should leave a missing block to lazy push. */
+  public Duration pullDelay() {
+    return peers.inTree().isEmpty()
+        ? Duration.ZERO
+        : pushTimeout.get().multipliedBy(PUSH_TIMEOUTS_BEFORE_PULL);
+  }
+
+  /** Handles one of the two timers of this class. */
+  public void timer(BlockTimer.OfExtension timer, Now now) {
+    if (timer.equals(DIGEST_DUE)) {
+      digestDue(now);
+    } else {
+      requestDue(now);
+    }
   }
 
   // ---- incoming blocks
@@ -128,17 +141,15 @@ public final class LazyPush {
     expected.pushed(number, from, now);
   }
 
-  /** Returns whether this node pulled the block and no peer has pushed it yet. */
-  public boolean hasOnlyPulled(long number) {
-    return onlyPulled.contains(number);
-  }
-
   /**
-   * Called when a peer pushes a block that this node has already pulled, and this node forwards the
-   * block. Needed by {@code OUTSIDE_THE_TREE} and {@code LazyPushTest}.
+   * Returns whether a rejected push is the first push of a block that this node has pulled. Such a
+   * block must still be forwarded, because this node's descendants in the prefix tree depend on the
+   * push. Needed by {@code OUTSIDE_THE_TREE} and {@code LazyPushTest}.
    */
-  public void pushedLate(long number) {
-    onlyPulled.remove(number);
+  public boolean takeLatePush(long number, Envelope pushed) {
+    return onlyPulled.contains(number)
+        && store.get(number).filter(pushed::equals).isPresent()
+        && onlyPulled.remove(number);
   }
 
   /**
@@ -166,13 +177,13 @@ public final class LazyPush {
   }
 
   /** Called when a copy of a block turns out to be invalid. */
-  void rejected(long number, PkiId from, Now now) {
+  public void rejected(long number, PkiId from, Now now) {
     expected.rejected(number, from, now);
     ask(now);
   }
 
   /** Asks the next peer for the blocks that were requested from a disconnected peer. */
-  void disconnected(PkiId peer, Now now) {
+  public void disconnected(PkiId peer, Now now) {
     expected.disconnected(peer, now);
     ask(now);
   }
@@ -199,14 +210,14 @@ public final class LazyPush {
   }
 
   private void awaitPause(Duration rest) {
-    timers.schedule(rest, new BlockTimer.DigestDue());
+    timers.schedule(rest, DIGEST_DUE);
   }
 
   /**
    * Checks whether the burst of blocks has ended and, if so, advertises any blocks that have not
    * been advertised yet.
    */
-  void digestDue(Now now) {
+  private void digestDue(Now now) {
     isIdle = now.hasPassed(PAUSE, heldNanos);
     if (!isIdle) {
       awaitPause(PAUSE.minus(now.since(heldNanos)));
@@ -235,7 +246,7 @@ public final class LazyPush {
   // ---- requesting
 
   /** Sends any requests that are due. */
-  void requestDue(Now now) {
+  private void requestDue(Now now) {
     requestScheduled = false;
     ask(now);
   }
@@ -246,7 +257,7 @@ public final class LazyPush {
         .ask(isSuitable -> randomPeer(isSuitable, tree), now)
         .forEach((owner, numbers) -> {
           List<Bytes> names = numbers.stream().map(BlockName::of).toList();
-          pull.onRequest(owner, names, now);
+          fetcher.requested(owner, names, now);
           find(owner, tree)
               .ifPresent(peer ->
                   send(peer.address(), new DataRequest(NO_HELLO, names, PullType.BLOCK), now));
@@ -271,7 +282,7 @@ public final class LazyPush {
         .ifPresent(rest -> {
           requestScheduled = true;
           requestDueNanos = now.elapsedNanos() + rest.toNanos();
-          timers.schedule(rest, new BlockTimer.RequestDue());
+          timers.schedule(rest, REQUEST_DUE);
         });
   }
 
@@ -286,18 +297,20 @@ public final class LazyPush {
    *
    * @return false if the message belongs to a regular pull
    */
-  boolean receive(Content.Pull message, ConnectionInfo from, Now now) {
-    PkiId peer = from.peer().pkiId();
-    if (message.nonce() != NO_HELLO || find(peer, peers.inTree()).isEmpty()) {
+  public boolean receive(ReceivedMessage message, Now now) {
+    ConnectionInfo from = message.from();
+    if (!(message.content() instanceof Content.Pull content)
+        || content instanceof Content.GossipHello
+        || content.nonce() != NO_HELLO
+        || find(from.peer().pkiId(), peers.inTree()).isEmpty()) {
       return false;
     }
-    switch (message) {
-      case Content.GossipHello ignored -> {
-        return false;
-      }
+    fetcher.recordArrival(message, now);
+    switch (content) {
       case DataDigest digest -> receiveDigest(digest.digests(), from, now);
-      case DataRequest request -> engine.answer(request, from, now);
-      case DataUpdate answer -> pull.takeRequested(answer.data(), from, now);
+      case DataRequest request -> fetcher.answer(request, from, now);
+      case DataUpdate response -> fetcher.takeRequested(response, from, now);
+      case Content.GossipHello ignored -> {}
     }
     return true;
   }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.domain.block.fetch;
+package dev.hearsay.domain.lazypush;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

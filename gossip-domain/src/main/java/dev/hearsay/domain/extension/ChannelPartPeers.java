@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.domain.channel;
+package dev.hearsay.domain.extension;
 
+import dev.hearsay.domain.block.BlockPeers;
+import dev.hearsay.domain.channel.ChannelContext;
+import dev.hearsay.domain.channel.ChannelSession;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
@@ -20,13 +23,14 @@ import java.util.function.BiConsumer;
 /**
  * The members of a channel's prefix tree whose heartbeats indicate that they accept block parts.
  */
-final class ChannelPartPeers implements PartPeers {
+public final class ChannelPartPeers implements PartPeers {
 
   private final ChannelSession session;
   private final ChannelContext node;
-  private final ChannelPeers peers;
+  private final BlockPeers peers;
 
-  ChannelPartPeers(ChannelSession session, ChannelPeers peers) {
+  /** Creates a view of the peers in a session's channel. */
+  public ChannelPartPeers(ChannelSession session, BlockPeers peers) {
     this.session = session;
     this.node = session.node();
     this.peers = peers;

@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.domain.block.missing;
+package dev.hearsay.domain.lazypush;
 
+import dev.hearsay.domain.block.missing.DelayEstimate;
 import java.time.Duration;
 
 /**
  * How long a node waits for a push before it requests a block that is known to exist.
  *
  * <p>The timeout is a {@link DelayEstimate} of the time from learning that a block exists to
- * receiving the block by push. It starts at 50 ms. {@link LargePushDetector} extends the wait while
+ * receiving the block by push. It starts at 50 ms. {@code LargePushDetector} extends the wait while
  * pushed blocks are large. If a push arrives after the block has already been fetched, the delay is
  * left out of the estimate, because such a late push indicates a slow sender rather than a slow
  * network.
  */
-public final class PushTimeout {
+final class PushTimeout {
 
   private static final long INITIAL_NANOS = Duration.ofMillis(50).toNanos();
   private static final long MIN_NANOS = Duration.ofMillis(5).toNanos();
@@ -27,7 +28,7 @@ public final class PushTimeout {
    * that the sender was paused. Needed by {@code LOSS_IN_STREAM} and {@code
    * LOSS_AFTER_LARGE_BLOCKS}.
    */
-  public void learn(Duration delay) {
+  void learn(Duration delay) {
     long nanos = delay.toNanos();
     if (nanos < MAX_NANOS) {
       delayNanos.add(nanos);
@@ -35,7 +36,7 @@ public final class PushTimeout {
   }
 
   /** Returns the current timeout, which is between 5 and 500 ms. */
-  public Duration get() {
+  Duration get() {
     return Duration.ofNanos(Math.clamp(delayNanos.bound(), MIN_NANOS, MAX_NANOS));
   }
 }

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.domain.block.fetch;
+package dev.hearsay.domain.lazypush;
 
-import dev.hearsay.domain.block.missing.MissingBlocks;
-import dev.hearsay.domain.block.missing.PushTimeout;
+import dev.hearsay.domain.block.fetch.BlockFetcher;
 import dev.hearsay.domain.block.state.BlockContext;
 import dev.hearsay.domain.block.state.BlockGate;
 import dev.hearsay.domain.block.state.DeliveredBlocks;
@@ -94,17 +93,16 @@ final class ExpectedBlocks {
   private final PendingBlocks pending;
   private final BlockGate gate;
   private final PushTimeout pushTimeout;
-
-  private final MissingBlocks missing;
+  private final BlockFetcher fetcher;
 
   private final TreeMap<Long, Expected> byNumber = new TreeMap<>(BlockNumbers.ORDER);
 
-  ExpectedBlocks(BlockContext context, PushTimeout pushTimeout, MissingBlocks missing) {
+  ExpectedBlocks(BlockContext context, PushTimeout pushTimeout, BlockFetcher fetcher) {
     this.delivered = context.delivered();
     this.pending = context.pending();
     this.gate = context.gate();
     this.pushTimeout = pushTimeout;
-    this.missing = missing;
+    this.fetcher = fetcher;
   }
 
   // ---- evidence
@@ -209,7 +207,7 @@ final class ExpectedBlocks {
         wait(block, pushTimeout.get(), now);
         continue;
       }
-      if (missing.isInTransit(number, now)) {
+      if (fetcher.isInTransit(number, now)) {
         wait(block, RECHECK, now);
         continue;
       }

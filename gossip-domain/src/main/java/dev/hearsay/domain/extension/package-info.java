@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+
+/**
+ * Attaches Hearsay's additions to a channel's block gossip: {@link dev.hearsay.domain.parts},
+ * {@link dev.hearsay.domain.compression} and {@link dev.hearsay.domain.lazypush}. Channel state and
+ * the block packages know only the {@code BlockExtension} interface.
+ */
+@InternalApi
+@NullMarked
+package dev.hearsay.domain.extension;
+
+import dev.hearsay.domain.InternalApi;
+import org.jspecify.annotations.NullMarked;
