@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -78,6 +79,7 @@ final class Deal {
   private final PartServices services;
   private final Prepared block;
   private final Layout layout;
+  private final long turn;
   private final Map<PkiId, Recipient> recipients = new LinkedHashMap<>();
   private final List<Recipient> relays;
   private final Set<PkiId> acknowledged = new HashSet<>();
@@ -101,16 +103,19 @@ final class Deal {
   /**
    * Assigns the parts to relays. Nothing is sent until {@link #send} is called.
    *
+   * @param turn the position of this deal among all deals of the channel
    * @param relays a non-empty subset of the members
    */
   Deal(
       PartServices services,
       Prepared block,
+      long turn,
       List<Reachable> members,
       List<Reachable> relays,
       Now now) {
     this.services = services;
     this.block = block;
+    this.turn = turn;
     this.layout = block.announcement().manifest().layout();
     members.forEach(member -> recipients.put(member.pkiId(), new Recipient(member, now)));
     if (services.peers().acceptFlowControl()) {
@@ -136,6 +141,24 @@ final class Deal {
 
   Manifest manifest() {
     return block.announcement().manifest();
+  }
+
+  Layout layout() {
+    return layout;
+  }
+
+  long turn() {
+    return turn;
+  }
+
+  /** Returns the total size of the deals' blocks. */
+  static long bytesOf(Collection<Deal> deals) {
+    return deals.stream().mapToLong(deal -> deal.layout.size()).sum();
+  }
+
+  /** Returns whether the deals exceed a size. A single block exceeds none, however large it is. */
+  static boolean exceed(Collection<Deal> deals, long bytes) {
+    return deals.size() > 1 && bytesOf(deals) > bytes;
   }
 
   /** Sends as many parts as the send queues have room for, and returns whether any were sent. */

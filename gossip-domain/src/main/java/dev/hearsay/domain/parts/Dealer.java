@@ -41,8 +41,14 @@ final class Dealer implements MemoryBudget.Holder {
   /** How long to wait for a competing announcement from another source. */
   private static final Duration CONTEST = Duration.ofMillis(150);
 
-  /** A backlog size that exceeds any limit a publisher might have. */
-  private static final long CONGESTED = 1L << 48;
+  /**
+   * Publishers must wait once the queue is half full, however high their own limit is. The other
+   * half is for the blocks that they have already submitted, which a full queue would drop.
+   */
+  private static final int HEADROOM_FACTOR = 2;
+
+  /** More than any limit on a backlog, but small enough that callers can add other sizes to it. */
+  private static final long UNLIMITED_BACKLOG_BYTES = Long.MAX_VALUE / 2;
 
   /**
    * A block to deal.
@@ -78,7 +84,7 @@ final class Dealer implements MemoryBudget.Holder {
 
   private final PartServices services;
   private final Assembler assembler;
-  private final DealWindow window;
+  private final StartedDeals started;
   private final MemoryBudget budget;
   private final BiConsumer<Block, Now> pushWhole;
   private final SequencedMap<Long, Queued> queue = new LinkedHashMap<>();
@@ -107,7 +113,7 @@ final class Dealer implements MemoryBudget.Holder {
       BiConsumer<Block, Now> pushWhole) {
     this.services = services;
     this.assembler = assembler;
-    this.window = new DealWindow(services, maxBytes);
+    this.started = new StartedDeals(services, maxBytes);
     this.budget = budget;
     this.pushWhole = pushWhole;
   }
@@ -134,10 +140,10 @@ final class Dealer implements MemoryBudget.Holder {
    */
   @Override
   public void evict(PkiId none, Now now) {
-    if (!window.dropOldest(/* inFlight= */ false)) {
+    if (!started.dropOldest(/* inFlight= */ false)) {
       countDrop();
       if (queue.pollLastEntry() == null) {
-        window.dropOldest(/* inFlight= */ true);
+        started.dropOldest(/* inFlight= */ true);
       }
     }
     updateBudget();
@@ -149,7 +155,7 @@ final class Dealer implements MemoryBudget.Holder {
   }
 
   private void updateBudget() {
-    budget.resize(this, queuedBytes() + window.bytes());
+    budget.resize(this, queuedBytes() + started.bytes());
   }
 
   /** Records that another source has announced a block. */
@@ -172,20 +178,20 @@ final class Dealer implements MemoryBudget.Holder {
     if (queued != null && status.missing().isEmpty()) {
       queued.leftOut.add(member);
     }
-    window.receive(status, member, !queue.isEmpty(), now);
+    started.receive(status, member, !queue.isEmpty(), now);
   }
 
   void receive(Held held, PkiId member, Now now) {
-    window.receive(held, member, now);
+    started.receive(held, member, now);
   }
 
   void disconnected(PkiId member) {
-    window.disconnected(member);
+    started.disconnected(member);
   }
 
   void stop() {
     queue.clear();
-    window.clear();
+    started.clear();
     updateBudget();
   }
 
@@ -199,7 +205,7 @@ final class Dealer implements MemoryBudget.Holder {
     if (isIdle()) {
       return;
     }
-    window.advance(now);
+    started.advance(now);
     for (Queued next : List.copyOf(queue.values())) {
       if (next.prepared == null || !mayStart(next, next.prepared, now)) {
         break;
@@ -229,7 +235,7 @@ final class Dealer implements MemoryBudget.Holder {
 
   private void sign(Queued queued, Optional<Content.Payload> compressed) {
     Bytes whole = compressed.map(services.codec()::encode).orElse(queued.block.whole());
-    Layout usual = window.layoutFor(whole.length(), queued.block.members());
+    Layout usual = started.layoutFor(whole.length(), queued.block.members());
     Layout layout = compressed.isPresent() ? usual.compressed() : usual;
     MerkleTree tree = new MerkleTree(layout.split(whole));
     Manifest manifest =
@@ -257,7 +263,7 @@ final class Dealer implements MemoryBudget.Holder {
       queued.prepared = prepared;
       queued.announcedNanos = now.elapsedNanos();
       for (Reachable member : services.recipientsOf(prepared.announcement().manifest())) {
-        if (window.isFarBehind(member.pkiId()) && services.peers().acceptFlowControl()) {
+        if (started.isFarBehind(member.pkiId()) && services.peers().acceptFlowControl()) {
           queued.leftOut.add(member.pkiId());
         } else {
           services.send(member, prepared.announcement().signed(), now);
@@ -278,7 +284,7 @@ final class Dealer implements MemoryBudget.Holder {
 
   private boolean mayStart(Queued queued, Deal.Prepared prepared, Now now) {
     return (!isContested || now.hasPassed(CONTEST, queued.announcedNanos))
-        && window.hasRoomFor(prepared.whole().length(), now)
+        && started.hasRoomFor(prepared.whole().length(), now)
         && !yields(queued, now);
   }
 
@@ -308,14 +314,14 @@ final class Dealer implements MemoryBudget.Holder {
             .filter(member -> !queued.leftOut.contains(member.pkiId()))
             .toList();
     if (!members.isEmpty()) {
-      window.start(prepared, members, now);
+      started.start(prepared, members, now);
     }
   }
 
   // ---- queries
 
   boolean isIdle() {
-    return queue.isEmpty() && window.isEmpty();
+    return queue.isEmpty() && started.isEmpty();
   }
 
   boolean isQueued(long number) {
@@ -324,13 +330,15 @@ final class Dealer implements MemoryBudget.Holder {
 
   /** Returns whether a block is queued or in flight. */
   boolean isDealing(long number) {
-    return isQueued(number) || window.isInFlight(number);
+    return isQueued(number) || started.inFlight(number).findAny().isPresent();
   }
 
   /** Returns whether a block is being dealt, and the member has not acknowledged it yet. */
   boolean isDealingTo(PkiId member, long number) {
     Queued queued = queue.get(number);
-    return queued != null ? !queued.leftOut.contains(member) : window.awaits(member, number);
+    return queued != null
+        ? !queued.leftOut.contains(member)
+        : started.inFlight(number).anyMatch(deal -> deal.awaits(member));
   }
 
   private long queuedBytes() {
@@ -339,14 +347,19 @@ final class Dealer implements MemoryBudget.Holder {
 
   /**
    * Returns the size of the queued blocks, counting each block once for each member that is
-   * expected to need it. If the queue is at least half full, returns a huge value instead.
+   * expected to need it. The backlog of a congested queue is unlimited.
    */
   long backlogBytes() {
-    return 2 * queue.size() >= MAX_QUEUED || 2 * queuedBytes() >= budget.maxBytes()
-        ? CONGESTED
+    return isCongested()
+        ? UNLIMITED_BACKLOG_BYTES
         : queue.values().stream()
             .mapToLong(queued -> (long) queued.block.whole().length() * queued.block.members())
             .sum();
+  }
+
+  private boolean isCongested() {
+    return HEADROOM_FACTOR * queue.size() >= MAX_QUEUED
+        || HEADROOM_FACTOR * queuedBytes() >= budget.maxBytes();
   }
 
   ResourceUsage usage() {

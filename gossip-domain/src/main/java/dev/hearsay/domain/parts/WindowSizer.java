@@ -14,6 +14,8 @@ import java.time.Duration;
  * <p>The base delay is the shortest delay since a block last started with no other block in flight.
  * If the latency or the block size rises, the window shrinks to its minimum. A window that stays at
  * its minimum is therefore drained from time to time, so that the base delay is measured again.
+ *
+ * <p>{@code docs/blocks.md} has a simulation that shows the window filling a long, fast link.
  */
 final class WindowSizer {
 

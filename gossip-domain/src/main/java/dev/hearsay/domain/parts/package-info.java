@@ -53,9 +53,8 @@
  * <ol>
  *   <li>The data: {@code Layout}, {@code Manifest} with {@code MerkleTree}, and {@code
  *       PartMessage}.
- *   <li>The source: {@code Deal} sends and repairs one block. {@code Dealer} and {@code DealWindow}
- *       decide when to send, {@code WindowSizer} how much, and {@code RelaySelector} chooses the
- *       relays.
+ *   <li>The source: {@code Deal} sends and repairs one block. {@code Dealer} queues and announces
+ *       blocks, and {@code StartedDeals} lists the classes that take over from there.
  *   <li>The receiver: {@code PartialBlock} collects and forwards one block, and {@code Deadlines}
  *       decides when parts are late. {@code Forwarder} holds the parts for slow members, {@code
  *       Assembler} enforces limits across all blocks, {@code PartAuthenticator} checks incoming
