@@ -15,23 +15,58 @@ import java.time.Duration;
  * whenever the leader's blocks are not arriving, whatever the reason. Fetching a block twice is
  * harmless, so standing in needs no election (ADR 45).
  *
+ * <p>The standbys of an organization take turns in the order of their PKI-IDs, so normally only the
+ * first one acts. These are all transitions between the six states:
+ *
  * <pre>
- *              silence             a block exists             it is late            block stored
- *   Following ────────→ Watching ────────────────→ Expecting ───────────→ Fetching ────────────→ StandingIn
- *       └───────────────────── the leader has died ───────────────────────────┘
+ * From        To          Trigger
+ * ----------  ----------  -------------------------------------------------------------------
+ * Stopped     Following   start
+ *
+ * Following   Following   Peers have supplied a block, which begins a new silence.
+ *             Watching    This node's turn has come, and no block is arriving.
+ *
+ * Watching    Following   Peers have supplied a block.
+ *             Expecting   An orderer reports that the next block exists.
+ *
+ * Expecting   Following   Peers have supplied a block.
+ *             Fetching    The leader's time is up, and the block is not arriving.
+ *
+ * Fetching    Following   The node is relieved, or a slow download shows a SlowLink.
+ *             Watching    The fetch is idle: the orderer may hang, or the leader may be back.
+ *             StandingIn  A fetched block is valid, and no peer had delivered it.
+ *
+ * StandingIn  Following   The node is relieved.
+ *             Watching    The fetch is idle.
+ *             StandingIn  A probe is due, so the next block is held back for a moment.
+ *
+ * All but     Following   restart: fetching has failed, or the node is outside the channel.
+ * Stopped     Fetching    leaderDied, if this node is first in line.
+ *             Stopped     stop
  * </pre>
  *
- * <p>Every state returns to {@code Following} when peers supply blocks. A node that has nothing to
- * fetch returns to {@code Watching}, because its orderer may have hung or the leader may have
- * recovered. The standbys of an organization take turns in the order of their PKI-IDs, so normally
- * only the first one acts.
+ * <p>A node is <em>relieved</em> if its ledger has no gap, and a peer has pushed a block or is
+ * sending the next one. A leader does not publish the blocks that it gets from a stand-in, so only
+ * a <em>probe</em> gives it the chance to show that it has recovered. Blocks that arrive by pull
+ * count as supplied for only two turns in a row, unless the node is catching up.
+ *
+ * <p>The diagnosis of the leader outlasts the states, and decides how long the leader may take:
+ *
+ * <pre>
+ * From      To        Trigger
+ * --------  --------  -----------------------------------------------------------------------
+ * Working   SlowLink  In Fetching, a block has been downloading for a second.
+ * SlowLink  Working   Peers supply smaller or more frequent blocks, or the channel was idle.
+ * Any       Failed    The node enters StandingIn, or leaderDied makes it enter Fetching.
+ * Failed    Working   Peers have supplied a block, or the node is relieved.
+ * Any       Working   stop
+ * </pre>
+ *
+ * <p>A header does not reveal the size of its block. With {@code SlowLink}, a standby therefore
+ * assumes that the leader is slow for the same reason, and tolerates silence for {@code
+ * blockCensorshipTimeoutKey}. With {@code Failed}, the leader gets only the shortest grace period.
  *
  * <p>This class is not thread-safe.
- *
- * <p>A header does not reveal the size of its block. After a slow download, a standby therefore
- * assumes that the leader is slow for the same reason, and tolerates silence for {@code
- * blockCensorshipTimeoutKey}. A stand-in occasionally holds back a block. If a peer pushes that
- * block meanwhile, the leader has recovered.
  */
 @InternalApi
 public final class Standby {

@@ -48,9 +48,9 @@ import org.slf4j.LoggerFactory;
  * is ahead of it, because only an operator can supply such a block. A ledger that holds only its
  * join block has nothing to abandon, so it may start with the blocks that its peers have.
  *
- * <p>Confined to the follower's loop, except where noted.
- *
  * <p>With the default settings, a ledger counts as stalled after 8 s.
+ *
+ * <p>Confined to the follower's loop, except where noted.
  */
 public final class CatchUp implements FetchTarget {
 
