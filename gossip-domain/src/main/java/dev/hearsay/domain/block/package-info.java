@@ -19,8 +19,8 @@
  * <p>None of these packages knows Hearsay's parts, compression or lazy push, which attach through
  * {@link dev.hearsay.domain.block.state.BlockExtension}.
  *
- * <p>A heuristic's comment names the test that needs it. Names in capitals are constants of the
- * simulator's {@code RecoveryScenario}.
+ * <p>A heuristic's comment says what would go wrong without it, and names the test that shows this.
+ * Names in capitals are constants of the simulator's {@code RecoveryScenario}.
  *
  * <h2>Heights</h2>
  *

@@ -50,7 +50,7 @@ final class ExpectedBlocks {
 
   /**
    * The limit on concurrent requests. With more requests, the responses would delay blocks that are
-   * being pushed at the same time. Needed by {@code DEEP_TREE}.
+   * being pushed at the same time. See {@code DEEP_TREE}.
    */
   private static final int MAX_IN_FLIGHT = 4;
 
@@ -115,7 +115,8 @@ final class ExpectedBlocks {
   }
 
   /**
-   * Records that a block must exist, because a later block was verified. Needed by {@code
+   * Records that a block must exist, because a later block was verified. Peers advertise nothing in
+   * the middle of a burst, so a lost block would otherwise wait for pull. See {@code
    * LOSS_IN_STREAM}.
    */
   void proven(long number, Now now) {
@@ -203,7 +204,9 @@ final class ExpectedBlocks {
       if (!block.isDue(now) || free <= 0) {
         continue;
       }
-      if (pending.contains(number)) { // Needed by FROZEN_FOLLOWER.
+      // A node that resumes after a pause would otherwise request blocks that it is already
+      // verifying. See FROZEN_FOLLOWER.
+      if (pending.contains(number)) {
         wait(block, pushTimeout.get(), now);
         continue;
       }

@@ -69,7 +69,8 @@ public final class LazyPush {
 
   /**
    * The number of push timeouts that must pass before a block is pulled. The wait gives lazy push
-   * time to request the block from one or two peers. Needed by {@code LargeTransferTest}.
+   * time to request the block from one or two peers. Otherwise, both mechanisms would fetch a copy.
+   * See {@code LargeTransferTest}.
    */
   private static final int PUSH_TIMEOUTS_BEFORE_PULL = 4;
 
@@ -144,7 +145,7 @@ public final class LazyPush {
   /**
    * Returns whether a rejected push is the first push of a block that this node has pulled. Such a
    * block must still be forwarded, because this node's descendants in the prefix tree depend on the
-   * push. Needed by {@code OUTSIDE_THE_TREE} and {@code LazyPushTest}.
+   * push. See {@code OUTSIDE_THE_TREE} and {@code LazyPushTest}.
    */
   public boolean takeLatePush(long number, Envelope pushed) {
     return onlyPulled.contains(number)
@@ -193,7 +194,8 @@ public final class LazyPush {
   /**
    * Advertises a new block. A digest is sent immediately for the first block of a burst, and
    * another is sent when the burst ends. No digests are needed in between, because each block
-   * proves that the earlier blocks exist. Needed by {@code FAR_BEHIND}.
+   * proves that the earlier blocks exist. A digest per block would make a node that is catching up
+   * flood its peers. See {@code FAR_BEHIND}.
    */
   public void advertise(Now now) {
     if (peers.inTree().isEmpty()) {

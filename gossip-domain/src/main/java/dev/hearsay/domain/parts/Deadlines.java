@@ -30,8 +30,9 @@ import java.time.Duration;
 final class Deadlines {
 
   /**
-   * The minimum baseline. Scheduling and network delays would make a shorter one meaningless.
-   * Needed by {@code SpreadingTest}.
+   * The minimum baseline. Scheduling and network delays would make a shorter one meaningless. With
+   * a shorter one, members would request parts that are merely in transit. See {@code
+   * SpreadingTest}.
    */
   private static final long MIN_BASELINE_NANOS = Duration.ofMillis(250).toNanos();
 
@@ -85,7 +86,8 @@ final class Deadlines {
 
   /**
    * Extends the deadlines, because this block may be queued behind an earlier block from the same
-   * source. Needed by {@code PART_STREAM_ON_UNEVEN_LINKS}.
+   * source. Otherwise, a member would report a working relay that is still sending the earlier
+   * block. See {@code PART_STREAM_ON_UNEVEN_LINKS}.
    */
   void partOfEarlierBlockArrived(int bytes, Now now) {
     partArrived(bytes, now);
@@ -105,7 +107,8 @@ final class Deadlines {
 
   /**
    * Moves all deadlines by a time in which this node was paused or behind with its input. That
-   * input may contain the missing parts. Needed by {@code OVERLOAD}.
+   * input may contain the missing parts. Without this, an overloaded node would request them again,
+   * and add to its own load. See {@code OVERLOAD}.
    */
   void postpone(long nanos, Now now) {
     silentSinceNanos = Math.min(silentSinceNanos + nanos, now.elapsedNanos());
@@ -115,8 +118,9 @@ final class Deadlines {
   }
 
   /**
-   * Records that the missing parts were requested, and backs off before the next request. Needed by
-   * {@code PART_STREAM_WITH_FROZEN_RELAY}.
+   * Records that the missing parts were requested, and backs off before the next request. The
+   * resent parts may queue behind other blocks, and an early request would make the source send
+   * them twice. See {@code PART_STREAM_WITH_FROZEN_RELAY}.
    */
   void requested(Now now) {
     silentSinceNanos = now.elapsedNanos();

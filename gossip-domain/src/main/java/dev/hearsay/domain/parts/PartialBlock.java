@@ -224,7 +224,8 @@ final class PartialBlock {
 
   /**
    * Records that this node could send the block itself, so that a stall is reason to give up.
-   * Needed by {@code LEADER_FROZEN_DURING_PARTS}.
+   * Otherwise, the block would wait until the frozen source's copy expires. See {@code
+   * LEADER_FROZEN_DURING_PARTS}.
    */
   void markHoldingUp() {
     isHoldingUp = true;

@@ -216,7 +216,8 @@ public final class PullEngine {
   }
 
   /**
-   * A node that is behind does not wait for all digests. Needed by {@code LOSS_WITH_FABRIC_PUSH}.
+   * A node that is behind does not wait for all digests. One lost digest would otherwise delay a
+   * missing item by the whole digest timeout. See {@code LOSS_WITH_FABRIC_PUSH}.
    */
   private void proceed(PullRound active, Now now) {
     if (active.isFetching()) {
@@ -310,7 +311,8 @@ public final class PullEngine {
 
   /**
    * Chooses the peers for a round. Preferred peers come first, but at least one peer is chosen at
-   * random regardless of preference. Needed by {@code BlockPullTest}.
+   * random regardless of preference. Otherwise, peers that falsely claim to be ahead could take up
+   * every round. See {@code BlockPullTest}.
    */
   private List<Reachable> choosePeers() {
     int count = settings.pullPeerNum();
@@ -387,8 +389,9 @@ public final class PullEngine {
 
   /**
    * If the peer that was asked for an item is unresponsive, requests the item from another peer
-   * that offered it. This check repeats for as long as the round may send requests. Needed by
-   * {@code PullRoundsTest} and {@code BEHIND_ON_LARGE_BLOCKS}.
+   * that offered it. This check repeats for as long as the round may send requests. Without it, one
+   * silent peer would delay the item until the next round. See {@code PullRoundsTest} and {@code
+   * BEHIND_ON_LARGE_BLOCKS}.
    */
   private void retry(PullRound active, Now now) {
     Duration silence = settings.requestWaitTime().dividedBy(SILENCE_FRACTION);
@@ -421,8 +424,8 @@ public final class PullEngine {
   }
 
   /**
-   * Spreads items evenly, so that large ones travel over several uplinks in parallel. Needed by
-   * {@code BEHIND_WITHOUT_PROGRESS}.
+   * Spreads items evenly, so that large ones travel over several uplinks in parallel. One peer with
+   * all the requests would take so long that they time out. See {@code BEHIND_WITHOUT_PROGRESS}.
    */
   private int pickOwner(List<Asked> owners) {
     int least = owners.stream().mapToInt(Asked::requestedCount).min().orElseThrow();

@@ -38,8 +38,9 @@ public final class Progress {
   private static final Duration MAX_LAG = Duration.ofSeconds(10);
 
   /**
-   * How many report intervals to wait for the first report of the next message. Needed by {@code
-   * BEHIND_FROZEN_PEER}.
+   * How many report intervals to wait for the first report of the next message. Without this
+   * allowance, a response that directly follows another large message would look lost, and be
+   * requested again. See {@code BEHIND_FROZEN_PEER}.
    */
   private static final int INTERVALS_BETWEEN_MESSAGES = 4;
 

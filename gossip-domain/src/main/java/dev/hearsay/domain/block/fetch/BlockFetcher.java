@@ -219,7 +219,8 @@ public final class BlockFetcher {
 
   /**
    * Asks other peers for the blocks that were expected from a peer that is no longer connected.
-   * Needed by {@code SlowTransfersTest} and {@code OVERSIZED_RESPONSES}.
+   * Otherwise, the node would wait out the timeout for a large response, which can take minutes.
+   * See {@code SlowTransfersTest} and {@code OVERSIZED_RESPONSES}.
    */
   public void disconnected(PkiId peer, Now now) {
     boolean wasExpected = requests.disconnected(peer);
@@ -331,8 +332,8 @@ public final class BlockFetcher {
 
   /**
    * Called when the extension has assembled a block. The source ignored any request for the block
-   * while it was sending, so that request must not delay fetching if the block is rejected. Needed
-   * by {@code SlowTransfersTest}.
+   * while it was sending, so that request must not delay fetching if the block is rejected. See
+   * {@code SlowTransfersTest}.
    */
   public void assembled(long number, PkiId source, Now now) {
     requests.answered(source, number, /* bytes= */ 0, now);
@@ -356,7 +357,8 @@ public final class BlockFetcher {
 
     /**
      * A peer that is far ahead may serve the next block only in a range, however short the gap is.
-     * Needed by {@code FOLLOWER_FROZEN_DURING_PARTS}.
+     * Without state transfer, the node would keep pulling in vain. See {@code
+     * FOLLOWER_FROZEN_DURING_PARTS}.
      */
     @Override
     public void listed(PkiId peer, long lowest, Now now) {

@@ -313,7 +313,8 @@ final class BlockPull implements PullMediator {
   }
 
   /**
-   * Excludes blocks that are already being sent to the requester. Needed by {@code
+   * Excludes blocks that are already being sent to the requester. A repeated request would
+   * otherwise put a second copy of a large block on a slow link. See {@code
    * BEHIND_ON_MIXED_BLOCKS}.
    */
   @Override

@@ -57,7 +57,8 @@ public final class BlockRequests {
 
     /**
      * Whether the peer was asked before, in which case its response may be to the earlier request.
-     * Needed by {@code SlowTransfersTest}.
+     * Such a response would make the link look faster than it is, so its time is not learned. See
+     * {@code SlowTransfersTest}.
      */
     private boolean isRepeated;
 
@@ -121,7 +122,8 @@ public final class BlockRequests {
 
   /**
    * Records that a peer sent an empty update. It ends all pulls from the peer, because it does not
-   * specify which request it answers. Needed by {@code SlowTransfersTest}.
+   * specify which request it answers. Otherwise, the node would keep waiting for blocks that the
+   * peer does not have. See {@code SlowTransfersTest}.
    */
   public void declined(PkiId peer) {
     for (Request request : recentByPeer.getOrDefault(peer, Collections.emptySet())) {
@@ -131,7 +133,8 @@ public final class BlockRequests {
 
   /**
    * Records a message from a peer. A large response would have held it up, so any old request that
-   * the peer has not answered is lost. Needed by {@code SlowTransfersTest}.
+   * the peer has not answered is lost. Otherwise, lost requests would count as transfers in
+   * progress, and start the backoff. See {@code SlowTransfersTest}.
    */
   public void heardFrom(PkiId peer, Now now) {
     for (Request request : recentByPeer.getOrDefault(peer, Collections.emptySet())) {
@@ -176,8 +179,8 @@ public final class BlockRequests {
   }
 
   /**
-   * Returns whether a peer that was asked for the block may be sending the response. Needed by
-   * {@code BEHIND_ON_LARGE_BLOCKS}.
+   * Returns whether a peer that was asked for the block may be sending the response. Asking another
+   * peer meanwhile would download a large block twice. See {@code BEHIND_ON_LARGE_BLOCKS}.
    */
   public boolean isArriving(long number, Now now) {
     for (Transfer transfer : messenger.transfers()) {
@@ -190,7 +193,8 @@ public final class BlockRequests {
   }
 
   /**
-   * Returns whether a transfer may be the response to any request. Needed by {@code
+   * Returns whether a transfer may be the response to any request. Without this check, the node
+   * would take such a response for a push, and stop fetching until it has ended. See {@code
    * BEHIND_DURING_LARGE_PUSHES}.
    */
   boolean mayBeResponse(Transfer transfer, Now now) {
@@ -203,8 +207,8 @@ public final class BlockRequests {
   }
 
   /**
-   * Returns whether the peer recently failed to answer a request for the block. Needed by {@code
-   * SlowTransfersTest}.
+   * Returns whether the peer recently failed to answer a request for the block. Without this check,
+   * an unresponsive peer could be chosen again and again. See {@code SlowTransfersTest}.
    */
   public boolean hasFailed(PkiId peer, long number, Now now) {
     Request request = byPeerAndBlock.get(new PeerBlock(peer, number));
@@ -214,12 +218,19 @@ public final class BlockRequests {
             timeoutOf(request).multipliedBy(TIMEOUTS_BEFORE_REPEAT), request.sentNanos);
   }
 
-  /** Needed by {@code RANGES_WITHOUT_PROGRESS}. */
+  /**
+   * Scales with the size of the response. If the transport reports no progress, a fixed timeout
+   * would request large blocks again while they are arriving. See {@code RANGES_WITHOUT_PROGRESS}.
+   */
   private Duration timeoutOf(Request request) {
     return responseTime.timeoutFor(request.expectedBytes);
   }
 
-  /** Needed by {@code FIRST_BLOCK_WITHOUT_PROGRESS}. */
+  /**
+   * Returns the extra wait while many peers may be sending a block. A node that knows no block size
+   * yet would otherwise ask every peer for a copy of the first large block. See {@code
+   * FIRST_BLOCK_WITHOUT_PROGRESS}.
+   */
   private Duration backoffOf(long number) {
     long possibleSenders =
         recentByPeer.keySet().stream()

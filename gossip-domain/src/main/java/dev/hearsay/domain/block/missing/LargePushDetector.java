@@ -64,7 +64,8 @@ public final class LargePushDetector {
 
   /**
    * Returns whether a missing block may still arrive by push. The first call for a block starts its
-   * waiting period. Needed by {@code PUSH_WITHOUT_PROGRESS}.
+   * waiting period. Without the wait, the node would fetch a second copy of each block that is slow
+   * to arrive. See {@code PUSH_WITHOUT_PROGRESS}.
    */
   public boolean await(long number, Now now) {
     if (!isBelow(number - delivered.proven() + REACH, 2 * REACH)) {
@@ -79,7 +80,11 @@ public final class LargePushDetector {
     return messenger.transfers().stream().anyMatch(transfer -> mayBePush(transfer, now));
   }
 
-  /** Needed by {@code SlowTransfersTest}. */
+  /**
+   * Only a local peer's unrequested message can be a push, and the wait for it is limited.
+   * Otherwise, any peer could keep the node from fetching by sending something large. See {@code
+   * SlowTransfersTest}.
+   */
   private boolean mayBePush(Transfer transfer, Now now) {
     PkiId sender = transfer.peer();
     if (!transfer.progress().isArriving(now)
@@ -94,7 +99,8 @@ public final class LargePushDetector {
 
   /**
    * Records a delivery by any route, so that the delay decays once large blocks are no longer
-   * pushed. Needed by {@code LOSS_AFTER_LARGE_BLOCKS}.
+   * pushed. Otherwise, a lost small block would wait as long as a large one. See {@code
+   * LOSS_AFTER_LARGE_BLOCKS}.
    */
   public void delivered() {
     size.add(0);

@@ -42,8 +42,8 @@ public final class MissingBlocks {
      */
     SOON,
     /**
-     * A block is known to be missing and has not been requested yet. Needed by {@code
-     * MissingBlocksTest}.
+     * A block is known to be missing and has not been requested yet. A regular round might start
+     * only after a pause, during which the gap holds up the ledger. See {@code MissingBlocksTest}.
      */
     URGENT
   }
@@ -163,8 +163,9 @@ public final class MissingBlocks {
   }
 
   /**
-   * Returns whether the lowest gap is far too long to be explained by late pushes. Needed by {@code
-   * BEHIND_FROZEN_PEER}.
+   * Returns whether the lowest gap is far too long to be explained by late pushes. Such a gap goes
+   * to state transfer immediately, because pull would fetch only a few recent blocks per round. See
+   * {@code BEHIND_FROZEN_PEER}.
    */
   private boolean isLowestGapLong() {
     long height = delivered.height();
@@ -202,7 +203,8 @@ public final class MissingBlocks {
 
   /**
    * Returns whether a block that is known to exist may still be pushed in one piece. A node that is
-   * far behind does not wait. Needed by {@code StateTransferTest}.
+   * far behind does not wait. Its missing blocks were pushed long ago, so waiting would only slow
+   * down its catch-up. See {@code StateTransferTest}.
    */
   private boolean awaitsPush(long number, Now now) {
     return largePushes.await(number, now) && !isLowestGapLong();
@@ -223,7 +225,8 @@ public final class MissingBlocks {
   /**
    * Returns whether this block or an earlier one is arriving through the {@link BlockCarrier}.
    * Blocks are pushed in order, so a node that is still reading an earlier block may not have seen
-   * this block's announcement yet. Needed by {@code SLOW_FOLLOWER}.
+   * this block's announcement yet. Requesting the block would get a slow node a second copy. See
+   * {@code SLOW_FOLLOWER}.
    */
   private boolean isBehindCarrier(long number) {
     return carrier.get().firstInTransit().filter(first -> !isBelow(number, first)).isPresent();

@@ -19,7 +19,7 @@ final class TransferTimeEstimate {
   /**
    * Records a transfer. Small transfers are ignored. If a transfer was very slow, its recorded
    * duration is capped at the time that it would take on a slow link, so that one peer cannot
-   * inflate the timeouts. Needed by {@code SlowTransfersTest}.
+   * inflate the timeouts. See {@code SlowTransfersTest}.
    */
   void learn(long bytes, Duration took) {
     if (bytes >= SlowLink.LARGE_BYTES) {

@@ -16,7 +16,10 @@ public final class LookAhead {
   /** The maximum total size of the blocks, in bytes. A single block may exceed it. */
   public static final int MAX_BYTES = 16 * 1024 * 1024;
 
-  /** Enough for a full batch of small blocks. Needed by {@code HUNG_DISK_WITH_SMALL_HEAP}. */
+  /**
+   * Enough for a full batch of small blocks. With less, a node with a small heap would fetch only a
+   * few blocks per round trip. See {@code HUNG_DISK_WITH_SMALL_HEAP}.
+   */
   private static final int MIN_BYTES = 1024 * 1024;
 
   private final BlockSizeEstimate size = new BlockSizeEstimate();

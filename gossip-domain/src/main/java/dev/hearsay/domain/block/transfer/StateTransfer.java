@@ -101,8 +101,9 @@ public final class StateTransfer {
   private boolean active;
 
   /**
-   * Whether a request has returned blocks, and requests have been outstanding ever since. Needed by
-   * {@code BEHIND_SILENT_PEERS}.
+   * Whether a request has returned blocks, and requests have been outstanding ever since. An
+   * unanswered request proves nothing: if it suspended pull, peers that never respond could keep
+   * the node from catching up. See {@code BEHIND_SILENT_PEERS}.
    */
   private boolean isServed;
 
@@ -157,7 +158,8 @@ public final class StateTransfer {
 
   /**
    * Returns whether state transfer is delivering the missing blocks, in which case no other
-   * fetching is needed. Needed by {@code BEHIND_DURING_LARGE_PUSHES}.
+   * fetching is needed. Pull would only download the same blocks again. See {@code
+   * BEHIND_DURING_LARGE_PUSHES}.
    */
   public boolean isDelivering() {
     return active && isServed && !requests.isEmpty();
@@ -196,7 +198,11 @@ public final class StateTransfer {
     return missing.isInTransit(number, now) || peers.haveOnlyOversized(number);
   }
 
-  /** Needed by {@code StateTransferTest}. */
+  /**
+   * Ends a range before the first block that is in transit or too large. Otherwise, the response
+   * would carry a second copy of that block, or one that is rejected. See {@code
+   * StateTransferTest}.
+   */
   private BlockRange endBeforeExcluded(BlockRange range, Now now) {
     for (long step = 1; step <= MAX_SPAN && isBelow(range.from() + step, range.to()); step++) {
       if (isExcluded(range.from() + step, now)) {
@@ -207,8 +213,8 @@ public final class StateTransfer {
   }
 
   /**
-   * Sends only one request until the block size is known. Needed by {@code
-   * RANGES_WITHOUT_PROGRESS}.
+   * Sends only one request until the block size is known. Parallel requests for blocks that turn
+   * out to be large would all time out, and be sent again. See {@code RANGES_WITHOUT_PROGRESS}.
    */
   private boolean requestNext(Now now) {
     long ahead = lookAhead.blocks();
@@ -246,7 +252,10 @@ public final class StateTransfer {
     timers.schedule(pause, new BlockTimer.TransferPauseOver());
   }
 
-  /** Called when the pause in requests to a peer ends. Needed by {@code EarlyBlocksTest}. */
+  /**
+   * Called when the pause in requests to a peer ends. If all peers were paused, nothing else would
+   * resume the transfer before the next sweep. See {@code EarlyBlocksTest}.
+   */
   public void pauseOver(Now now) {
     waiting = false;
     request(now);

@@ -19,8 +19,9 @@ import java.time.Duration;
  * timeout, and doubled after two good responses. If a request with a doubled span times out, many
  * more good responses are required before the span is doubled again, because each failed attempt
  * costs a timeout. If a request for a single block times out, requests to the peer are paused, and
- * the pause grows each time. Needed by {@code RANGES_WITH_LOSS} and {@code
- * BEHIND_PEERS_WITH_SMALL_BATCHES}.
+ * the pause grows each time. With a fixed span, the node would get nothing from a peer with a small
+ * limit, and without growth, one lost message would slow it down for good. See {@code
+ * RANGES_WITH_LOSS} and {@code BEHIND_PEERS_WITH_SMALL_BATCHES}.
  *
  * <p>The pause starts at 0.75 s and doubles up to 48 s.
  */

@@ -44,7 +44,8 @@ public final class TransferPeers {
 
   /**
    * The initial span for peers that have not been asked yet, taken from the most recent result.
-   * Needed by {@code BEHIND_PEERS_WITH_SMALL_BATCHES}.
+   * Otherwise, discovering the same limit would cost several timeouts per peer. See {@code
+   * BEHIND_PEERS_WITH_SMALL_BATCHES}.
    */
   private long lastSpan = StateTransfer.MAX_SPAN;
 
@@ -77,7 +78,8 @@ public final class TransferPeers {
 
   /**
    * Randomly chooses a peer with no outstanding request, preferring peers that have answered
-   * before. Needed by {@code BEHIND_MANY_SILENT_PEERS}.
+   * before. Each request to a peer that never responds costs a timeout. See {@code
+   * BEHIND_MANY_SILENT_PEERS}.
    */
   private Optional<Reachable> anyOf(List<Reachable> suitable, Predicate<Reachable> isFree) {
     return Stream.<Predicate<Reachable>>of(peer -> of(peer).hasAnswered(), peer -> true)

@@ -18,8 +18,9 @@ final class BatchFetcher {
   private static final Duration RETRY = Duration.ofMillis(200);
 
   /**
-   * How often to return to the preferred order, in case a better source has appeared. Needed by
-   * {@code BACKFILL_UNTIL_LOCAL_PEER_RETURNS}.
+   * How often to return to the preferred order, in case a better source has appeared. Otherwise, a
+   * long backfill would stay with a slow peer in another organization. See {@code
+   * BACKFILL_UNTIL_LOCAL_PEER_RETURNS}.
    */
   private static final Duration ORDER_RESET = Duration.ofMinutes(1);
 

@@ -8,7 +8,8 @@ import java.time.Duration;
  * Decides how many blocks to request at a time. The size starts at one block, which makes it cheap
  * to ask a source that has nothing. It grows after each complete batch, up to a limit in bytes, and
  * starts over after any other batch. A batch is planned to fill half of its memory, which leaves
- * room for blocks that are larger than expected. Needed by {@code BACKFILL}.
+ * room for blocks that are larger than expected. A fixed size would be either slow for small blocks
+ * or too much for large ones. See {@code BACKFILL}.
  */
 final class BatchSize {
 
@@ -43,7 +44,8 @@ final class BatchSize {
   }
 
   /**
-   * Returns how long a slow link takes to transfer the given number of blocks. Needed by {@code
+   * Returns how long a slow link takes to transfer the given number of blocks. A timeout that
+   * ignored the size would abandon large batches that are still arriving. See {@code
    * BACKFILL_WITHOUT_PROGRESS}.
    */
   Duration timeFor(long count) {

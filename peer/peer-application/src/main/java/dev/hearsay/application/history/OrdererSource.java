@@ -45,8 +45,9 @@ final class OrdererSource implements BlockSource {
   private long lastDelivery;
 
   /**
-   * The number of consecutive timeouts. A client may not report the progress of a large block.
-   * Needed by {@code BackfillTest}.
+   * The number of consecutive timeouts. A client may not report the progress of a large block. Each
+   * timeout therefore extends the next one, or such a block would never arrive. See {@code
+   * BackfillTest}.
    */
   private int timeouts;
 

@@ -74,7 +74,8 @@ final class PeerSource implements BlockSource {
   }
 
   /**
-   * Prefers the peer that supplied the last batch. Needed by {@code BACKFILL_AMONG_SILENT_PEERS}.
+   * Prefers the peer that supplied the last batch. A random choice would often pick a peer that
+   * never responds, at the cost of a timeout. See {@code BACKFILL_AMONG_SILENT_PEERS}.
    */
   private Optional<NetworkMember> choose(List<NetworkMember> peers) {
     Set<PkiId> offered = peers.stream().map(NetworkMember::pkiId).collect(Collectors.toSet());
@@ -208,8 +209,9 @@ final class PeerSource implements BlockSource {
     }
 
     /**
-     * Requests an omitted block, unless the last response has shown that the peer lacks it. Needed
-     * by {@code LargeTransferTest}.
+     * Requests an omitted block, unless the last response has shown that the peer lacks it. A
+     * response has a size limit, so ending the batch here would restart it at one block whenever
+     * blocks are large. See {@code LargeTransferTest}.
      */
     private void fillGap(long number, RemoteStateRequest answered) {
       if (number == answered.first()) {
