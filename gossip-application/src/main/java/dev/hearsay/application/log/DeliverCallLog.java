@@ -2,7 +2,9 @@
 
 package dev.hearsay.application.log;
 
+import dev.hearsay.domain.time.Now;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,10 +16,13 @@ public final class DeliverCallLog {
   private final RepeatFilter<String> repeats =
       new RepeatFilter<>(Duration.ofMinutes(1), MAX_HOSTS_PER_MINUTE);
 
+  private final Supplier<Now> clock;
   private volatile String hint = "";
 
   /** Creates a log for one node. */
-  public DeliverCallLog() {}
+  public DeliverCallLog(Supplier<Now> clock) {
+    this.clock = clock;
+  }
 
   /** Adds to the warning how a user who does not call the service applies the fix. */
   public void addHint(String text) {
@@ -26,7 +31,7 @@ public final class DeliverCallLog {
 
   /** Logs a Deliver call to a listed node, unless the same host has called recently. */
   public void warn(String remoteHost) {
-    if (repeats.tryPass(remoteHost, System.nanoTime()).isPresent()) {
+    if (repeats.tryPass(remoteHost, clock.get().elapsedNanos()).isPresent()) {
       LOG.warn(
           "refused a Deliver call from {}: service discovery lists this node, so an application may"
               + " be waiting for commit events from it; remove this node's external endpoint or"

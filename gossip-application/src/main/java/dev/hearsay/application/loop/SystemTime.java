@@ -5,11 +5,16 @@ import dev.hearsay.domain.time.Now;
 import java.time.Instant;
 import java.util.function.Supplier;
 
-/** The system clocks. */
+/** The adapter for the time port, {@code Supplier<Now>}, that reads the system clocks. */
 public final class SystemTime implements Supplier<Now> {
 
   @Override
   public Now get() {
-    return new Now(System.nanoTime(), Instant.now());
+    return new Now(elapsedNanos(), Instant.now());
+  }
+
+  /** Returns {@link Now#elapsedNanos} without reading the wall clock. */
+  public long elapsedNanos() {
+    return System.nanoTime();
   }
 }

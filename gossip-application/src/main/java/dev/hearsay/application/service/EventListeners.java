@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,14 +51,14 @@ public final class EventListeners extends ForwardingMetrics {
   private final Map<Delivery, CompletableFuture<?>> closing = new LinkedHashMap<>();
 
   /** Returns the listeners in {@code ports}, and the node's log unless one of them replaces it. */
-  static EventListeners of(NodePorts ports, PkiId self) {
+  static EventListeners of(NodePorts ports, PkiId self, LongSupplier nanoTime) {
     if (ports.metrics().replacesLog()) {
       return new EventListeners(ports.metrics());
     }
     MessageCryptoService crypto = ports.crypto();
     String name = crypto.nameOf(self).orElseGet(self::toString);
     Logger logger = LoggerFactory.getLogger("hearsay.node." + name.replace('.', '-'));
-    EventLog log = new EventLog(logger, System::nanoTime, crypto::nameOf);
+    EventLog log = new EventLog(logger, nanoTime, crypto::nameOf);
     return new EventListeners(GossipMetrics.all(List.of(ports.metrics(), log)));
   }
 

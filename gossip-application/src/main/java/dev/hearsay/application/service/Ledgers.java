@@ -5,11 +5,13 @@ import dev.hearsay.application.log.RepeatFilter;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockReader;
+import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +22,11 @@ final class Ledgers {
 
   private final Map<ChannelId, BlockReader> readers = new ConcurrentHashMap<>();
   private final RepeatFilter<ChannelId> warnings = new RepeatFilter<>(Duration.ofMinutes(1), 100);
+  private final Supplier<Now> clock;
+
+  Ledgers(Supplier<Now> clock) {
+    this.clock = clock;
+  }
 
   void put(ChannelId channel, BlockReader ledger) {
     readers.put(channel, ledger);
@@ -38,7 +45,7 @@ final class Ledgers {
     try {
       return Objects.requireNonNull(ledger.read(number), "the ledger returned null");
     } catch (Throwable unreadable) {
-      if (warnings.tryPass(channel, System.nanoTime()).isPresent()) {
+      if (warnings.tryPass(channel, clock.get().elapsedNanos()).isPresent()) {
         LOG.warn(
             "cannot serve block {} of channel '{}' to a peer because the block cannot be read",
             Long.toUnsignedString(number),

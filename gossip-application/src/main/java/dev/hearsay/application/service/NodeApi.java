@@ -33,6 +33,7 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -42,6 +43,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Implements the calls of {@link GossipService} for a {@link RunningNode}. A query reads the node's
@@ -59,20 +61,22 @@ abstract class NodeApi implements GossipService, CommitService {
   final CommandSender commands = new CommandSender(this::submit, this::hasEnded);
   final SubscriptionQueues subscriptions;
   final CallbackPool consumers = new CallbackPool("subscriber");
-  final Ledgers ledgers = new Ledgers();
+  final Ledgers ledgers;
   private final DirectMessages sending;
   private final MessagePublisher publishing;
   private final int maxMetadataBytes;
   private final int maxChaincodeBytes;
-  private final DeliverCallLog deliverCalls = new DeliverCallLog();
+  private final DeliverCallLog deliverCalls;
 
   /** The number of each channel's joins that have not completed. */
   private final Map<ChannelId, Integer> joining = new ConcurrentHashMap<>();
 
   private volatile boolean mayBeListed = true;
 
-  NodeApi(NodeSettings settings, NodePorts ports) {
+  NodeApi(NodeSettings settings, NodePorts ports, Supplier<Now> clock) {
     this.ports = ports;
+    this.ledgers = new Ledgers(clock);
+    this.deliverCalls = new DeliverCallLog(clock);
     this.sending = new DirectMessages(ports, commands, this::members);
     this.publishing = new MessagePublisher(ports, commands, settings.service().unpushed().bytes());
     this.subscriptions =

@@ -63,14 +63,15 @@ public final class RunningNode extends NodeApi implements GossipService {
   /** The maximum number of steps between updates of the view. */
   private static final int MAX_STEPS_PER_VIEW_UPDATE = 32;
 
+  private static final SystemTime CLOCK = new SystemTime();
+
   /** Created in advance, because a failing node may be out of memory. */
   private static final Input STOP = new Input.Commanded(0, new Command.Stop());
 
   private final NodeRuntime runtime;
   private final DrivenNode node;
-  private final InputQueue<Input> queue = new InputQueue<>(System::nanoTime);
+  private final InputQueue<Input> queue = new InputQueue<>(CLOCK::elapsedNanos);
   private final CommandBacklog backlog = new CommandBacklog(Duration.ofSeconds(1));
-  private final SystemTime clock = new SystemTime();
   private final Thread thread;
   private final AtomicBoolean isTransportClosed = new AtomicBoolean();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -166,7 +167,8 @@ public final class RunningNode extends NodeApi implements GossipService {
     }
     AdapterWarnings.log(ports);
     HeapLimits heap = HeapLimits.ofThisProcess();
-    EventListeners listeners = EventListeners.of(ports, self.identity().pkiId());
+    EventListeners listeners =
+        EventListeners.of(ports, self.identity().pkiId(), CLOCK::elapsedNanos);
     RunningNode running =
         new RunningNode(heap.applyTo(settings), self, ports, listeners, runtime, maker, loop);
     running.commands.send(new Command.LimitStoredBlocks(heap.storedBlocks()));
@@ -206,7 +208,7 @@ public final class RunningNode extends NodeApi implements GossipService {
       NodeRuntime runtime,
       NodeMaker maker,
       LoopPorts loop) {
-    super(settings, listeners.installIn(adapters));
+    super(settings, listeners.installIn(adapters), CLOCK);
     this.listeners = listeners;
     this.runtime = runtime;
     NodeInbox inbox = new Inbox(self.identity().pkiId());
@@ -216,7 +218,7 @@ public final class RunningNode extends NodeApi implements GossipService {
             loop.timers().create(inbox),
             loop.randomness(),
             subscriptions::route);
-    this.node = maker.make(settings, self, ports, environment, clock.get());
+    this.node = maker.make(settings, self, ports, environment, CLOCK.get());
     node.readBlocksFrom(ledgers::of);
     this.thread = Threads.unstarted("node-" + inbox.node(), this::run);
   }
@@ -243,7 +245,7 @@ public final class RunningNode extends NodeApi implements GossipService {
   }
 
   private void runSteps() {
-    node.start(clock.get());
+    node.start(CLOCK.get());
     while (!node.view().stopped()) {
       batch.complete(null);
       runBatch(externalFailure == null ? queue.take() : STOP);
@@ -255,7 +257,7 @@ public final class RunningNode extends NodeApi implements GossipService {
     batch = new CompletableFuture<>();
     Input next = first;
     for (int steps = 1; next != null && !node.view().stopped(); steps++) {
-      node.step(externalFailure == null ? next : STOP, clock.get());
+      node.step(externalFailure == null ? next : STOP, CLOCK.get());
       if (next instanceof Input.Commanded handled) {
         backlog.remove(handled.command());
       }

@@ -249,8 +249,21 @@ final class HexagonTest {
       noClasses()
           .that(in("domain..", "application.node.."))
           .should()
-          .accessTargetWhere(new NondeterministicCalls())
+          .accessTargetWhere(NondeterministicCalls.all())
           .because("the simulator and replay need the same result for the same inputs");
+
+  @ArchTest
+  static final ArchRule APPLICATION_READS_NO_CLOCK =
+      noClasses()
+          .that(APPLICATION)
+          // Exception: SystemTime is the adapter for the time port.
+          .and(not(named("application.loop.SystemTime")))
+          // Exception: a Deadline limits how long a real thread blocks, which no other clock can
+          // do.
+          .and(not(named("application.base.Deadline")))
+          .should()
+          .accessTargetWhere(NondeterministicCalls.clocks())
+          .because("time comes from a port, so tests and the simulator can supply it");
 
   // ---- everywhere
 

@@ -20,16 +20,31 @@ final class NondeterministicCalls extends DescribedPredicate<JavaAccess<?>> {
 
   private final Map<String, Set<String>> namesByOwner = new LinkedHashMap<>();
 
-  NondeterministicCalls() {
-    super("target is a clock, a random number, a thread or an unstable order");
-    time();
-    randomness();
-    threads();
-    order();
+  private NondeterministicCalls(String description) {
+    super(description);
+  }
+
+  static NondeterministicCalls clocks() {
+    NondeterministicCalls calls = new NondeterministicCalls("target is a clock");
+    calls.time();
+    return calls;
+  }
+
+  static DescribedPredicate<JavaAccess<?>> all() {
+    NondeterministicCalls calls = new NondeterministicCalls("");
+    calls.time();
+    calls.randomness();
+    calls.threads();
+    calls.order();
+    return DescribedPredicate.describe(
+        "target is a clock, a random number, a thread or an unstable order",
+        access ->
+            calls.test(access)
+                || access.getTargetOwner().getName().startsWith("java.util.concurrent."));
   }
 
   private void time() {
-    forbid("java.lang.System", "nanoTime", "currentTimeMillis", "identityHashCode", "getenv");
+    forbid("java.lang.System", "nanoTime", "currentTimeMillis");
     forbid("java.time.Instant", "now");
     forbid("java.time.LocalDate", "now");
     forbid("java.time.LocalDateTime", "now");
@@ -42,6 +57,7 @@ final class NondeterministicCalls extends DescribedPredicate<JavaAccess<?>> {
   }
 
   private void randomness() {
+    forbid("java.lang.System", "identityHashCode", "getenv");
     forbid("java.util.UUID", "randomUUID");
     forbid("java.lang.Math", "random");
     forbid("java.lang.StrictMath", "random");
@@ -83,6 +99,6 @@ final class NondeterministicCalls extends DescribedPredicate<JavaAccess<?>> {
     String owner = access.getTargetOwner().getName();
     String name = access.getTarget().getName();
     Set<String> names = namesByOwner.getOrDefault(owner, Set.of());
-    return owner.startsWith("java.util.concurrent.") || names.contains(ANY) || names.contains(name);
+    return names.contains(ANY) || names.contains(name);
   }
 }

@@ -70,6 +70,7 @@ class RulesCanFailTest {
             "Slice metrics",
             "Slice websocket"),
         row(HexagonTest.NODE_LOOP_IS_DETERMINISTIC, "application.node.ReadsTheClock"),
+        row(HexagonTest.APPLICATION_READS_NO_CLOCK, "ReadsTheClock", "PassesTheClockOn"),
         row(
             CodingRulesTest.ONLY_THE_BOUNDED_PARSER_PARSES_PROTOBUF,
             "Block.parseFrom",

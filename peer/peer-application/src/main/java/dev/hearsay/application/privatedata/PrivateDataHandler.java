@@ -2,6 +2,7 @@
 package dev.hearsay.application.privatedata;
 
 import dev.hearsay.application.base.Wrappers;
+import dev.hearsay.application.loop.SystemTime;
 import dev.hearsay.application.privatedata.WaitingBlocks.WaitingBlock;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.HeapLimits;
@@ -33,6 +34,7 @@ import dev.hearsay.domain.port.TransientStore.Lifetime;
 import dev.hearsay.domain.port.TransientStore.Outcome;
 import dev.hearsay.domain.port.TransientStore.Purge;
 import dev.hearsay.domain.privatedata.UsageTracking;
+import dev.hearsay.domain.time.Now;
 import dev.hearsay.platform.ThreadConfined;
 import dev.hearsay.platform.ThreadPool;
 import dev.hearsay.platform.Threads;
@@ -49,6 +51,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /**
  * Stores private data from endorsers and serves that data to peers on request, for all of a node's
@@ -115,6 +118,7 @@ public final class PrivateDataHandler implements AutoCloseable {
   private final TransientStore store;
   private final PrivateDataFormat format;
   private final long retention;
+  private final Supplier<Now> clock;
   private final Rejections rejections;
   private final Subscription<IncomingMessage> pushes;
   private final Subscription<IncomingMessage> requests;
@@ -136,7 +140,9 @@ public final class PrivateDataHandler implements AutoCloseable {
       MessageCryptoService crypto,
       TransientStore store,
       PrivateDataFormat format,
-      long retention) {
+      long retention,
+      Supplier<Now> clock) {
+    this.clock = clock;
     this.service = service;
     this.crypto = crypto;
     this.store = store;
@@ -167,7 +173,8 @@ public final class PrivateDataHandler implements AutoCloseable {
       long retention) {
     Wrappers.warnAboutHiddenMethods(TransientStore.class, store);
     Wrappers.warnAboutHiddenMethods(PrivateDataFormat.class, format);
-    PrivateDataHandler handler = new PrivateDataHandler(service, crypto, store, format, retention);
+    PrivateDataHandler handler =
+        new PrivateDataHandler(service, crypto, store, format, retention, new SystemTime());
     handler.pushes.consume(handler::acceptPush);
     handler.requests.consume(handler::handle);
     return handler;
@@ -254,7 +261,7 @@ public final class PrivateDataHandler implements AutoCloseable {
   }
 
   private void reportTime(ChannelId channel, PrivateDataStep step, long beginNanos) {
-    Duration elapsed = Duration.ofNanos(System.nanoTime() - beginNanos);
+    Duration elapsed = clock.get().since(beginNanos);
     service.metrics().on(new GossipEvent.PrivateDataHandled(channel, step, elapsed));
   }
 
@@ -273,7 +280,7 @@ public final class PrivateDataHandler implements AutoCloseable {
   /** Returns the requested data that is stored here and that the peer is entitled to. */
   private List<PrivateDataElement> elements(
       ConnectionInfo from, ChannelId channel, List<PrivateDataDigest> digests) {
-    long begin = System.nanoTime();
+    long begin = clock.get().elapsedNanos();
     Signers signer = crypto.signer(channel, from.peer());
     List<PrivateDataElement> elements = new ArrayList<>();
     long bytes = 0;
@@ -345,7 +352,7 @@ public final class PrivateDataHandler implements AutoCloseable {
    * because the discarded blocks may have purged some of that data.
    */
   public void committed(ChannelId channel, long number, Bytes block) {
-    long begin = System.nanoTime();
+    long begin = clock.get().elapsedNanos();
     List<Purge> purges =
         format.writeSets().map(writeSets -> writeSets.purges(block)).orElse(List.of());
     boolean keepsUp = storeHealthy && waiting.isEmpty();
