@@ -32,7 +32,7 @@ import java.time.Duration;
  * Expecting   Following   Peers have supplied a block.
  *             Fetching    The leader's time is up, and the block is not arriving.
  *
- * Fetching    Following   The node is relieved, or a slow download shows a SlowLink.
+ * Fetching    Following   The node is relieved, or the diagnosis becomes SlowLink.
  *             Watching    The fetch is idle: the orderer may hang, or the leader may be back.
  *             StandingIn  A fetched block is valid, and no peer had delivered it.
  *
@@ -40,31 +40,34 @@ import java.time.Duration;
  *             Watching    The fetch is idle.
  *             StandingIn  A probe is due, so the next block is held back for a moment.
  *
- * All but     Following   restart: fetching has failed, or the node is outside the channel.
- * Stopped     Fetching    leaderDied, if this node is first in line.
+ * Any         Following   restart: fetching has failed, or the node is outside the channel.
+ *             Fetching    leaderDied, if this node is first in line.
  *             Stopped     stop
  * </pre>
  *
- * <p>A node is <em>relieved</em> if its ledger has no gap, and a peer has pushed a block or is
- * sending the next one. A leader does not publish the blocks that it gets from a stand-in, so only
- * a <em>probe</em> gives it the chance to show that it has recovered. Blocks that arrive by pull
- * count as supplied for only two turns in a row, unless the node is catching up.
+ * <p>"Any" includes every state except {@code Stopped}. A node is <em>relieved</em> if its ledger
+ * has no gap, and a peer has pushed a block or is sending the next one. After {@code leaderDied},
+ * blocks from peers do not count for 2.3 s, because they may be the dead leader's last ones. A
+ * leader does not publish the blocks that it gets from a stand-in, so only a <em>probe</em> gives
+ * it the chance to show that it has recovered. If leaders push their blocks, pulled blocks end only
+ * two silences in a row, unless the node is catching up.
  *
  * <p>The diagnosis of the leader outlasts the states, and decides how long the leader may take:
  *
  * <pre>
  * From      To        Trigger
  * --------  --------  -----------------------------------------------------------------------
- * Working   SlowLink  In Fetching, a block has been downloading for a second.
+ * Working   SlowLink  In Fetching, a download is running a second after one began.
  * SlowLink  Working   Peers supply smaller or more frequent blocks, or the channel was idle.
  * Any       Failed    The node enters StandingIn, or leaderDied makes it enter Fetching.
  * Failed    Working   Peers have supplied a block, or the node is relieved.
  * Any       Working   stop
  * </pre>
  *
- * <p>A header does not reveal the size of its block. With {@code SlowLink}, a standby therefore
- * assumes that the leader is slow for the same reason, and tolerates silence for {@code
- * blockCensorshipTimeoutKey}. With {@code Failed}, the leader gets only the shortest grace period.
+ * <p>While watching, a standby learns that a block exists, but not its size. With {@code SlowLink},
+ * the standby therefore assumes that the leader is slow for the same reason, and tolerates silence
+ * for {@link DeliverySettings#lagTimeout} per place in line. With {@code Failed}, the leader gets
+ * only the shortest grace period.
  *
  * <p>This class is not thread-safe.
  */

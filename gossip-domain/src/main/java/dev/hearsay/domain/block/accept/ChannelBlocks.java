@@ -66,9 +66,10 @@ import java.util.stream.Stream;
  *   <li><b>Forward</b> it, if it was pushed.
  * </ol>
  *
- * <p>Blocks can arrive in any order, and each block number is delivered once. If a block fails step
- * 2, its number is not marked as delivered, because another copy may be valid. The {@link
- * BlockFetcher} requests missing blocks. The steps work without the {@link BlockExtension}.
+ * <p>Blocks can arrive in any order, and each block number is delivered once, unless its block is
+ * withdrawn because of a fork. If a block fails step 2, its number is not marked as delivered,
+ * because another copy may be valid. The {@link BlockFetcher} requests missing blocks. The steps
+ * work without the {@link BlockExtension}.
  *
  * <p>Not every block is delivered. Blocks that no peer has anymore are skipped, as are the lowest
  * missing blocks if there are more gaps than {@link BlockSettings#rememberedNumbers}. Both cases
@@ -266,8 +267,8 @@ public final class ChannelBlocks {
   // ---- 4. deliver
 
   /**
-   * The extension may request earlier blocks, so it learns of the block after the subscribers, when
-   * the gate knows whether they can accept more.
+   * Notifies the subscribers before the extension, so that the gate reflects their backlog when the
+   * extension requests more blocks.
    */
   private void deliver(VerifiedBlock block, Copy copy, Duration sinceArrival, Now now) {
     long number = block.number();

@@ -18,12 +18,13 @@ import java.time.Duration;
  * nothing, so you can skip every call to this interface when you read the basic protocol. {@code
  * HearsayBlockExtension} adds parts, compression and lazy push.
  *
- * <p>An extension can move blocks in other ways, but it cannot deliver them. Every block passes the
- * {@link BlockGate} and is verified. Confined to the node loop. Block numbers are unsigned.
+ * <p>An extension can move blocks in other ways, but it cannot deliver them. Every block from a
+ * peer passes the {@link BlockGate} and is verified. Confined to the node loop. Block numbers are
+ * unsigned.
  */
 public interface BlockExtension {
 
-  /** Leaves only push, pull and state transfer. */
+  /** An extension that does nothing, so blocks travel only by push, pull and state transfer. */
   BlockExtension NONE = new BlockExtension() {};
 
   // ---- the path of a block, in order
@@ -37,7 +38,7 @@ public interface BlockExtension {
   /** Called with the result of a copy's verification. */
   default void verified(Copy copy, VerificationResult<?> result, Now now) {}
 
-  /** Called when a new block has been stored, and the subscribers have been notified. */
+  /** Called when a new block has been stored and, if it came from a peer, passed to subscribers. */
   default void delivered(SignedMessage block, long number, BlockRoute route, Now now) {}
 
   /**
