@@ -10,7 +10,6 @@ import dev.hearsay.bootstrap.plugin.BlockStrategies;
 import dev.hearsay.bootstrap.plugin.PluginContext;
 import dev.hearsay.bootstrap.plugin.PluginMetrics;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
-import dev.hearsay.domain.election.ElectionTimer.Kind;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.domain.provider.CryptoProvider;

@@ -18,7 +18,7 @@ class RepeatFilterTest {
   private final RepeatFilter<String> filter = new RepeatFilter<>(Duration.ofSeconds(60), 2);
 
   @Test
-  void subjectPassesEverMoreRarelyWithTheNumberOfSuppressedRepetitions() {
+  void repeatedSubjectPassesAtDoublingIntervalsAndReportsTheSuppressedCount() {
     assertThat(passAt(0, "a")).isEqualTo(NOTHING_SUPPRESSED);
     assertThat(passAt(1, "a")).isEmpty();
     assertThat(passAt(59, "a")).isEmpty();

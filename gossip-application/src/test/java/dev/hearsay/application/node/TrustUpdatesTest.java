@@ -81,9 +81,11 @@ class TrustUpdatesTest {
 
   @Test
   void configurationRejectedByTheTransportIsNotPassedToCrypto() {
-    updates.accept(1, config("trade", 1, "broken"));
+    ChannelConfig good = config("trade", 1, "good");
+    updates.accept(1, good);
+    updates.accept(2, config("trade", 2, "broken"));
 
-    assertThat(accepted).isEmpty();
+    assertThat(accepted).containsExactly(good);
     assertThat(answers.getLast()).isInstanceOf(Input.ConfigRefused.class);
   }
 

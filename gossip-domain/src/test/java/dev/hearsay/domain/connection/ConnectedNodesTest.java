@@ -130,6 +130,7 @@ class ConnectedNodesTest {
     Cluster cluster = runWithRandomFaults(seed);
 
     for (ConnectionsFixture node : cluster.nodes) {
+      assertThat(node.comm.written).isNotEmpty();
       for (Map.Entry<LinkId, List<Envelope>> link : node.comm.written.entrySet()) {
         List<Boolean> handshakes =
             link.getValue().stream()

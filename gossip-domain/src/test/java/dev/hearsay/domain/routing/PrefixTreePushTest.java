@@ -104,7 +104,7 @@ class PrefixTreePushTest {
   }
 
   @Test
-  void blockOfAMemberWhoseStateInfoIsNotKnownYetGoesOnInTheOwnBranchOnly() {
+  void blockFromAnUnknownMemberIsForwardedOnlyWithinTheLocalBranch() {
     joinTree("0", "P");
 
     assertThat(targetsOf("p", outgoing(block(TRADE, 1), "2"))).containsExactly("P");
