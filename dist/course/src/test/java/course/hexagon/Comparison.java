@@ -6,21 +6,34 @@ import detector.domain.Detector;
 import detector.domain.Network;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Gives the student's detector and a correct one the same random history, in virtual time. */
 final class Comparison {
   private static final int STEPS = 1_000;
   private static final List<Integer> DELAYS_MILLIS = List.of(0, 1, 500, 999, 1_000, 1_000, 4_000);
 
+  private static final String ORIGIN = " (the clock may start at any value)";
+
   private final Random random;
-  private final long start;
   private long now;
+
+  /** When the previous heartbeats were due, or null before the first tick. */
+  private @Nullable Long sent;
+
+  /** When a tick last took a heartbeat from each peer. */
+  private final Map<String, Long> heard = new HashMap<>();
+
+  private final long start;
 
   private Comparison(long seed) {
     random = new Random(seed);
@@ -60,24 +73,46 @@ final class Comparison {
           Stream.concat(Stream.of("stranger"), peers.stream())
               .filter(peer -> random.nextInt(4) == 0)
               .toList();
-      assertSame("tick() sent heartbeats to", own.tick(senders), correct.tick(senders));
-      assertSame(
-          "after heartbeats from " + senders + ", the suspects were",
-          own.detector.suspects(),
-          correct.detector.suspects());
+      assertSent(own.tick(senders), correct.tick(senders));
+      senders.forEach(sender -> heard.put(sender, now));
+      assertSuspects(own.detector.suspects(), correct.detector.suspects(), peers);
       now += DELAYS_MILLIS.get(random.nextInt(DELAYS_MILLIS.size()));
-      assertSame(
-          "between two ticks, the suspects were",
-          own.detector.suspects(),
-          correct.detector.suspects());
+      assertSuspects(own.detector.suspects(), correct.detector.suspects(), peers);
     }
   }
 
-  private void assertSame(String what, Object own, Object correct) {
-    if (!correct.equals(own)) {
+  private void assertSent(List<String> own, List<String> correct) {
+    if (!own.equals(correct)) {
+      String tick =
+          sent == null
+              ? "the first tick()"
+              : "a tick() %s ms after the previous heartbeats".formatted(now - sent);
+      String rule = correct.isEmpty() ? "send nothing" : "send one heartbeat to each of " + correct;
       throw new AssertionError(
-          "%s ms after starting at time %s, %s %s instead of %s"
-              .formatted(now - start, start, what, own, correct));
+          "%s must %s, but yours sent heartbeats to %s%s"
+              .formatted(tick, rule, own, sent == null ? ORIGIN : ""));
+    }
+    if (!correct.isEmpty()) {
+      sent = now;
+    }
+  }
+
+  private void assertSuspects(Set<String> own, Set<String> correct, List<String> peers) {
+    for (String name : Stream.concat(own.stream(), correct.stream()).sorted().toList()) {
+      if (!peers.contains(name)) {
+        throw new AssertionError("only peers can be suspects, but yours include " + name);
+      }
+      if (own.contains(name) != correct.contains(name)) {
+        throw new AssertionError(
+            "a peer is a suspect after more than 5000 ms of silence, but your detector %s %s %s ms after %s"
+                .formatted(
+                    own.contains(name) ? "suspects" : "does not suspect",
+                    name,
+                    now - heard.getOrDefault(name, start),
+                    heard.containsKey(name)
+                        ? "a tick() that had a heartbeat from it to take"
+                        : "the detector was created" + ORIGIN));
+      }
     }
   }
 }

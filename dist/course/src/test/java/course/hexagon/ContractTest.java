@@ -88,7 +88,9 @@ class ContractTest {
 
   @Test
   void contractAcceptsBothAdaptersAndFindsEveryPlantedBug() throws Exception {
-    new StudentCode().assertPureContract(NetworkContract.class);
+    new StudentCode()
+        .assertAvoids(
+            NetworkContract.class, "a contract", Technology.SYSTEM_CLOCK, Technology.SLEEP);
     Variant.assertPass(WithQueues.class, "NetworkContract with QueueNetwork");
     Queues.assertDeliver();
     Variant.assertPass(WithUdp.class, "NetworkContract with UdpNetwork");
@@ -102,6 +104,11 @@ class ContractTest {
         .doesNotThrowAnyException();
 
     Set<Variant> correct = Set.of(Variant.CORRECT, Variant.REORDERS, Variant.DELAYS);
-    Variant.assertDistinguished(WithVariant.class, "an adapter", correct, Variant.NETWORK_BUGS);
+    Variant.assertDistinguished(
+        WithVariant.class,
+        "an adapter",
+        correct,
+        Variant.NETWORK_BUGS,
+        "; a test for that is missing, or it does not get its adapters from join");
   }
 }

@@ -56,7 +56,15 @@ final class Ports {
   }
 
   private static Method receiveMethod() {
-    return find(Network.class, "takes nothing and returns an Optional<String>", Optional.class);
+    String shape = "takes nothing and returns an Optional<String>";
+    Method method = find(Network.class, shape, Optional.class);
+    String result = method.getGenericReturnType().getTypeName();
+    if (!result.equals("java.util.Optional<java.lang.String>")) {
+      throw new AssertionError(
+          "a node is a String, so Network.%s must return an Optional<String>, not %s"
+              .formatted(method.getName(), result));
+    }
+    return method;
   }
 
   private static Method find(Class<?> port, String shape, Class<?> result, Class<?>... parameters) {

@@ -14,12 +14,7 @@ class PortsTest {
 
   @Test
   void domainIsPureAndBehavesLikeTheTangledDetector() {
-    assertSolved(new StudentCode());
-  }
-
-  static void assertSolved(StudentCode code) {
-    code.assertPureDomain();
-
+    new StudentCode().assertPureDomain();
     for (int size = 2; size <= 8; size++) {
       List<String> peers = IntStream.rangeClosed(1, size).mapToObj(i -> "peer" + i).toList();
       Comparison.run(size, peers, (clock, network) -> new HeartbeatDetector(peers, clock, network));

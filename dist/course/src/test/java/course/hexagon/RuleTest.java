@@ -12,9 +12,6 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.lang.ArchRule;
 import course.EndlessLoops;
 import detector.ArchitectureTest;
-import detector.DetectorModule;
-import detector.adapter.QueueNetwork;
-import detector.adapter.UdpNetwork;
 import detector.domain.Detector;
 import detector.domain.HeartbeatDetector;
 import java.io.File;
@@ -60,7 +57,7 @@ class RuleTest {
           "Object f() throws Exception { return java.nio.channels.DatagramChannel.open(); }",
           "Object f() { return new java.net.Socket(); }",
           "java.net.InetSocketAddress address;",
-          "Object f() { return new detector.adapter.QueueNetwork(); }",
+          "Object f() { return new detector.adapter.SampleAdapter(); }",
           "@com.google.inject.Inject Clock clock;",
           "long f() { return System.nanoTime(); }",
           "long f() { return System.currentTimeMillis(); }",
@@ -71,6 +68,16 @@ class RuleTest {
           "void f() throws Exception { Thread.sleep(100); }",
           "void f(java.time.Duration a) throws Exception { Thread.sleep(a); }");
 
+  /** Stands in for the student's adapters and module, so that this part does not depend on them. */
+  private static final String ADAPTER =
+      """
+      package detector.adapter;
+      public class SampleAdapter {
+        @com.google.inject.Inject java.net.DatagramSocket socket;
+        long f() { return System.nanoTime(); }
+      }
+      """;
+
   @TempDir private Path directory;
 
   @Test
@@ -79,12 +86,19 @@ class RuleTest {
     Map<String, String> samples = compileSamples();
     JavaClasses classes =
         new ClassFileImporter().importPaths(directory, locationOf(Detector.class));
-    Set<String> design = productionClasses();
+    Set<String> design = domainClasses();
     List<String> violations =
         rule.evaluate(only(classes, design::contains)).getFailureReport().getDetails();
     assertThat(violations)
         .withFailMessage(() -> "your code violates your rule: " + violations.getFirst())
         .isEmpty();
+
+    assertThat(
+            rule.evaluate(
+                    only(classes, each -> design.contains(each) || each.endsWith("SampleAdapter")))
+                .hasViolation())
+        .withFailMessage("your rule must restrict only the domain, but it rejects an adapter")
+        .isFalse();
 
     Set<String> rejected = new HashSet<>();
     samples.forEach((name, code) -> {
@@ -93,16 +107,26 @@ class RuleTest {
         rejected.add(code);
       }
     });
-    for (String code : HARMLESS) {
-      assertThat(rejected)
-          .withFailMessage("your rule rejects this harmless code in the domain: %s", code)
-          .doesNotContain(code);
+    List<String> mistakes =
+        Stream.concat(
+                HARMLESS.stream()
+                    .filter(rejected::contains)
+                    .map("rejects this harmless code in the domain: "::concat),
+                FORBIDDEN.stream()
+                    .filter(code -> !rejected.contains(code))
+                    .map("accepts this code in the domain: "::concat))
+            .toList();
+    if (mistakes.size() > 1) {
+      mistakes.forEach(mistake -> System.out.println("your rule " + mistake));
     }
-    for (String code : FORBIDDEN) {
-      assertThat(rejected)
-          .withFailMessage("your rule accepts this code in the domain: %s", code)
-          .contains(code);
-    }
+    assertThat(mistakes)
+        .withFailMessage(() ->
+            "your rule "
+                + mistakes.getFirst()
+                + (mistakes.size() > 1
+                    ? " (the first of the %s mistakes above)".formatted(mistakes.size())
+                    : ""))
+        .isEmpty();
     assertGuardsTheDetector(rule, classes, design);
     System.out.printf("your rule rejected all %s broken domains%n", FORBIDDEN.size());
   }
@@ -126,13 +150,8 @@ class RuleTest {
         .isTrue();
   }
 
-  private static Set<String> productionClasses() {
-    return new StudentCode()
-            .reachableFrom(
-                HeartbeatDetector.class, QueueNetwork.class, UdpNetwork.class, DetectorModule.class)
-            .stream()
-            .map(JavaClass::getName)
-            .collect(Collectors.toSet());
+  private static Set<String> domainClasses() {
+    return new StudentCode().domain().stream().map(JavaClass::getName).collect(Collectors.toSet());
   }
 
   private static JavaClasses only(JavaClasses classes, Predicate<String> name) {
@@ -164,6 +183,7 @@ class RuleTest {
     Path file =
         Files.writeString(
             directory.resolve("Samples.java"), "package detector.domain;" + domainClasses);
+    Path adapter = Files.writeString(directory.resolve("SampleAdapter.java"), ADAPTER);
     String classPath = locationOf(Detector.class) + File.pathSeparator + locationOf(Inject.class);
     int exitCode =
         ToolProvider.getSystemJavaCompiler()
@@ -176,7 +196,8 @@ class RuleTest {
                 classPath,
                 "-d",
                 directory.toString(),
-                file.toString());
+                file.toString(),
+                adapter.toString());
     assertThat(exitCode).withFailMessage("the samples do not compile with your classes").isZero();
   }
 

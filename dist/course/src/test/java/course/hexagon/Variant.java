@@ -61,9 +61,10 @@ enum Variant {
    * random, so a test can tell the variants apart only by their behavior.
    *
    * @param subject what is being tested, such as "a detector"
+   * @param advice the end of the message about a bug that the tests have missed
    */
   static void assertDistinguished(
-      Class<?> tests, String subject, Set<Variant> correct, Set<Variant> bugs) {
+      Class<?> tests, String subject, Set<Variant> correct, Set<Variant> bugs, String advice) {
     List<Variant> runs = new ArrayList<>(bugs);
     correct.forEach(variant -> runs.addAll(Collections.nCopies(bugs.size(), variant)));
     Collections.shuffle(runs);
@@ -82,7 +83,8 @@ enum Variant {
     });
     for (Variant bug : bugs) {
       if (!failures.containsKey(bug)) {
-        throw new AssertionError("your tests still pass with " + subject + " that " + bug.behavior);
+        throw new AssertionError(
+            "your tests still pass with " + subject + " that " + bug.behavior + advice);
       }
     }
     System.out.printf("your tests found all %s planted bugs%n", bugs.size());

@@ -3,10 +3,13 @@ package course.hexagon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.inject.CreationException;
 import com.google.inject.Guice;
 import com.google.inject.Injector;
 import com.google.inject.Key;
+import com.google.inject.ProvisionException;
 import com.google.inject.Scopes;
+import com.google.inject.spi.Message;
 import com.google.inject.util.Modules;
 import course.EndlessLoops;
 import detector.DetectorModule;
@@ -16,8 +19,14 @@ import detector.domain.HeartbeatDetector;
 import detector.domain.Network;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -29,7 +38,23 @@ class WiringTest {
 
   @Test
   void moduleBindsRealAdaptersThatATestCanReplace() throws IOException {
-    new StudentCode().assertPureDomain();
+    new StudentCode().assertDomainWithoutGuice();
+    try {
+      assertRealAdapters();
+      assertReplaceable();
+    } catch (CreationException e) {
+      throw explained(e.getErrorMessages(), e);
+    } catch (ProvisionException e) {
+      throw explained(e.getErrorMessages(), e);
+    }
+  }
+
+  private static AssertionError explained(Collection<Message> errors, RuntimeException failure) {
+    String first = errors.iterator().next().getMessage().lines().findFirst().orElse("");
+    return new AssertionError("Guice cannot use DetectorModule: " + first, failure);
+  }
+
+  private static void assertRealAdapters() throws IOException {
     Map<String, InetSocketAddress> addresses = Loopback.addresses();
     Injector injector = Guice.createInjector(new DetectorModule("a", addresses));
     for (Class<?> port : List.of(Clock.class, Network.class, Detector.class)) {
@@ -47,12 +72,32 @@ class WiringTest {
     assertThat(injector.getInstance(Detector.class)).isInstanceOf(HeartbeatDetector.class);
     assertRealTime(injector.getInstance(Clock.class));
     Loopback.assertSpeaksUdp(injector.getInstance(Network.class), addresses);
-    try {
-      Comparison.run(1, List.of("a", "c"), WiringTest::withOtherAdapters);
-    } catch (AssertionError e) {
-      throw new AssertionError(
-          "node b with overridden bindings for Clock and Network: " + e.getMessage(), e);
-    }
+  }
+
+  /** Does not depend on the detector's exact rules, which part 1 checks. */
+  private static void assertReplaceable() {
+    AtomicBoolean isClockRead = new AtomicBoolean();
+    Set<String> recipients = new TreeSet<>();
+    AtomicLong now = new AtomicLong();
+    Clock clock =
+        Ports.clock(() -> {
+          isClockRead.set(true);
+          return now.get();
+        });
+    Detector detector = withOtherAdapters(clock, Ports.network(recipients::add, Optional::empty));
+    detector.tick();
+    now.addAndGet(2_000);
+    detector.tick();
+
+    assertThat(isClockRead.get())
+        .withFailMessage("with overridden bindings, the detector must use the test's Clock")
+        .isTrue();
+    assertThat(recipients)
+        .withFailMessage(
+            "with overridden bindings, node b must send to a and c through the test's Network, but"
+                + " it sent to %s",
+            recipients)
+        .containsExactly("a", "c");
   }
 
   private static Detector withOtherAdapters(Clock clock, Network network) {

@@ -59,6 +59,9 @@ final class Checker {
         List.of(
             "-g",
             "-proc:none",
+            // As in pom.xml. Guice cannot read newer class files when it describes an error.
+            "--release",
+            "21",
             "-d",
             classes.toString(),
             "-sourcepath",

@@ -4,12 +4,18 @@ package detector;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.lang.ArchRule;
+import java.time.InstantSource;
+import java.util.Calendar;
+import java.util.Date;
+import java.util.GregorianCalendar;
+import java.util.Timer;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 /** Keeps technology out of the domain. */
@@ -26,9 +32,19 @@ public class ArchitectureTest {
             "detector.domain..", "java.lang", "java.util..", "java.time", "org.jspecify..")
         .orShould()
         .dependOnClassesThat()
-        .belongToAnyOf(System.class, Thread.class, java.time.Clock.class)
+        .belongToAnyOf(
+            System.class,
+            Thread.class,
+            java.time.Clock.class,
+            InstantSource.class,
+            Date.class,
+            Calendar.class,
+            GregorianCalendar.class,
+            Timer.class,
+            LockSupport.class)
         .orShould()
-        .accessTargetWhere(target(name("now")).and(targetOwner(resideInAPackage("java.time"))))
+        .accessTargetWhere(
+            target(nameMatching("now|sleep|wait")).and(targetOwner(resideInAPackage("java.."))))
         .as("the domain reaches time and the network only through ports")
         .because("it must run in virtual time");
   }

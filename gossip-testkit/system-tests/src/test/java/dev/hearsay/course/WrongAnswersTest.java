@@ -43,11 +43,12 @@ class WrongAnswersTest {
           1.1  | copies++; | getClass().getDeclaredFields()[0].setAccessible(true); | do not use
           1.1  | copies++; | System.exit(0); | do not use System.exit
           4.1  | jump < jumpOfSender | jump < 0 | fewer than a third
-          10.1 | () > TIMEOUT_MILLIS | () >= TIMEOUT_MILLIS | the suspects were
-          10.1 | lastHeard.replace | lastHeard.put | stranger
+          10.1 | () > TIMEOUT_MILLIS | () >= TIMEOUT_MILLIS | suspects peer1 5000 ms after
+          10.1 | lastHeard.replace | lastHeard.put | heartbeats to [peer1, peer2, stranger]
           10.1 | = now + INTERVAL_MILLIS | += INTERVAL_MILLIS | sent heartbeats to
-          10.1 | clock.millis() | System.nanoTime() | must not use java.lang.System.nanoTime()
-          10.1 | this.clock = clock; | this.clock = System::nanoTime; | must not use java.lang.System
+          10.1 | clock.millis() | System.nanoTime() | must not read the system clock
+          10.1 | this.clock = clock; | this.clock = System::nanoTime; | must not read the system clock
+          10.1 | Optional<String> | Optional<? extends String> | a node is a String
           10.3 | inbox.poll() | inbox.peek() | NetworkContract with QueueNetwork
           10.3 | encode(name) | encode(peer) | NetworkContract with UdpNetwork
           10.3 | UTF_8. | java.nio.charset.StandardCharsets.UTF_16. | the content of a datagram
@@ -57,7 +58,7 @@ class WrongAnswersTest {
           10.4 | -> System.nanoTime() / 1_000_000 | -> 0 | your Clock advanced by 0
           10.4 | UdpNetwork(addresses).join | detector.adapter.QueueNetwork().join | no UDP datagram
           10.4 | (peers, clock, network) | (peers, clock(), network) | with overridden bindings
-          10.4 | public HeartbeatDetector( | @com.google.inject.Inject public HeartbeatDetector( | Inject
+          10.4 | public HeartbeatDetector( | @com.google.inject.Inject public HeartbeatDetector( | must not depend on Guice
           """)
   void wrongCodeFails(String part, String right, String wrong, String reason) throws IOException {
     assertFails("src/main", part, right, wrong, reason);
@@ -70,16 +71,17 @@ class WrongAnswersTest {
       textBlock =
           """
           10.2 | tickAt(5_001) | tickAt(6_000) | one millisecond too late
-          10.2 | a = create( | a = new HeartbeatDetector( | never suspects a peer
+          10.2 | a = create( | a = new HeartbeatDetector( | must get their detectors from create
           10.2 | a.tick(); | ((HeartbeatDetector) a).tick(); | behaves as the Javadoc says
-          10.2 | a.tick(); | a.tick(); a.getClass().getDeclaredFields(); | must not use java.lang.Class
-          10.2 | a.tick(); | a.tick(); new DetectorModule("a", null); | must not use
-          10.2 | /** Tests the behavior | class Spy { long now = System.nanoTime(); } /** | detector.Spy does
-          10.2 | START = 70_000 | START = System.nanoTime() | must not use java.lang.System.nanoTime()
+          10.2 | a.tick(); | a.tick(); new java.util.Date(); | must not read the system clock
+          10.2 | a.tick(); | a.tick(); java.util.concurrent.locks.LockSupport.parkNanos(1); | must not sleep
+          10.2 | a.tick(); | a.tick(); new java.net.Socket(); | must not open a socket
+          10.2 | /** Tests the behavior | class Spy { long now = System.nanoTime(); } /** | detector.Spy calls
+          10.2 | START = 70_000 | START = System.nanoTime() | must not read the system clock
           10.3 | containsExactlyInAnyOrder | containsExactly | out of order
           10.3 | await(b::receive) | b.receive().get() | use await
           10.3 | assertThat(c.receive()).isEmpty(); | ; | to all other nodes
-          10.3 | = join("c") | = new detector.adapter.QueueNetwork().join("c") | a contract must not use
+          10.3 | = join("c") | = new detector.adapter.QueueNetwork().join("c") | get its adapters from join
           10.5 | .that() | .that().doNotHaveSimpleName("HeartbeatDetector").and() | in HeartbeatDetector
           10.5 | System.class, | '' | accepts this code in the domain: long f()
           10.5 | Thread.class, | Thread.class, java.time.Instant.class, | rejects this harmless code
