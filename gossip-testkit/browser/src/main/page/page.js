@@ -30,6 +30,8 @@ const HASTY_MILLIS = 250;
 /** Playback pauses after this many minutes without user input, so that a forgotten tab does not drain the battery. */
 const IDLE_MINUTES = 10;
 
+const MAX_SCENE_NAME_LENGTH = 40;
+
 const $ = (id) => document.getElementById(id);
 const stillness = matchMedia("(prefers-reduced-motion: reduce)");
 const canvas = $("picture");
@@ -62,14 +64,15 @@ let panelsShown = -Infinity;
 let lastInput = performance.now();
 let isIdle = false;
 
-/** Starts the run that the URL fragment describes. */
+/** Starts the run that the URL fragment describes. Without a run or a scene, the first scene plays if motion is welcome. */
 function followAddress() {
   const { script, scene, node, channel } = readAddress();
-  session.follow(
-    script,
-    SCENES.find(({ id }) => id === scene),
-    !stillness.matches,
-  );
+  const named = SCENES.find(({ id }) => id === scene);
+  const opening = script || scene || stillness.matches ? undefined : SCENES[0];
+  session.follow(script, named ?? opening, !stillness.matches);
+  if (scene && !named) {
+    session.problem ||= `There is no scene named "${scene.slice(0, MAX_SCENE_NAME_LENGTH)}". Choose one of the scenes above.`;
+  }
   chosenChannel = channel;
   selection.observer = network.idOf(node);
 }

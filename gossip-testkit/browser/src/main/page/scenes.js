@@ -200,8 +200,8 @@ export const SCENES = [
     look: () => "Several organizations share one ledger. See where each organization gets the block.",
     why: (network) =>
       hasSettled(network, 1)
-        ? `${success(network, 1)}. One node in each organization gets it from the orderer, and gossip never carries ` +
-          "it from one organization to another."
+        ? `${success(network, 1)}. One node in each organization gets it from the orderer, because blocks are pushed ` +
+          "only within an organization. A node that falls behind can still request them from another one."
         : undefined,
   },
   {

@@ -116,6 +116,37 @@ class ScenesTest {
   }
 
   @Test
+  void firstScenePlaysWhenThePageOpens() {
+    page.prefer("prefers-reduced-motion", "no-preference");
+    open("");
+    hurry();
+
+    assertEnd("publish");
+  }
+
+  @Test
+  void unknownSceneIsReportedAsText() {
+    open("#scene=%3Cb%3Epublsh");
+
+    page.awaitText("problem", "no scene named \"<b>publsh\"");
+  }
+
+  @Test
+  void playbackControlsAreOnAPhonesFirstScreen() {
+    page.resize(375, 640);
+    page.prefer("prefers-reduced-motion", "reduce");
+    open("");
+    page.awaitText("look", "These nodes");
+
+    assertThat(
+            page.evaluate(
+                "['play', 'time', 'restart'].every((id) =>"
+                    + " document.getElementById(id).getBoundingClientRect().bottom <="
+                    + " innerHeight)"))
+        .isEqualTo(true);
+  }
+
+  @Test
   void keysAreEnoughInADarkAndNarrowWindow() {
     page.resize(390, 800);
     page.prefer("prefers-color-scheme", "dark");
