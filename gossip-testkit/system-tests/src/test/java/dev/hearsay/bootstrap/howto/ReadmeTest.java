@@ -8,9 +8,10 @@ import dev.hearsay.bootstrap.Repository;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Compares the figures in {@code README.md} and its chart with {@code docs/measurements.md}. */
+/** Compares {@code README.md} with the example, and its chart with {@code docs/measurements.md}. */
 class ReadmeTest {
   private static final String README = Repository.read("README.md");
   private static final Pattern FIGURE = Pattern.compile("\\d[\\d.]*\\s(?:s|ms|MB/s)\\b");
@@ -28,19 +29,21 @@ class ReadmeTest {
   }
 
   @Test
-  void textQuotesTheMeasuredFigures() {
-    assertThat(figuresIn(README.substring(README.indexOf("performance.svg"))))
-        .containsExactly(
-            measured("**4 nodes, 1 Gbit/s", "Hearsay, gossip"),
-            measured("Median time, last", "Hearsay, gossip"),
-            measured("Median time, last", "Fabric, gossip"),
-            measured("Median time, last", "Fabric, direct"),
-            measured("`kill-leader`", "Hearsay"),
-            measured("`freeze-leader`", "Hearsay"),
-            measured("`kill-leader`", "Fabric, gossip"),
-            measured("`freeze-leader`", "Fabric, gossip"),
-            measured("`none`", "Fabric, gossip"),
-            cell("`none`", "Fabric, gossip").replaceAll(".*–(.*)\\)", "$1 s"));
+  void javaIsQuotedFromTheCompiledExample() {
+    assertThat(HowToPage.of("../../README.md").excerpts())
+        .singleElement()
+        .matches(HowToPage.Excerpt::isInSource);
+  }
+
+  /** The README says that Fabric is faster on fast links, and quotes no figure but the chart's. */
+  @Test
+  void textAgreesWithTheMeasuredFigures() {
+    assertThat(figuresIn(README.substring(README.indexOf("performance.svg")))).isEmpty();
+    assertThat(
+            Stream.of("Fabric, direct", "Fabric, gossip", "Hearsay, gossip")
+                .map(column ->
+                    Double.valueOf(measured("Median time, last", column).replace(" ms", ""))))
+        .isSorted();
   }
 
   private static String measured(String row, String column) {
