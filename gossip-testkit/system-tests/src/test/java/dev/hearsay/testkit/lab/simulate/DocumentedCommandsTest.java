@@ -20,7 +20,7 @@ class DocumentedCommandsTest {
           README.md;              0;  \\./hearsay simulate ([^`\\n]*)
           docs/howto/simulate.md; 3;  \\./hearsay simulate ([^`\\n]*)
           docs/howto/simulate.md; 10; (?m)^\\|.*?\\| `(--[^`]*)`
-          docs/lecture.md;        1;  (?m)^hearsay simulate (.*)
+          docs/lecture.md;        1;  (?m)^\\./hearsay simulate (.*)
           """)
   void everyDocumentedCommandAndOptionIsValid(String page, int minimum, String pattern) {
     assertThat(Pattern.compile(pattern).matcher(Repository.read(page)).results())
