@@ -31,6 +31,11 @@ public interface BlockEncoding {
     return 0;
   }
 
+  /** Returns whether a payload claims to be in this format. */
+  default boolean isEncoded(Payload payload) {
+    return decodedBytes(payload) > 0;
+  }
+
   /** Restores a data message, or returns empty if it is not what the payload declares. */
   default Optional<SignedMessage> decode(ChannelId channel, Payload payload) {
     return Optional.empty();

@@ -28,6 +28,8 @@ import java.time.Duration;
  * and fetches the whole block.
  */
 final class Deadlines {
+  /** A member gives up on a block after this many of its longest gaps without a part. */
+  static final int GAPS_BEFORE_GIVING_UP = 3;
 
   /**
    * The minimum baseline. Scheduling and network delays would make a shorter one meaningless. With
@@ -40,7 +42,6 @@ final class Deadlines {
   private static final int SLOW_PERCENT = 70;
   private static final int BACKOFF_FACTOR = 3;
   private static final int MAX_BACKOFF = 250;
-  private static final int GAPS_BEFORE_GIVING_UP = 3;
 
   private final Duration longestGap;
   private long firstPartNanos;

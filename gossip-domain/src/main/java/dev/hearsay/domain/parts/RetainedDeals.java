@@ -21,11 +21,6 @@ final class RetainedDeals {
   /** The limit on kept deals. A member remembers this many finished blocks, and those in flight. */
   static final int MAX_KEPT = DealWindow.MAX_BLOCKS;
 
-  /**
-   * After this many of its longest gaps, a member has given up on a block (see {@link Deadlines}).
-   */
-  private static final int GAPS_KEPT = 3;
-
   private final DealWindow window;
   private final long maxKeptBytes;
 
@@ -59,7 +54,8 @@ final class RetainedDeals {
 
   private boolean isIdle(Deal deal, Now now) {
     return now.hasPassed(
-        deal.layout().longestGap().multipliedBy(GAPS_KEPT), requireNonNull(activeNanos.get(deal)));
+        deal.layout().longestGap().multipliedBy(Deadlines.GAPS_BEFORE_GIVING_UP),
+        requireNonNull(activeNanos.get(deal)));
   }
 
   /** Drops the oldest deal in flight or the oldest kept deal, and returns whether there was one. */

@@ -40,7 +40,7 @@ public record BlockCheck(
   }
 
   boolean isEncoded() {
-    return encoding.decodedBytes(data.payload()) > 0;
+    return encoding.isEncoded(data.payload());
   }
 
   /** Returns the same check for the decoded message, or empty if the encoding is invalid. */

@@ -372,7 +372,7 @@ public final class StateTransfer {
 
   /** Wraps a block in a data message, dropping any private data that came with it. */
   private SignedMessage asMessage(Payload payload) {
-    boolean isEncoded = extension.get().acceptedEncoding().decodedBytes(payload) > 0;
+    boolean isEncoded = extension.get().acceptedEncoding().isEncoded(payload);
     return BlockMessages.encode(
         codec,
         channel,
