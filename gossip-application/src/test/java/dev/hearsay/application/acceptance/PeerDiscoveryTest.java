@@ -14,6 +14,7 @@ import static dev.hearsay.application.acceptance.RunningNodes.done;
 import static dev.hearsay.application.acceptance.RunningNodes.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.discovery.NetworkMember;
@@ -26,6 +27,7 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.testkit.memory.RecordingMetrics;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -36,6 +38,16 @@ import org.junit.jupiter.api.Timeout;
 /** How the nodes of one organization find and lose each other. */
 @Timeout(300)
 class PeerDiscoveryTest {
+
+  /**
+   * For nodes that must notice that a peer has stopped. The peer's last heartbeat may arrive late
+   * and revive it, and then only the expiration timeout declares it dead again.
+   */
+  private static final NodeSettings EXPIRING =
+      QUICK.with(
+          QUICK
+              .discovery()
+              .with(settings -> settings.aliveExpirationTimeout = Duration.ofSeconds(10)));
 
   @AutoClose private final ObservedNetwork network = new ObservedNetwork();
 
@@ -60,8 +72,8 @@ class PeerDiscoveryTest {
 
   @Test
   void groupsThatOneNodeConnectedStayMergedAfterItStops() {
-    List<GossipService> both = new ArrayList<>(network.startGroup(QUICK, "east1", "east2"));
-    both.addAll(network.startGroup(QUICK, "west1", "west2"));
+    List<GossipService> both = new ArrayList<>(network.startGroup(EXPIRING, "east1", "east2"));
+    both.addAll(network.startGroup(EXPIRING, "west1", "west2"));
     GossipService bridge = network.start("bridge");
 
     done(bridge.connect(new Seed.Bootstrap(internal("east1"))));
@@ -74,7 +86,7 @@ class PeerDiscoveryTest {
 
   @Test
   void restartedNodeReturnsWithItsNewMetadata() {
-    List<GossipService> group = network.startGroup(QUICK, "alice", "bob", "carol");
+    List<GossipService> group = network.startGroup(EXPIRING, "alice", "bob", "carol");
     List<GossipService> others = group.subList(0, 2);
     done(group.getLast().updateMetadata(Bytes.utf8("first run")));
     awaitMetadata(others, group.getLast(), "first run");
