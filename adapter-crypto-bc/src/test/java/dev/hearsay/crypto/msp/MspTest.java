@@ -224,8 +224,9 @@ final class MspTest {
   @Test
   @Tag("slow")
   void rsaKeysAreInvalid() throws GeneralSecurityException {
-    KeyPair keys =
-        KeyPairGenerator.getInstance("RSA", Providers.AUTO.bouncyCastle()).generateKeyPair();
+    KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+    generator.initialize(2048);
+    KeyPair keys = generator.generateKeyPair();
     assertInvalid(
         msp, org.root().issue(TestOrg.member("peer0", Role.PEER, keys)), "is not supported");
   }

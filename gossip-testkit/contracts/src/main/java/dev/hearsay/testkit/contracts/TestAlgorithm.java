@@ -36,13 +36,18 @@ public final class TestAlgorithm {
   /** Members sign with SHA-256 on every curve. */
   static final TestAlgorithm P384 = ecdsa("secp384r1", "SHA256", "1.2.840.10045.4.3.2");
 
-  static final TestAlgorithm ED25519 = ofJdk("1.3.101.112", "Ed25519", "Ed25519");
+  static final TestAlgorithm ED25519 =
+      of(
+          "1.3.101.112",
+          () -> KeyPairGenerator.getInstance("Ed25519").generateKeyPair(),
+          () -> Signature.getInstance("Ed25519"));
 
   /** An algorithm that Fabric accepts only for CAs. */
   static final TestAlgorithm P384_WITH_SHA384 = ecdsa("secp384r1", "SHA384", "1.2.840.10045.4.3.3");
 
-  /** An algorithm that Fabric accepts only for CAs. */
-  static final TestAlgorithm RSA = ofJdk("1.2.840.113549.1.1.11", "RSA", "SHA256withRSA");
+  /** An algorithm that Fabric accepts only for CAs. It always returns the same key. */
+  static final TestAlgorithm RSA =
+      of("1.2.840.113549.1.1.11", () -> RsaKey.PAIR, () -> Signature.getInstance("SHA256withRSA"));
 
   /** An algorithm that Fabric does not accept. */
   static final TestAlgorithm P256_WITH_SHA1 = ecdsa("secp256r1", "SHA1", "1.2.840.10045.4.1");
@@ -114,11 +119,15 @@ public final class TestAlgorithm {
     return of(identifier, keys, () -> Signature.getInstance(hash + "withECDSA")).withLowS();
   }
 
-  private static TestAlgorithm ofJdk(String identifier, String keyType, String signature) {
-    return of(
-        identifier,
-        () -> KeyPairGenerator.getInstance(keyType).generateKeyPair(),
-        () -> Signature.getInstance(signature));
+  /** Holds a key that is generated on first use. That takes seconds, and no test needs two. */
+  private static final class RsaKey {
+    static final KeyPair PAIR = RSA.callUnchecked(RsaKey::generate);
+
+    private static KeyPair generate() throws GeneralSecurityException {
+      KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+      generator.initialize(2048);
+      return generator.generateKeyPair();
+    }
   }
 
   /** Returns whether this is the ECDSA that members of a Fabric network use. */
