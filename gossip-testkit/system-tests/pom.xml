@@ -242,6 +242,8 @@
                 </goals>
                 <configuration>
                   <forkCount>1</forkCount>
+                  <!-- These tests use one thread, which leaves a core for the optimizing compiler. -->
+                  <argLine>@{argLine} ${test.jvm} -XX:TieredStopAtLevel=4 ${test.optimizingCompiler}</argLine>
                   <includes>
                     <include>**/architecture/*Test.java</include>
                     <include>**/RegexRulesTest.java</include>

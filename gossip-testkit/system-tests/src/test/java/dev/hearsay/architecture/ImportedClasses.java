@@ -6,12 +6,11 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 
-/** The classes that tests check, read once. */
+/**
+ * The classes that tests check. ArchUnit imports the production classes only once, as long as all
+ * tests have the same {@code @AnalyzeClasses} annotation.
+ */
 public final class ImportedClasses {
-  /** All production classes, including those of the test kit. */
-  public static final JavaClasses PROGRAM =
-      new ClassFileImporter().withImportOption(new WithoutTests()).importPackages("dev.hearsay");
-
   /** The classes that break the rules. */
   static final JavaClasses FIXTURES = new ClassFileImporter().importPackages("fixture.hearsay");
 

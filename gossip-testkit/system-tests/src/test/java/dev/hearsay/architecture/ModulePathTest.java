@@ -10,6 +10,9 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
+import com.tngtech.archunit.junit.ArchTest;
 import java.io.File;
 import java.lang.module.FindException;
 import java.lang.module.ModuleDescriptor;
@@ -21,17 +24,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 
 /** The rules that Java enforces only when an application runs Hearsay on the module path. */
+@AnalyzeClasses(packages = "dev.hearsay", importOptions = ImportedClasses.WithoutTests.class)
 class ModulePathTest {
 
-  @Test
-  @Tag("slow")
-  void noClassUsesAPackageThatItsModuleDoesNotExport() {
-    assertThat(usesOfConcealedPackages(ImportedClasses.PROGRAM)).isEmpty();
+  @ArchTest
+  @ArchTag("slow")
+  void noClassUsesAPackageThatItsModuleDoesNotExport(JavaClasses classes) {
+    assertThat(usesOfConcealedPackages(classes)).isEmpty();
   }
 
   @Test
@@ -43,10 +46,10 @@ class ModulePathTest {
         .allMatch(use -> use.contains(Parse.class.getName()));
   }
 
-  @Test
-  void noPackageIsSplitBetweenJars() {
+  @ArchTest
+  void noPackageIsSplitBetweenJars(JavaClasses classes) {
     Map<String, Set<String>> locations =
-        ImportedClasses.PROGRAM.stream()
+        classes.stream()
             .collect(
                 groupingBy(JavaClass::getPackageName, mapping(ModulePathTest::directory, toSet())));
 

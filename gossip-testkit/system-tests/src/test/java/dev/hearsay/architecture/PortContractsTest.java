@@ -4,6 +4,9 @@ package dev.hearsay.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
 import dev.hearsay.bootstrap.Repository;
 import dev.hearsay.conventions.SourceTree;
 import java.io.IOException;
@@ -14,30 +17,34 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@AnalyzeClasses(packages = "dev.hearsay", importOptions = ImportedClasses.WithoutTests.class)
 class PortContractsTest {
-  /** The simulator takes its codec from the program. */
+  /** The simulator takes its codec from the program(classes). */
   private static final Set<String> WITH_ONE_ADAPTER = Set.of("MessageCodec");
 
-  private final PortContracts program =
-      new PortContracts("dev.hearsay", ImportedClasses.PROGRAM, SourceTree.ofTheRepository());
+  private static final SourceTree SOURCES = SourceTree.ofTheRepository();
 
-  @Test
-  void thereArePortsToCheck() {
-    assertThat(program.ports()).hasSizeGreaterThan(8).contains("Comm", "GossipMetrics");
+  private static PortContracts program(JavaClasses classes) {
+    return new PortContracts("dev.hearsay", classes, SOURCES);
   }
 
-  @Test
-  void anInterfaceThatAPortExtendsIsARoleUnlessItHasItsOwnContract() {
-    assertThat(program.ports())
+  @ArchTest
+  void thereArePortsToCheck(JavaClasses classes) {
+    assertThat(program(classes).ports()).hasSizeGreaterThan(8).contains("Comm", "GossipMetrics");
+  }
+
+  @ArchTest
+  void anInterfaceThatAPortExtendsIsARoleUnlessItHasItsOwnContract(JavaClasses classes) {
+    assertThat(program(classes).ports())
         .contains("MessageCryptoService", "Ledger", "BlockReader")
         .doesNotContain("SigningService", "BlockVerifier");
   }
 
-  @Test
-  void referenceHasARowForEveryPort() throws IOException {
+  @ArchTest
+  void referenceHasARowForEveryPort(JavaClasses classes) throws IOException {
     List<String> rows = Files.readAllLines(Repository.file("docs/reference/ports.md"));
 
-    assertThat(program.ports())
+    assertThat(program(classes).ports())
         .allSatisfy(port ->
             assertThat(rows)
                 .anyMatch(row ->
@@ -45,22 +52,22 @@ class PortContractsTest {
                         && row.contains(port + "Contract")));
   }
 
-  @Test
-  void packageDescriptionLinksToEveryPort() {
+  @ArchTest
+  void packageDescriptionLinksToEveryPort(JavaClasses classes) {
     assertThat(
             Repository.read(
                 "gossip-domain/src/main/java/dev/hearsay/domain/port/package-info.java"))
-        .contains(program.ports().stream().map(port -> "port." + port + "}").toList());
+        .contains(program(classes).ports().stream().map(port -> "port." + port + "}").toList());
   }
 
-  @Test
-  void everyPortHasAContract() {
-    assertThat(program.withoutContract()).isEmpty();
+  @ArchTest
+  void everyPortHasAContract(JavaClasses classes) {
+    assertThat(program(classes).withoutContract()).isEmpty();
   }
 
-  @Test
-  void everyContractIsExtendedInTwoModules() {
-    assertThat(program.withFewerThanTwoAdapters())
+  @ArchTest
+  void everyContractIsExtendedInTwoModules(JavaClasses classes) {
+    assertThat(program(classes).withFewerThanTwoAdapters())
         .containsExactlyInAnyOrderElementsOf(WITH_ONE_ADAPTER);
   }
 

@@ -4,7 +4,11 @@ package dev.hearsay.conventions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
+import com.tngtech.archunit.junit.ArchTest;
 import dev.hearsay.architecture.ImportedClasses;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -19,12 +23,14 @@ import org.junit.jupiter.params.provider.ValueSource;
  * input. A possessive quantifier, as in {@code (?:\.\w++)*+}, loops instead and never backtracks.
  */
 @Tag("slow")
+@AnalyzeClasses(packages = "dev.hearsay", importOptions = ImportedClasses.WithoutTests.class)
 class RegexRulesTest {
   private static final SourceTree SOURCES = SourceTree.ofTheRepository();
 
-  @Test
-  void everyExpressionRunsInLinearTimeAndConstantStack() {
-    RegexRules rules = new RegexRules(ImportedClasses.PROGRAM, SOURCES);
+  @ArchTest
+  @ArchTag("slow")
+  void everyExpressionRunsInLinearTimeAndConstantStack(JavaClasses classes) {
+    RegexRules rules = new RegexRules(classes, SOURCES);
 
     assertThat(rules.violations()).isEmpty();
     assertThat(rules.probed()).isGreaterThan(50);
