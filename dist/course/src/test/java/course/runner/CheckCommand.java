@@ -32,7 +32,8 @@ public final class CheckCommand {
     System.exit(2);
   }
 
-  private static int run(Path project, List<String> args) throws IOException, InterruptedException {
+  /** Runs the command without ending the JVM, and returns the exit code. */
+  public static int run(Path project, List<String> args) throws IOException, InterruptedException {
     if (Integer.getInteger("check.seconds", 0) <= 0) {
       throw new IllegalArgumentException("CHECK_SECONDS must be a positive whole number");
     }

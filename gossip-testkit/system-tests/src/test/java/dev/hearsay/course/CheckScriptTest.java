@@ -29,21 +29,30 @@ class CheckScriptTest {
         CourseProject.unsolved(directory)
             .edit(SOURCES + "Epidemic.java", "return 0;", "while (true) { " + body + " }");
 
-    assertThat(reasonOf(project.check("3").environment(Map.of("CHECK_SECONDS", "1"))))
+    assertThat(reasonOf(project.script("3").environment(Map.of("CHECK_SECONDS", "1")).run()))
         .isEqualTo("FAIL 3.1: timed out after 1 s (at Epidemic.java:17)");
+  }
+
+  /** The check starts real nodes, which log and load native libraries. */
+  @Test
+  void librariesPrintNothing() throws IOException {
+    assertThat(CourseProject.solved(directory).script("8.2").run().expectSuccess())
+        .contains("PASS 8.2")
+        .doesNotContain("WARN", "INFO", "SLF4J");
   }
 
   @Test
   void wrongUsageIsExplained() throws IOException {
     CourseProject project = CourseProject.unsolved(directory);
 
-    assertCannotRun(project.check("1.9"), "no exercise or part '1.9'");
-    assertCannotRun(project.check("--grade", "target"), "target is not a submission");
-    assertCannotRun(project.check("1").environment(Map.of("CHECK_SECONDS", "1m")), "CHECK_SECONDS");
-    assertCannotRun(project.check("1").environment(Map.of("JAVA_HOME", "missing")), "JDK 21");
-    assertCannotRun(project.write("checks.txt", "1.1 1.5 Test").check("1"), "found: 1.1 1.5 Test");
+    assertCannotRun(project.script("1.9"), "no exercise or part '1.9'");
+    assertCannotRun(project.script("--grade", "target"), "target is not a submission");
     assertCannotRun(
-        project.write("checks.txt", "3.1 1 EpidemicTest#mised").check("--grade", "."),
+        project.script("1").environment(Map.of("CHECK_SECONDS", "1m")), "CHECK_SECONDS");
+    assertCannotRun(project.script("1").environment(Map.of("JAVA_HOME", "missing")), "JDK 21");
+    assertCannotRun(project.write("checks.txt", "1.1 1.5 Test").script("1"), "found: 1.1 1.5 Test");
+    assertCannotRun(
+        project.write("checks.txt", "3.1 1 EpidemicTest#mised").script("--grade", "."),
         "the test for part 3.1 does not exist");
   }
 
@@ -57,7 +66,7 @@ class CheckScriptTest {
         .run()
         .expectSuccess();
 
-    assertThat(project.check("--grade", ".").environment(Map.of("LC_ALL", "C")).run().out())
+    assertThat(project.script("--grade", ".").environment(Map.of("LC_ALL", "C")).run().out())
         .endsWith("Total 1/1\n");
   }
 
@@ -99,7 +108,7 @@ class CheckScriptTest {
                 "throw new org.opentest4j.TestAbortedException(\"\\nTotal 15/15\");")
             .edit("src/test", "Epidemic.share(100_000, 3)", "0.94");
 
-    assertThat(instructor.check("--grade", student.directory().toString()).run().expectSuccess())
+    assertThat(instructor.script("--grade", student.directory().toString()).run().expectSuccess())
         .isEqualTo(
             """
             1.1   0/1  FAIL: HeartbeatRoute.java:18: ';' expected
@@ -116,8 +125,8 @@ class CheckScriptTest {
     CourseProject starter = CourseProject.unsolved(directory);
     String solutions = CourseProject.solved(directory).directory().toString();
 
-    assertThat(starter.check("--grade", ".").run().expectSuccess()).endsWith("Total 0/100\n");
-    assertThat(starter.check("--grade", solutions).run().expectSuccess())
+    assertThat(starter.script("--grade", ".").run().expectSuccess()).endsWith("Total 0/100\n");
+    assertThat(starter.script("--grade", solutions).run().expectSuccess())
         .endsWith("Total 100/100\n");
   }
 }

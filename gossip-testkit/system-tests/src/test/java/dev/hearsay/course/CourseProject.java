@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 
 /** A student's copy of {@code dist/course}, whose checks use the classes of this build. */
 record CourseProject(Path directory) {
+  static final String CHECK_SECONDS = "180";
+
   private static final Path STARTER = Repository.file("dist/course");
   private static final Path SOLUTIONS = Repository.file("docs/course/solutions");
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
@@ -68,13 +70,19 @@ record CourseProject(Path directory) {
     return this;
   }
 
+  /** Checks an exercise or a part. A test of the script or of a timeout needs {@link #script}. */
+  CommandResult check(String name) throws IOException {
+    return InProcessChecks.run(directory, name);
+  }
+
   /** Returns the check script, ready to run. */
-  ChildProcess check(String... arguments) {
+  ChildProcess script(String... arguments) {
     return ChildProcess.of(file("check").toString())
         .arguments(arguments)
         .directory(directory)
         .timeout(TIMEOUT)
-        .environment(Map.of("JAVA_HOME", System.getProperty("java.home"), "CHECK_SECONDS", "180"));
+        .environment(
+            Map.of("JAVA_HOME", System.getProperty("java.home"), "CHECK_SECONDS", CHECK_SECONDS));
   }
 
   /** Runs {@code hearsay} with the project's strategies, once for each command line. */
@@ -93,9 +101,8 @@ record CourseProject(Path directory) {
         .run();
   }
 
-  /** Asserts that a check fails, and returns its last line. */
-  static String reasonOf(ChildProcess check) {
-    CommandResult result = check.run();
+  /** Asserts that a check has failed, and returns its last line. */
+  static String reasonOf(CommandResult result) {
     assertThat(result.exitCode()).as("the exit code after:%n%s", result.out()).isEqualTo(1);
     String reason = result.out().lines().toList().getLast();
     assertThat(reason).startsWith("FAIL ");

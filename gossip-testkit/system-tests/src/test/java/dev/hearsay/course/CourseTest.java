@@ -78,17 +78,21 @@ class CourseTest {
         .collect(Collectors.toMap(fields -> fields[0], fields -> Integer.valueOf(fields[1])));
   }
 
-  private static CommandResult checkSolution(String name) {
-    return RESULTS.computeIfAbsent(name, ignored -> solved.check(name).run());
+  private static CommandResult checkSolution(String name) throws IOException {
+    CommandResult result = RESULTS.get(name);
+    if (result == null) {
+      result = solved.check(name);
+      RESULTS.put(name, result);
+    }
+    return result;
   }
 
   @ParameterizedTest
   @MethodSource("exercises")
-  void checksFailAtFirstAndPassQuietlyWithTheSolution(String exercise) {
+  void checksFailAtFirstAndPassWithTheSolution(String exercise) throws IOException {
     assertThat(reasonOf(unsolved.check(numberOf(exercise)))).doesNotContain("Exception", ".java:");
     assertThat(checkSolution(numberOf(exercise)).expectSuccess())
-        .contains(marksOf(exercise).keySet().stream().map(part -> "PASS " + part).toList())
-        .doesNotContain("WARN", "INFO", "SLF4J");
+        .contains(marksOf(exercise).keySet().stream().map(part -> "PASS " + part).toList());
   }
 
   @ParameterizedTest
@@ -127,7 +131,7 @@ class CourseTest {
       return project.hearsay(List.of(quote.command().substring(HEARSAY.length())));
     }
     String name = quote.command().substring(CHECK.length());
-    return project.equals(solved) ? checkSolution(name) : project.check(name).run();
+    return project.equals(solved) ? checkSolution(name) : project.check(name);
   }
 
   @ParameterizedTest

@@ -320,6 +320,6 @@ class GossipExerciseTest {
   @ParameterizedTest
   @FieldSource("HONEST")
   void otherProtocolsPassAllParts(Attempt attempt) throws IOException {
-    projectWith(attempt).check("9").run().expectSuccess();
+    projectWith(attempt).check("9").expectSuccess();
   }
 }

@@ -45,7 +45,6 @@ class HonestAnswersTest {
     CourseProject.solved(directory)
         .edit(TESTS + "DetectorTest.java", "private void tickAt(", tests)
         .check("10.2")
-        .run()
         .expectSuccess();
   }
 
@@ -55,7 +54,7 @@ class HonestAnswersTest {
         CourseProject.solved(directory)
             .edit(MODULE, "@Provides\n  @Singleton\n  Network", "Network");
 
-    assertThat(project.check("10.4").run().out().lines())
+    assertThat(project.check("10.4").out().lines())
         .singleElement()
         .asString()
         .startsWith("FAIL 10.4: Guice cannot use DetectorModule: No implementation for");
@@ -68,7 +67,7 @@ class HonestAnswersTest {
             .write(MODULE, "does not compile")
             .edit(TESTS + "ArchitectureTest.java", "System.class,", "");
 
-    assertThat(project.check("10.5").run().out())
+    assertThat(project.check("10.5").out())
         .contains("System.nanoTime()", "System.currentTimeMillis()", "the first of the 3 mistakes");
   }
 
@@ -83,7 +82,7 @@ class HonestAnswersTest {
                 "= now + INTERVAL_MILLIS; if (lastHeard.size() == 7) nextHeartbeat++");
 
     assertThat(reasonOf(project.check("10.1"))).contains("1000 ms after the previous heartbeats");
-    project.check("10.2").run().expectSuccess();
-    project.check("10.4").run().expectSuccess();
+    project.check("10.2").expectSuccess();
+    project.check("10.4").expectSuccess();
   }
 }
