@@ -175,7 +175,8 @@
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <!-- For long computations, which are faster with optimized code but do not need all of its inlining. -->
     <test.optimizingCompiler>-XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=9</test.optimizingCompiler>
-    <test.simulationCompiler>-XX:TieredStopAtLevel=1</test.simulationCompiler>
+    <!-- For modules whose slow tests are such computations. The full build replaces this value. -->
+    <test.slowTestsCompiler>-XX:TieredStopAtLevel=1</test.slowTestsCompiler>
     <!-- Java rejects a second garbage collector. This also applies to JVMs that tests start. -->
     <test.without>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</test.without>
     <!-- Additional JVM options for a specific module's tests. -->
@@ -758,7 +759,7 @@
         <jdk.minimum>25</jdk.minimum>
         <jdk.launcher>java</jdk.launcher>
         <test.excluded>nightly</test.excluded>
-        <test.simulationCompiler>${test.optimizingCompiler}</test.simulationCompiler>
+        <test.slowTestsCompiler>${test.optimizingCompiler}</test.slowTestsCompiler>
         <source.checks.skip>false</source.checks.skip>
         <distribution.skip>false</distribution.skip>
         <invoker.skip>false</invoker.skip>

@@ -17,6 +17,7 @@
 
   <properties>
     <module.name>adapter.crypto.bc</module.name>
+    <test.compiler>${test.slowTestsCompiler}</test.compiler>
   </properties>
 
   <dependencies>

@@ -17,6 +17,7 @@
 
   <properties>
     <module.name>adapter.grpc</module.name>
+    <test.compiler>${test.slowTestsCompiler}</test.compiler>
   </properties>
 
   <dependencies>

@@ -17,7 +17,7 @@
   <packaging>pom</packaging>
 
   <properties>
-    <test.compiler>${test.simulationCompiler}</test.compiler>
+    <test.compiler>${test.slowTestsCompiler}</test.compiler>
   </properties>
 
   <modules>
