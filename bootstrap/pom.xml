@@ -19,7 +19,6 @@
     <module.name>hearsay</module.name>
     <!-- Nodes in the same JVM share loggers, and many tests capture their output. -->
     <test.parallel>false</test.parallel>
-    <test.jvms>1.5C</test.jvms>
   </properties>
 
   <dependencies>

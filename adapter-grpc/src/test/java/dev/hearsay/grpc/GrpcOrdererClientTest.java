@@ -240,6 +240,7 @@ class GrpcOrdererClientTest {
 
   @ParameterizedTest
   @CsvSource({"ACCEPTS_REQUESTS, 1", "CLOSES_STREAM, 10", "KEEPS_SENDING, 10"})
+  @Tag("slow")
   void hundredBlocksInTenRangesShareAConnectionIfTheOrdererAllows(
       TestOrderer.AfterRange behavior, int connections)
       throws InterruptedException, TimeoutException {
@@ -263,6 +264,7 @@ class GrpcOrdererClientTest {
   }
 
   @Test
+  @Tag("slow")
   void idleConnectionIsNotReusedWithOtherTlsRootsAndIsEventuallyClosed()
       throws InterruptedException, TimeoutException {
     TestOrderer orderer = orderers.start();

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -216,6 +217,7 @@ class MutualTlsTest {
 
   @ParameterizedTest
   @EnumSource(names = {"OPENSSL", "JDK"})
+  @Tag("slow")
   void bothTlsLibrariesCheckAHostNameWithAnUnderscore(SslProvider provider) throws SSLException {
     CommStation right = nodes.secured(ours, "peer0_org1.example.com");
     CommStation wrong = nodes.secured(ours, "peer1_org1.example.com");

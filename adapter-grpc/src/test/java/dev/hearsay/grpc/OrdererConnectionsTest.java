@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -154,6 +155,7 @@ class OrdererConnectionsTest {
   }
 
   @Test
+  @Tag("slow")
   void deliveriesBeyondAProxysStreamLimitUseAnotherConnection() {
     for (int i = 0; i < OrdererConnections.MAX_STREAMS; i++) {
       follow();

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An orderer logs an error for each connection that closes during its TLS handshake. */
@@ -48,6 +49,7 @@ class OrdererProbeTest {
   }
 
   @Test
+  @Tag("slow")
   void handshakeOfATrialConnectionOutlastsNettysTimeout() throws SSLException {
     EmbeddedChannel socket = new EmbeddedChannel(new ClientChannels.NoHandshakeTimeout());
     SslHandler tls =

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -58,6 +59,7 @@ final class SignatureAlgorithmTest {
 
   @ParameterizedTest
   @MethodSource("algorithms")
+  @Tag("slow")
   void keysOfAnyAlgorithmSignAndVerify(SignatureAlgorithm algorithm) throws Exception {
     SigningKey key = newKey(algorithm);
     Bytes signature = key.sign(MESSAGE);

@@ -37,6 +37,7 @@ final class SignatureProviderTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void librariesSupportEverySchemeAndAcceptEachOthersSignatures(Scheme scheme) {
     List<SigningKey> keys =
         Stream.of(ProviderPreference.values())
@@ -110,6 +111,7 @@ final class SignatureProviderTest {
 
   /** As in a servlet container, where threads live longer than the classes of a program. */
   @Test
+  @Tag("slow")
   void threadThatLoadsBouncyCastleKeepsNothingOfIt() throws Exception {
     List<URL> classPath = new ArrayList<>();
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {

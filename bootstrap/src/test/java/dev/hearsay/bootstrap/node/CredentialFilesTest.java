@@ -16,11 +16,13 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** How changes in a node's own files are found. */
+@Tag("slow")
 class CredentialFilesTest extends NodeFixture {
   private Path signcerts;
   private Path certificate;

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledOnOs(
     value = {OS.LINUX, OS.MAC},
     disabledReason = "needs bash")
+@Tag("slow")
 class CheckoutLauncherTest {
   private static final String STARTED = "started\n";
 
@@ -53,6 +55,7 @@ class CheckoutLauncherTest {
   }
 
   @Test
+  @Tag("smoke")
   void copyRunsRightAfterTheFirstBuild() throws Exception {
     Files.delete(jar);
     write("bin/mvn", "#!/bin/sh\necho built >bootstrap/target/hearsay.jar\n");

@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,6 +88,7 @@ class GossipModuleTest extends Nodes {
   }
 
   @Test
+  @Tag("slow")
   void threadsThatTheApplicationBindsOutliveANode() throws InterruptedException {
     NodeRuntime runtime = closer.register(new NodeRuntime());
     GrpcTransports transports = closer.register(new GrpcTransports());

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a ledger ends up with every block, whichever block it started with. */
+@Tag("slow")
 final class BackfillTest {
 
   private static final int OLD_BLOCKS = 300;
@@ -41,6 +42,7 @@ final class BackfillTest {
   }
 
   @Test
+  @Tag("smoke")
   void followerBackfillsBlocksOfFormerOrderersFromAPeer() {
     leaderWithHistory(OLD_BLOCKS, 10);
 
@@ -66,7 +68,6 @@ final class BackfillTest {
   }
 
   @Test
-  @Tag("slow")
   void blocksThatAreMuchLargerThanTheirSuccessorsAreBackfilled() {
     network.order(12, 2 * MEGABYTE);
     network.order(30, 10);
@@ -165,7 +166,6 @@ final class BackfillTest {
 
   /** On this uplink, one old block takes about a second, and all of them take a minute. */
   @Test
-  @Tag("slow")
   void newBlocksWaitForAtMostOneLargeOldBlock() {
     SimulatedCommitter leader = leaderWithHistory(60, MEGABYTE);
     network.simulation.limitUplink(leader.node(), MEGABYTE);

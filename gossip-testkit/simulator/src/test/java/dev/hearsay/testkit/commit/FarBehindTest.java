@@ -9,9 +9,11 @@ import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.history.OrdererHeight;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that nodes know when their whole organization is behind the orderers. */
+@Tag("slow")
 final class FarBehindTest {
 
   private static final int BLOCKS = 40;

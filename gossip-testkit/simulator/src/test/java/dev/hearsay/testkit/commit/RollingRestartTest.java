@@ -11,9 +11,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a node that shuts down cleanly delays no other node by more than a second. */
+@Tag("slow")
 final class RollingRestartTest {
 
   private static final Duration BLOCK_INTERVAL = Duration.ofMillis(500);
@@ -32,6 +34,7 @@ final class RollingRestartTest {
   }
 
   @Test
+  @Tag("smoke")
   void electedLeaderHandsOverToAnotherNode() {
     for (String name : List.of("leader1", "first", "second")) {
       nodes.add(network.start(network.add(name, ORG1, Leadership.ELECTED)));

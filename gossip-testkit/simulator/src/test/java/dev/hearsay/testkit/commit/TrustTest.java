@@ -12,9 +12,11 @@ import dev.hearsay.testkit.commit.OrderedChain.Kind;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that nodes trust only what they can prove, whatever an orderer signs. */
+@Tag("slow")
 final class TrustTest {
 
   private static final Duration LONGER_THAN_ANY_TIMEOUT = Duration.ofMinutes(15);
@@ -69,6 +71,7 @@ final class TrustTest {
   }
 
   @Test
+  @Tag("smoke")
   void updateWithoutAdministratorsStopsTheChannel() {
     network.order(Kind.UNAUTHORIZED_UPDATE, Kind.TRANSACTIONS);
 

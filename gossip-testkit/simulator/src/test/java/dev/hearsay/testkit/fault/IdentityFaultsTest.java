@@ -77,7 +77,6 @@ class IdentityFaultsTest extends FaultFixture {
   }
 
   @Test
-  @Tag("smoke")
   void revokedNodeIsRemovedByAllOthers() {
     PkiId revoked = target.pkiId();
     inject(FaultKind.REVOCATION, LENGTH);

@@ -9,12 +9,14 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@link CompressorContract} finds each planted bug, and names the rule that the bug breaks. */
+@Tag("slow")
 class CompressorContractTest {
 
   /** A bug and the contract test that finds it. */

@@ -14,12 +14,14 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@link LedgerContract} finds each planted bug, and names the rule that the bug breaks. */
+@Tag("slow")
 class LedgerContractTest {
 
   /** A bug and the contract test that finds it. */

@@ -37,12 +37,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commits delivered blocks of a node without a ledger, and reports the height. */
 @Timeout(300)
+@Tag("slow")
 class LedgerFollowerTest {
 
   private static final Load SMALL = new Load(4, 1 << 20);
@@ -54,6 +56,7 @@ class LedgerFollowerTest {
   @TempDir private Path folder;
 
   @Test
+  @Tag("smoke")
   void heightGrowsWithBlocksAndIsPublished() {
     RunningNode bob = joinWithBob();
     LedgerFollower ledger = follow(bob, BlockSink.counting(1));

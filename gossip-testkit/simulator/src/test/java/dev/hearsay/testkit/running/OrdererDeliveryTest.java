@@ -32,12 +32,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with threads of its own gets its blocks from orderers. */
 @Timeout(300)
+@Tag("slow")
 class OrdererDeliveryTest {
 
   private static final DeliverySettings SHORT_TIMEOUTS =
@@ -75,6 +77,7 @@ class OrdererDeliveryTest {
   }
 
   @Test
+  @Tag("smoke")
   void ledgerGetsOldAndNewBlocksInOrder() {
     LedgerFollower ledger = follow(alice, BlockLog.open(folder.resolve("blocks"), 1));
     order(200);

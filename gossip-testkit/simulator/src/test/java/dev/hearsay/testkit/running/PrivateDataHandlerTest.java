@@ -77,6 +77,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A node that keeps private data, an endorser that sends them, and a peer that may not have them.
  */
 @Timeout(300)
+@org.junit.jupiter.api.Tag("slow")
 class PrivateDataHandlerTest {
 
   private static final long RETENTION = 100;
@@ -216,6 +217,7 @@ class PrivateDataHandlerTest {
   // ---- keeping
 
   @Test
+  @org.junit.jupiter.api.Tag("smoke")
   void keptDataAreAcknowledgedAndReturned() throws InterruptedException {
     handle(store);
     assertThat(done(push(CHANNEL, data("tx1", "one"))).successes()).isEqualTo(1);

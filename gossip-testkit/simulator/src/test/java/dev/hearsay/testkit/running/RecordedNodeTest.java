@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -52,6 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node with its own thread is recorded, and does the same when it is replayed. */
 @Timeout(300)
+@Tag("slow")
 class RecordedNodeTest {
 
   private static final long BUFFER_BYTES = 64L << 20;
@@ -62,6 +64,7 @@ class RecordedNodeTest {
   private final ByteArrayOutputStream written = new ByteArrayOutputStream();
 
   @Test
+  @Tag("smoke")
   void recordedNodeDoesTheSameWhenReplayed() {
     Path publisher = folder.resolve("publisher.rec");
     Path reader = folder.resolve("reader.rec");

@@ -13,10 +13,12 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class InteractiveNetworkTest {
   private static final Duration FORMED = Duration.ofSeconds(3);
 
@@ -47,6 +49,7 @@ class InteractiveNetworkTest {
   }
 
   @Test
+  @Tag("smoke")
   void publishedBlockReachesAllNodesOfAllOrganizations() {
     network.act("orgs", "2");
     network.run(FORMED);

@@ -8,9 +8,11 @@ import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.testkit.simulation.BlockContent;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which scenarios the first thousand seeds draw. */
+@Tag("slow")
 class RandomScenariosTest {
 
   private static final List<ScenarioSettings> LARGE =

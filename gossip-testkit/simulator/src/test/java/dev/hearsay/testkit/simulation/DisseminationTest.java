@@ -73,6 +73,7 @@ class DisseminationTest {
   /** Ledger heights are not pushed either: nodes request them every four seconds. */
   @ParameterizedTest
   @ValueSource(strings = {"fabric-push", "prefix-tree"})
+  @Tag("slow")
   void withoutPushBlocksArriveAfterTheNextRequestForHeights(String strategy) {
     PublishingChannel channel = new PublishingChannel(pushingTo(strategy, 0, 7), 8);
 

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -115,6 +116,7 @@ class OversizedBlockTest {
   }
 
   @Test
+  @Tag("slow")
   void memberWithALargerHeapReceivesEveryBlock() {
     SimulatedNode large = simulation.add("large", ORG1);
     SimulatedNode small = smallNodeOf(ORG1, large);
@@ -128,6 +130,7 @@ class OversizedBlockTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void rejectionGivesTheBlockItsSizeTheLimitAndTheFix(Arrival arrival) {
     SimulatedNode small = smallNodeOf(ORG1);
 
@@ -145,6 +148,7 @@ class OversizedBlockTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void rejectedBlockIsNotDownloadedAgain(Arrival arrival) {
     SimulatedNode small = smallNodeOf(ORG1);
     publishBoth(arrival, small);

@@ -61,6 +61,7 @@ class PrefixTreeNetworkTest extends PrefixTreeFixture {
   // ---- members with faults
 
   @Test
+  @Tag("slow")
   void deadMembersThatNobodyHasNoticedDelayOthersByAQuestionOrTwo() {
     List<SimulatedNode> nodes = organization();
     SimulatedChannel channel = join(nodes);
@@ -73,6 +74,7 @@ class PrefixTreeNetworkTest extends PrefixTreeFixture {
   }
 
   @Test
+  @Tag("slow")
   void slowMemberDelaysOthersByAQuestionOrTwo() {
     List<SimulatedNode> nodes = organization();
     SimulatedChannel channel = join(nodes);
@@ -85,6 +87,7 @@ class PrefixTreeNetworkTest extends PrefixTreeFixture {
   }
 
   @Test
+  @Tag("slow")
   void membersThatHandNothingOnDelayOthersByAQuestionOrTwo() {
     List<SimulatedNode> nodes = organization();
     SimulatedChannel channel = join(nodes);

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,6 +49,7 @@ class WithoutExtensionsTest implements SimulationListener {
   }
 
   @Test
+  @Tag("slow")
   void sameRunUsesEveryExtensionByDefault() {
     spreadBlocks("prefix-tree", /* extendsBlocks= */ true);
 

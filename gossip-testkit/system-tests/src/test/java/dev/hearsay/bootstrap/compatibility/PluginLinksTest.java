@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
@@ -29,6 +30,7 @@ import org.objectweb.asm.tree.ClassNode;
  * Operators keep the WebSocket plugin when they replace the installation, so every member that a
  * released plugin links against must remain, even in an internal type.
  */
+@Tag("slow")
 class PluginLinksTest {
   private static final String PLUGIN = "dev.hearsay.websocket";
 

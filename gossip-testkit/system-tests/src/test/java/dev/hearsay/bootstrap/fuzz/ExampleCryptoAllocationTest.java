@@ -18,10 +18,12 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the example crypto adapter allocates for blocks and identities that are not verified. */
+@Tag("slow")
 class ExampleCryptoAllocationTest {
   private static final AllocationLimit LIMIT = new AllocationLimit(16, 4 << 20);
   private static final int COUNT = 300_000;

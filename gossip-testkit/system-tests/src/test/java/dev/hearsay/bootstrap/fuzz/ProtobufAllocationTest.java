@@ -233,7 +233,6 @@ class ProtobufAllocationTest {
   }
 
   @Test
-  @Tag("smoke")
   void transactionWithAMillionUnknownFieldsDoesNotMakeASignedBlockInvalid() {
     Bytes unknown = Protobufs.unknownFields(1_000_000);
     Bytes header = concat(channelHeader(Transaction.ENDORSER_TRANSACTION), unknown);

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +65,7 @@ class StoredFilesAllocationTest {
   /** After a wrong length, every position that could start a block is checked. */
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 256})
+  @Tag("slow")
   void logFullOfApparentBlockStarts(int length) {
     ByteBuffer log = newLog().putLong(0).putInt(Integer.MAX_VALUE);
     while (log.remaining() >= 12) {

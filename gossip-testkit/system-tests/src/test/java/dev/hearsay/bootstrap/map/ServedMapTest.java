@@ -23,10 +23,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The live map as the program serves it. */
 @WithChromium
+@Tag("slow")
 class ServedMapTest {
   private static final PkiId NODE = new PkiId(Bytes.hex("01".repeat(32)));
   private static final Forwarded STARTED =

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Who learns something from a node whose admin interface other machines can reach. */
 @Timeout(300)
+@Tag("slow")
 class AdminAccessTest {
   @TempDir private Path temporary;
   private final int port = TestPorts.next();
@@ -134,6 +136,7 @@ class AdminAccessTest {
   }
 
   @Test
+  @Tag("smoke")
   void withoutTlsOrTheTokenOnlyPublishingIsPossible() throws IOException {
     try (CommandInThread ignored = node()) {
       Files.delete(token());

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +50,7 @@ class BlockGossipTest {
   }
 
   @Test
+  @Tag("slow")
   void leaderWithoutBlockGossipSendsBlocksOnlyOnRequest() throws IOException {
     orderBlocks(leader -> leader.withoutBlockGossip().fetchFromOrderers());
 

@@ -56,7 +56,6 @@ class ChannelManagerTest extends NodeFixture {
   }
 
   @Test
-  @Tag("smoke")
   void restartContinuesTheBlockLog() {
     BlockMaker maker = folder.blockMaker(CHANNEL);
     NodeOptions logging = withBlockLog(genesis("mychannel"), log);

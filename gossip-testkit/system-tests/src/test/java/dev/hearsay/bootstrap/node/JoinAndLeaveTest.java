@@ -340,7 +340,6 @@ class JoinAndLeaveTest extends NodeFixture {
   // ---- The channel directory
 
   @Test
-  @Tag("smoke")
   void blocksAreJoinedAsTheyAppearAndABadFileIsReportedOnce() throws IOException {
     folder.with("hearsay.channelDirectory", "blocks");
     try (LogCapture log = new LogCapture("hearsay.node");

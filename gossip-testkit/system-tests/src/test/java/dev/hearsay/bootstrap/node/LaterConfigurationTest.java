@@ -24,11 +24,13 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that joins with a later configuration than its ledger has. */
+@Tag("slow")
 class LaterConfigurationTest extends NodeFixture {
 
   private ChannelFile genesis;
@@ -138,6 +140,7 @@ class LaterConfigurationTest extends NodeFixture {
   }
 
   @Test
+  @Tag("smoke")
   void laterBlocksAreVerifiedByTheNewConfigurationImmediately() throws IOException {
     order(orderer);
     configure(orderer, 0, toSuccessor);

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a node that joins with a configuration block in the middle of the chain. */
@@ -75,6 +76,7 @@ class NodeBackfillTest extends NodeFixture {
   }
 
   @Test
+  @Tag("slow")
   void progressIsReportedUntilASourceAppears() {
     try (LogCapture log = new LogCapture("hearsay.node");
         NodeProcess ignored = start(latest)) {

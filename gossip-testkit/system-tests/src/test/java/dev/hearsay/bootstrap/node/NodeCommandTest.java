@@ -29,9 +29,11 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** {@code hearsay node} as an operator sees it. */
+@Tag("slow")
 class NodeCommandTest extends NodeFixture {
 
   @Test
+  @Tag("smoke")
   void printsAddressAndIdentityAndExitsWithZeroWhenStopped() {
     CommandInThread node = node("core.yaml");
 
@@ -51,6 +53,7 @@ class NodeCommandTest extends NodeFixture {
   }
 
   @Test
+  @Tag("smoke")
   void servesMetricsAndHealthAtTheConfiguredAddress() throws IOException, InterruptedException {
     int port = TestPorts.next();
     folder.with("metrics.provider", "prometheus");
@@ -155,7 +158,6 @@ class NodeCommandTest extends NodeFixture {
   /** The node waits for its configuration, which is a pipe, when the signal comes. */
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs mkfifo")
-  @Tag("slow")
   void endsWithoutAnErrorAfterASignalDuringTheStart() throws IOException {
     Path config = folder.write("core.yaml");
     byte[] content = Files.readAllBytes(config);
@@ -175,7 +177,6 @@ class NodeCommandTest extends NodeFixture {
   /** The pipe of standard error is full before the node logs its first line. */
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
-  @Tag("slow")
   void endsAfterASignalAlthoughNobodyReadsItsLog() {
     String fill = "dd if=/dev/zero of=/proc/self/fd/3 bs=4096 oflag=nonblock 3>&2 2>/dev/null";
     try (ChildProcess node =
@@ -192,7 +193,6 @@ class NodeCommandTest extends NodeFixture {
   }
 
   @Test
-  @Tag("slow")
   @EnabledOnOs(
       value = {OS.LINUX, OS.MAC},
       disabledReason = "needs SIGHUP")

@@ -96,6 +96,7 @@ class NodePrivateDataTest extends NodeFixture {
   }
 
   @Test
+  @org.junit.jupiter.api.Tag("slow")
   void channelJoinedAtRunTimeStoresDataAndKeepsItAcrossALeave() throws Exception {
     Endpoint admin = chooseAdminAddress();
     Path config =
@@ -115,6 +116,7 @@ class NodePrivateDataTest extends NodeFixture {
   }
 
   @Test
+  @org.junit.jupiter.api.Tag("slow")
   void nodeThatCannotWriteRejectsPrivateDataImmediately() throws Exception {
     Path file = Files.createFile(temporary.resolve("file"));
     folder

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code hearsay publish} and {@code hearsay node --tail} as an operator uses them together. */
 @Timeout(300)
+@Tag("slow")
 class PublishCommandTest {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -78,7 +79,6 @@ class PublishCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void publishesTheSameBlocksInTwoOrganizations() throws InterruptedException {
     Endpoint one = chooseAdminAddress();
     String first = folder.value("peer.gossip.endpoint");
@@ -128,7 +128,6 @@ class PublishCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void publishingContinuesOneChainWhileEachNodeRestarts() throws InterruptedException {
     Endpoint one = Endpoint.of("127.0.0.1", TestPorts.next());
     Endpoint two = Endpoint.of("127.0.0.1", TestPorts.next());
@@ -225,6 +224,7 @@ class PublishCommandTest {
   }
 
   @Test
+  @Tag("smoke")
   void folderOfAnOrdererIsAccepted() {
     Endpoint address = chooseAdminAddress();
     try (CommandInThread node = node("core.yaml")) {

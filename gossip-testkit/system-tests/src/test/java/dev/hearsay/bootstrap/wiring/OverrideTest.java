@@ -93,6 +93,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -217,6 +218,7 @@ class OverrideTest {
 
   @ParameterizedTest
   @FieldSource("PORTS")
+  @Tag("slow")
   void nodeUsesTheReplacement(Binding binding) {
     boolean isOrderer = binding.port() == OrdererClient.class;
     Object adapter =

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code hearsay check} says what {@code hearsay node} would be, or why it would not start. */
+@Tag("slow")
 class CheckCommandTest {
   @TempDir private Path temporary;
   private NodeFolder folder;
@@ -57,6 +58,7 @@ class CheckCommandTest {
   }
 
   @Test
+  @Tag("smoke")
   void printsWhatTheNodeWouldBe() {
     folder
         .without("hearsay.adminAddress")
@@ -96,6 +98,7 @@ class CheckCommandTest {
   }
 
   @Test
+  @Tag("smoke")
   void wrongValuesAreErrorsLikeAtTheNode() {
     folder.with("peer.gossip.endpoint", "somewhere");
 
@@ -177,7 +180,6 @@ class CheckCommandTest {
 
   /** The length of a file is no reason to reserve memory for it. */
   @Test
-  @Tag("slow")
   void channelFileThatDoesNotFitIntoMemoryIsAnError() throws IOException, InterruptedException {
     Path large = temporary.resolve("large.block");
     try (RandomAccessFile file = new RandomAccessFile(large.toFile(), "rw")) {

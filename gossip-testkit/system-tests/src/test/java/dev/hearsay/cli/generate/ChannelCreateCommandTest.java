@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -192,6 +193,7 @@ class ChannelCreateCommandTest {
 
   @ParameterizedTest
   @CsvSource({"p256, bc", "p384, bc", "ed25519, bc", "sm2, sm2", "ml-dsa-65, ml-dsa-65"})
+  @Tag("slow")
   void channelAcceptsKeysOfEachAlgorithm(String algorithm, String crypto) throws IOException {
     Path keys = generate(algorithm);
 

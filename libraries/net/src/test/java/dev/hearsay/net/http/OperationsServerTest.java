@@ -31,6 +31,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -135,6 +136,7 @@ class OperationsServerTest {
         "POST /exact HTTP/1.1\r\nContent-Length: 9\r\n\r\nhalf",
         "GET /endless HTTP/1.1\r\n\r\n"
       })
+  @Tag("slow")
   void stalledClientsGiveWayAndShareFewThreads(String request) throws Exception {
     Set<Thread> threads = ConcurrentHashMap.newKeySet();
     HttpHandler reads =

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(300)
+@Tag("slow")
 class DemoCommandTest {
   /** With {@code --fast}, the heartbeats alone can need more CPU time than a busy machine has. */
   private final LabCommand demo = new LabCommand("demo --no-ui --duration=4m --rate=100");
@@ -74,6 +75,7 @@ class DemoCommandTest {
   }
 
   @Test
+  @Tag("smoke")
   void jsonIsAllOfStandardOutput() throws IOException {
     CommandResult run = demo.run("--transport", "memory", "--blocks", "0", "--json", "-");
 
@@ -82,7 +84,6 @@ class DemoCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void measuresTheIdleNetwork() throws IOException {
     assertThat(demo.result("--transport", "memory", "--blocks=0", "--measure-idle", "300ms"))
         .containsKey("idleCpuSecondsPerMinute");

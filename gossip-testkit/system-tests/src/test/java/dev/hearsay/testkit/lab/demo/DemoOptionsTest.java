@@ -19,6 +19,7 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -114,6 +115,7 @@ class DemoOptionsTest {
   }
 
   @Test
+  @Tag("slow")
   void nodesGetConsecutivePortsFromTheBasePort() {
     DemoOptions options = parse("--transport=memory", "--peers=2", "--base-port=9000");
 

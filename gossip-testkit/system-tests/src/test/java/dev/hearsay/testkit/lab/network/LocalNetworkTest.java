@@ -19,6 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class LocalNetworkTest {
 
   @Test
@@ -87,7 +88,6 @@ class LocalNetworkTest {
   }
 
   @Test
-  @Tag("slow")
   void nodeCanStartAfterItsPortWasInUse() throws IOException {
     try (LocalNetwork network =
         new LocalNetwork(

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
+@Tag("slow")
 class SimulateCommandTest {
   private final LabCommand simulate =
       new LabCommand("simulate --nodes=6 --duration=2m --faster=4 --blocks=5");
@@ -30,7 +31,6 @@ class SimulateCommandTest {
   @TempDir private Path folder;
 
   @Test
-  @Tag("slow")
   void commitModeReportsWhatWasCommitted() {
     assertThat(simulate.run("--commit").expectSuccess())
         .contains("commits, with configuration updates", "COMMITTED", "--commit");
@@ -60,7 +60,6 @@ class SimulateCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void printedCommandReproducesTheRun() throws IOException {
     Map<String, Object> first = simulate.result("--seed", "3", "--faults", "all", "--loss", "0.5%");
     String command = String.valueOf(first.get("command"));
@@ -92,7 +91,6 @@ class SimulateCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void sameSeedGivesTheSameTraceInAnotherProcess() throws Exception {
     List<String> arguments = simulate.with("--seed", "5", "--faults", "all", "--json", "-");
 
@@ -102,6 +100,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("smoke")
   void writesPlotAndMembershipMatrix() throws IOException {
     Path plot = folder.resolve("run.svg");
 
@@ -113,7 +112,6 @@ class SimulateCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void plotCanBeAllOfStandardOutput() {
     CommandResult run = simulate.run("--plot", "-", "--duration", "30s");
 
@@ -123,7 +121,6 @@ class SimulateCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void summarizesManySeeds() throws IOException {
     CommandResult run = simulate.run("--seeds", "1..5", "--duration", "30s", "--json", "-");
 
@@ -136,7 +133,6 @@ class SimulateCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void seedsWithoutOptionsDetermineTheirNetworks() {
     assertThat(Cli.run("simulate", "--seeds", "1..2").expectSuccess())
         .startsWith("seeds 1 to 2, each with its own small network")
@@ -156,6 +152,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("smoke")
   void violationIsReportedAndExitsWithOne() {
     CommandResult run = simulate.run("--loss", "100%");
 
