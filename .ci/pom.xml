@@ -20,6 +20,7 @@
     <!-- No other artifact depends on this module. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <linters.launcher>${jdk.launcher}</linters.launcher>
   </properties>
 
   <!-- Everything that the sources are compiled against. The linters run alongside the system tests. -->
@@ -194,7 +195,7 @@
             </goals>
             <configuration>
               <skip>${source.checks.skip}</skip>
-              <executable>${jdk.launcher}</executable>
+              <executable>${linters.launcher}</executable>
               <includeProjectDependencies>false</includeProjectDependencies>
               <includePluginDependencies>true</includePluginDependencies>
               <arguments>
