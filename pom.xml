@@ -148,6 +148,9 @@
     <!-- In a class tagged "slow", a test tagged "smoke" still runs, so that every feature has at least one test in
          the default build. -->
     <test.excluded>slow &amp; !smoke,nightly</test.excluded>
+    <!-- The tests of the modules that use this property: those outside the reference implementation, except for the
+         simulator and the system tests. The expression is false if modules are selected with -pl. -->
+    <test.coreOnly>${session.request.selectedProjects.empty}</test.coreOnly>
     <!-- The formatter and the linters -->
     <source.checks.skip>true</source.checks.skip>
     <!-- The browser page and the archive -->
@@ -759,6 +762,7 @@
         <jdk.minimum>25</jdk.minimum>
         <jdk.launcher>java</jdk.launcher>
         <test.excluded>nightly</test.excluded>
+        <test.coreOnly>false</test.coreOnly>
         <test.slowTestsCompiler>${test.optimizingCompiler}</test.slowTestsCompiler>
         <source.checks.skip>false</source.checks.skip>
         <distribution.skip>false</distribution.skip>
@@ -800,6 +804,7 @@
       <properties>
         <distribution.skip>false</distribution.skip>
         <test.excluded>none</test.excluded>
+        <test.coreOnly>false</test.coreOnly>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
     </profile>
@@ -812,13 +817,27 @@
       </activation>
       <properties>
         <test.excluded>none</test.excluded>
+        <test.coreOnly>false</test.coreOnly>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Maven was started in a module's directory. -->
+      <id>single-module</id>
+      <activation>
+        <file>
+          <exists>${user.dir}/src</exists>
+        </file>
+      </activation>
+      <properties>
+        <test.coreOnly>false</test.coreOnly>
       </properties>
     </profile>
     <profile>
       <id>nightly</id>
       <properties>
         <test.excluded>none</test.excluded>
+        <test.coreOnly>false</test.coreOnly>
       </properties>
     </profile>
     <profile>

@@ -18,6 +18,8 @@
 
   <properties>
     <module.name>adapter.pkcs11</module.name>
+    <!-- Other modules need the compiled test fixtures. -->
+    <skipTests>${test.coreOnly}</skipTests>
   </properties>
 
   <dependencies>

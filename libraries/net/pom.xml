@@ -18,6 +18,7 @@
 
   <properties>
     <module.name>adapter.net</module.name>
+    <maven.test.skip>${test.coreOnly}</maven.test.skip>
   </properties>
 
   <dependencies>

@@ -18,6 +18,8 @@
 
   <properties>
     <module.name>gossip.pki</module.name>
+    <!-- Other modules need the compiled test fixtures. -->
+    <skipTests>${test.coreOnly}</skipTests>
   </properties>
 
   <dependencies>

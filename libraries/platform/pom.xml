@@ -18,6 +18,7 @@
 
   <properties>
     <module.name>gossip.platform</module.name>
+    <maven.test.skip>${test.coreOnly}</maven.test.skip>
   </properties>
 
   <dependencies>

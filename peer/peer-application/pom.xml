@@ -18,6 +18,7 @@
 
   <properties>
     <module.name>peer.application</module.name>
+    <maven.test.skip>${test.coreOnly}</maven.test.skip>
   </properties>
 
   <dependencies>
