@@ -414,7 +414,6 @@ class LauncherTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"C", "", "xx_XX.UTF-8"})
-  @Tag("smoke")
   void javaCanNameAllFilesWithoutALocale(String locale) throws Exception {
     Map<String, String> variables =
         Map.of(

@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.testkit.commit.OrderedChain.Kind;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a node gets past the configurations in which its organization was not a member. */
+@Tag("slow")
 final class ReadmissionTest {
 
   private static boolean isInChannel(CommittingNetwork network, SimulatedCommitter committer) {

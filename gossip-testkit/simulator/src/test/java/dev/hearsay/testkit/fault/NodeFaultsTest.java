@@ -23,7 +23,6 @@ class NodeFaultsTest extends FaultFixture {
   private static final Duration LENGTH = Duration.ofSeconds(60);
 
   @Test
-  @Tag("smoke")
   void crashedNodeReturnsWithTheSameIdentity() {
     PkiId before = target.pkiId();
     inject(FaultKind.CRASH, LENGTH);

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Scenarios on limited uplinks whose results can be calculated: whole blocks, and T = 100 ms. */
+@Tag("slow")
 class LimitedUplinksTest {
 
   private static final int BYTES = 250_000;
@@ -81,7 +82,6 @@ class LimitedUplinksTest {
   }
 
   @Test
-  @Tag("slow")
   void publisherFallsBehindAStreamAboveCapacity() {
     ScenarioReport report =
         run(PAIR.withSize(new Size(4, 1, 0, 0)).withBlocks(new Blocks(400, 2_500).withLoad(1_000)));

@@ -25,7 +25,6 @@ class ScenarioTest {
   }
 
   @Test
-  @Tag("smoke")
   void allBlocksArriveWithoutFaults() {
     ScenarioReport report = run(SETTINGS);
 

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Blocks are compressed only for nodes that accept it, and always arrive unchanged. */
+@org.junit.jupiter.api.Tag("slow")
 class CompressionTest extends SimulatedChannelFixture {
   private static final int SIZE = 1_000_000;
 
@@ -59,6 +60,7 @@ class CompressionTest extends SimulatedChannelFixture {
   }
 
   @Test
+  @org.junit.jupiter.api.Tag("smoke")
   void pushedBlockIsCompressed() {
     SignedMessage block = publish(1, SIZE / 10);
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that stops gives its messages a limited time to leave over its 80 Mbit/s uplink. */
+@org.junit.jupiter.api.Tag("slow")
 class GracefulStopTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -104,6 +105,7 @@ class GracefulStopTest {
   }
 
   @Test
+  @org.junit.jupiter.api.Tag("smoke")
   void nodeStopsOnlyWhenItsLinksHaveEnded() {
     List<Input> inputs = new ArrayList<>();
     simulation.listen(

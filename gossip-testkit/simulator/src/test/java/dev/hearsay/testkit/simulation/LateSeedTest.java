@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -50,6 +51,7 @@ class LateSeedTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 6, 12, 25, 30})
+  @Tag("slow")
   void organizationsMeetWithinTenSecondsOnceTheirAnchorPeersAreReachable(int secondsUnreachable) {
     Simulation simulation = Networks.empty(secondsUnreachable);
     List<SimulatedNode> own = Networks.organization(simulation, ORG1, 3);

@@ -16,9 +16,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that comes late gets the blocks that others have only in their ledgers. */
+@Tag("slow")
 class OldBlocksTest {
 
   private static final int BLOCKS = 220;
@@ -35,6 +37,7 @@ class OldBlocksTest {
   }
 
   @Test
+  @Tag("smoke")
   void oneLedgerAmongPeersWithoutOldBlocksIsEnough() {
     List<SimulatedNode> nodes = Networks.organization(simulation, Networks.ORG1, 7);
     SimulatedChannel channel = formed(nodes);

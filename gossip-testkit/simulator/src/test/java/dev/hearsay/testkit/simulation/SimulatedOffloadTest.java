@@ -6,7 +6,9 @@ import dev.hearsay.domain.port.Offload;
 import dev.hearsay.testkit.contracts.OffloadContract;
 import java.time.Duration;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 
+@Tag("slow")
 final class SimulatedOffloadTest extends OffloadContract {
 
   private final EventQueue queue = new EventQueue(Simulation.EPOCH);

@@ -31,12 +31,14 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands and the code in {@code docs/howto/embed.md} and {@code package.md}. */
 @Timeout(300)
+@Tag("slow")
 class EmbedTest {
   private static final HowToPage PAGE = HowToPage.of("embed.md");
   private static final int MAX_LINES = 25;
@@ -68,6 +70,7 @@ class EmbedTest {
   }
 
   @Test
+  @Tag("smoke")
   void twoNodesExchangeBlocksInAFewLines() throws Exception {
     String program = PAGE.text().split("TwoNodes.java -->\n```java\n", 2)[1].split("```", 2)[0];
     assertThat(program.lines()).hasSizeLessThanOrEqualTo(MAX_LINES);

@@ -162,7 +162,6 @@ class RejectedPeersTest {
   }
 
   @Test
-  @Tag("smoke")
   void malformedPayloadEndsOnlyItsOwnStream() {
     try (RawStream bystander = node.connect(peers.valid());
         RawStream stream = node.connect(sender)) {

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What an operator learns from a running node, by its commands and over HTTP. */
 @Timeout(300)
+@Tag("slow")
 class AdminInterfaceTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
@@ -81,6 +83,7 @@ class AdminInterfaceTest {
   }
 
   @Test
+  @Tag("smoke")
   void commandsShowTheNodeAndWhatItKnows() {
     await()
         .atMost(TIMEOUT)
@@ -140,6 +143,7 @@ class AdminInterfaceTest {
   }
 
   @Test
+  @Tag("smoke")
   void mapShowsTheNetworkAndTheEventsOfANode() throws Exception {
     try (CommandInThread map = new CommandInThread("map", admin.text())) {
       map.awaitOutput("live map at ");

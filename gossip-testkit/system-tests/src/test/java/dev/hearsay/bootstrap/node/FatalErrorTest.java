@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** An {@link Error} on a thread that a node depends on is reported although logging it fails. */
+@Tag("slow")
 class FatalErrorTest extends NodeFixture {
   private static final List<Logger> LOGGERS =
       List.of(

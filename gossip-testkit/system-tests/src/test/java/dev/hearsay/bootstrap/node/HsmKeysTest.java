@@ -261,7 +261,6 @@ class HsmKeysTest extends NodeFixture {
   }
 
   @Test
-  @Tag("smoke")
   void doctorSignsWithTheKeyInTheHsm() {
     SoftHsm.moveKey(folder.peer(0).mspFolder());
     String channel = folder.channel("mychannel", folder.firstOrgInChannel());

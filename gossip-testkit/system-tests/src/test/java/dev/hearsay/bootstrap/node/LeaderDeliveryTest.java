@@ -9,9 +9,11 @@ import dev.hearsay.domain.event.GossipEvent.LeaderChanged;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.testkit.memory.RecordingMetrics;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node asks the orderers of its channel, at whose address nobody answers, or not. */
+@Tag("slow")
 class LeaderDeliveryTest extends NodeFixture {
 
   private final RecordingMetrics events = new RecordingMetrics();
@@ -49,6 +51,7 @@ class LeaderDeliveryTest extends NodeFixture {
   }
 
   @Test
+  @Tag("smoke")
   void candidateAsksTheOrdererWhenItLeads() {
     electQuickly();
 

@@ -23,9 +23,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** MSP folders with certificates that contradict each other. */
+@Tag("slow")
 class MspErrorsTest extends NodeFixture {
   private static final Duration DAY = Duration.ofDays(1);
 

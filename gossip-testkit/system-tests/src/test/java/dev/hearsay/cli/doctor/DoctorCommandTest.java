@@ -253,7 +253,6 @@ class DoctorCommandTest {
   }
 
   @Test
-  @Tag("smoke")
   void findsAnOwnEndpointThatIsClosed() {
     String closed = "localhost:" + TestPorts.next();
     configuration().with("peer.gossip.externalEndpoint", closed);

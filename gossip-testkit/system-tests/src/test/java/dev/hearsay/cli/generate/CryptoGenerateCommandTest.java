@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -106,6 +107,7 @@ class CryptoGenerateCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"p256", "p384", "ed25519"})
+  @Tag("slow")
   void extendAddsPeersThatTheExistingCasHaveSigned(String algorithm) throws Exception {
     assertThat(generate("--org=Org1MSP:1", "--algorithm=" + algorithm)).isZero();
     Map<Path, String> before = files();

@@ -152,7 +152,6 @@ class SimulateCommandTest {
   }
 
   @Test
-  @Tag("smoke")
   void violationIsReportedAndExitsWithOne() {
     CommandResult run = simulate.run("--loss", "100%");
 
