@@ -148,8 +148,8 @@
     <!-- In a class tagged "slow", a test tagged "smoke" still runs, so that every feature has at least one test in
          the default build. -->
     <test.excluded>slow &amp; !smoke,nightly</test.excluded>
-    <!-- The tests of the modules that use this property: those outside the reference implementation, except for the
-         simulator and the system tests. The expression is false if modules are selected with -pl. -->
+    <!-- The tests of the modules that use this property, such as the peer's and the extensions'. The expression is
+         false if modules are selected with -pl. -->
     <test.coreOnly>${session.request.selectedProjects.empty}</test.coreOnly>
     <!-- The formatter and the linters -->
     <source.checks.skip>true</source.checks.skip>
