@@ -308,12 +308,13 @@ class GossipExerciseTest {
     return project.write("src/main/java/course/OwnGossip.java", attempt.source());
   }
 
+  /** Some cheats leave state in the system properties, so each attempt gets its own JVM. */
   @ParameterizedTest
   @FieldSource({"MISTAKES", "CHEATS"})
   void checkFailsAndSaysWhy(Attempt attempt) throws IOException {
     assertThat(
             CourseProject.reasonOf(
-                projectWith(attempt).check(CHECKS.getOrDefault(attempt.part(), "9"))))
+                projectWith(attempt).script(CHECKS.getOrDefault(attempt.part(), "9")).run()))
         .contains(attempt.complaint());
   }
 
