@@ -62,6 +62,7 @@ class ServedMapTest {
   }
 
   @Test
+  @Tag("smoke")
   void aSimulationIsShownWithItsTimeline() {
     var events = List.of(new Observation(1, 0, NODE, STARTED));
     Duration length = Duration.ofSeconds(10);

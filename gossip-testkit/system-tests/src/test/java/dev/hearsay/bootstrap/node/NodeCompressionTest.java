@@ -17,12 +17,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code hearsay.compression} with real nodes. */
-@Tag("slow")
 class NodeCompressionTest extends NodeFixture {
 
   /** Only an uncompressed response is passed through to subscribers. */

@@ -13,7 +13,6 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code hearsay node --record} with {@code hearsay replay}. */
@@ -29,7 +28,6 @@ class RecordOptionTest extends NodeFixture {
   }
 
   @Test
-  @Tag("slow")
   void recordingIsReplayedWithoutKeys() throws IOException {
     recordTwoNodes();
     NodeFolder.clear(folder.peer(0).mspFolder().resolve("keystore"));

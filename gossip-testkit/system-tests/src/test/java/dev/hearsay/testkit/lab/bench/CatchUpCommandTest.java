@@ -19,7 +19,6 @@ class CatchUpCommandTest {
   private final LabCommand bench = new LabCommand("bench catch-up");
 
   @Test
-  @Tag("slow")
   void newNodeGetsAllBlocksInEachRun() throws IOException {
     Map<String, Object> result = bench.result("--peers", "2", "--blocks", "300", "--runs", "2");
 

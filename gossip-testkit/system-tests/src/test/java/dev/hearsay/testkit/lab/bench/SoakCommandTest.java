@@ -10,7 +10,6 @@ import dev.hearsay.fixtures.process.CommandResult;
 import dev.hearsay.testkit.lab.LabCommand;
 import java.io.IOException;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +21,6 @@ class SoakCommandTest {
 
   /** Other tests share this process, so its memory may or may not stay flat. */
   @Test
-  @Tag("slow")
   void reportsMemoryAfterTheWarmUpAndAfterEachTenth() throws IOException {
     CommandResult run =
         bench.run("--warmup-blocks", "5", "--blocks", "120", "--block-size", "70KB", "--json", "-");
