@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @AnalyzeClasses(packages = "dev.hearsay", importOptions = ImportedClasses.WithoutTests.class)
 class PortContractsTest {
-  /** The simulator takes its codec from the program(classes). */
+  /** The simulator takes its codec from the program. */
   private static final Set<String> WITH_ONE_ADAPTER = Set.of("MessageCodec");
 
   private static final SourceTree SOURCES = SourceTree.ofTheRepository();
