@@ -71,7 +71,7 @@ record CourseProject(Path directory) {
   }
 
   /** Checks an exercise or a part. A test of the script or of a timeout needs {@link #script}. */
-  CommandResult check(String name) throws IOException {
+  CommandResult check(String name) {
     return InProcessChecks.run(directory, name);
   }
 

@@ -78,21 +78,17 @@ class CourseTest {
         .collect(Collectors.toMap(fields -> fields[0], fields -> Integer.valueOf(fields[1])));
   }
 
-  private static CommandResult checkSolution(String name) throws IOException {
-    CommandResult result = RESULTS.get(name);
-    if (result == null) {
-      result = solved.check(name);
-      RESULTS.put(name, result);
-    }
-    return result;
+  private static CommandResult checkSolution(String name) {
+    return RESULTS.computeIfAbsent(name, solved::check);
   }
 
   @ParameterizedTest
   @MethodSource("exercises")
-  void checksFailAtFirstAndPassWithTheSolution(String exercise) throws IOException {
+  void checksFailAtFirstAndPassQuietlyWithTheSolution(String exercise) {
     assertThat(reasonOf(unsolved.check(numberOf(exercise)))).doesNotContain("Exception", ".java:");
     assertThat(checkSolution(numberOf(exercise)).expectSuccess())
-        .contains(marksOf(exercise).keySet().stream().map(part -> "PASS " + part).toList());
+        .contains(marksOf(exercise).keySet().stream().map(part -> "PASS " + part).toList())
+        .doesNotContain("WARN", "INFO", "SLF4J");
   }
 
   @ParameterizedTest

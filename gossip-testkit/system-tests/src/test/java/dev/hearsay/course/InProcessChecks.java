@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the checks of the course in this JVM. In a new JVM, warming up the compiler and the
- * simulator takes longer than most checks. Each check still loads the student's classes anew.
+ * simulator takes longer than most checks. Each check still loads the student's classes again.
  */
 final class InProcessChecks {
   private static final Path RUNNER = Repository.file("dist/course/src/test/java/course/runner");
@@ -30,7 +30,7 @@ final class InProcessChecks {
   private InProcessChecks() {}
 
   /** Does what {@code ./check NAME} does in a project. */
-  static CommandResult run(Path project, String name) throws IOException {
+  static CommandResult run(Path project, String name) {
     PrintStream terminal = System.out;
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
     ByteArrayOutputStream output = new ByteArrayOutputStream();
@@ -39,7 +39,7 @@ final class InProcessChecks {
     try {
       int exitCode = (int) command().invoke(null, project, List.of(name));
       return new CommandResult(exitCode, output.toString(UTF_8), "");
-    } catch (ReflectiveOperationException e) {
+    } catch (IOException | ReflectiveOperationException e) {
       throw new IllegalStateException("cannot run the check " + name, e);
     } finally {
       System.clearProperty("check.seconds");
