@@ -4,7 +4,9 @@ package dev.hearsay.testkit.contracts;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Sha256;
 import dev.hearsay.domain.provider.CryptoProvider;
+import java.math.BigInteger;
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.MessageDigest;
@@ -12,6 +14,9 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.spec.ECGenParameterSpec;
+import java.security.spec.RSAKeyGenParameterSpec;
+import java.security.spec.RSAPrivateCrtKeySpec;
+import java.security.spec.RSAPublicKeySpec;
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -47,7 +52,10 @@ public final class TestAlgorithm {
 
   /** An algorithm that Fabric accepts only for CAs. It always returns the same key. */
   static final TestAlgorithm RSA =
-      of("1.2.840.113549.1.1.11", () -> RsaKey.PAIR, () -> Signature.getInstance("SHA256withRSA"));
+      of(
+          "1.2.840.113549.1.1.11",
+          TestAlgorithm::fixedRsaKey,
+          () -> Signature.getInstance("SHA256withRSA"));
 
   /** An algorithm that Fabric does not accept. */
   static final TestAlgorithm P256_WITH_SHA1 = ecdsa("secp256r1", "SHA1", "1.2.840.10045.4.1");
@@ -119,15 +127,22 @@ public final class TestAlgorithm {
     return of(identifier, keys, () -> Signature.getInstance(hash + "withECDSA")).withLowS();
   }
 
-  /** Holds a key that is generated on first use. That takes seconds, and no test needs two. */
-  private static final class RsaKey {
-    static final KeyPair PAIR = RSA.callUnchecked(RsaKey::generate);
-
-    private static KeyPair generate() throws GeneralSecurityException {
-      KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-      generator.initialize(2048);
-      return generator.generateKeyPair();
-    }
+  /**
+   * Returns a 2048-bit key, which anyone can factor. Generating a real one takes seconds, and no
+   * test needs a secret.
+   */
+  private static KeyPair fixedRsaKey() throws GeneralSecurityException {
+    BigInteger p = BigInteger.valueOf(13).shiftLeft(1020).add(BigInteger.valueOf(1125));
+    BigInteger q = BigInteger.valueOf(15).shiftLeft(1020).add(BigInteger.valueOf(1627));
+    BigInteger n = p.multiply(q);
+    BigInteger e = RSAKeyGenParameterSpec.F4;
+    BigInteger d = e.modInverse(p.subtract(BigInteger.ONE).multiply(q.subtract(BigInteger.ONE)));
+    BigInteger dp = d.mod(p.subtract(BigInteger.ONE));
+    BigInteger dq = d.mod(q.subtract(BigInteger.ONE));
+    KeyFactory keys = KeyFactory.getInstance("RSA");
+    return new KeyPair(
+        keys.generatePublic(new RSAPublicKeySpec(n, e)),
+        keys.generatePrivate(new RSAPrivateCrtKeySpec(n, e, d, p, q, dp, dq, q.modInverse(p))));
   }
 
   /** Returns whether this is the ECDSA that members of a Fabric network use. */
@@ -182,10 +197,7 @@ public final class TestAlgorithm {
     return Bytes.wrap(call(digests).digest(Bytes.concat(parts).toArray()));
   }
 
-  /**
-   * Runs the contract's own cryptography, which does not count against the adapter's timeout.
-   * Generating an RSA key can take many seconds on a busy machine.
-   */
+  /** Runs the contract's own cryptography, which does not count against the adapter's timeout. */
   private <T> T call(Callable<T> library) {
     return FailFast.waiting("the algorithm " + identifier, () -> callUnchecked(library));
   }
