@@ -48,6 +48,7 @@ class RecordOptionTest extends NodeFixture {
   }
 
   private void recordTwoNodes() {
+    folder.with("peer.gossip.membershipTrackerInterval", "200ms");
     String one = folder.write("one.yaml").toString();
     String channel = folder.channel("mychannel");
     String two = configureFollower().write("two.yaml").toString();
