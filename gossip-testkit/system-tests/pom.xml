@@ -23,8 +23,10 @@
     <!-- Nodes in the same JVM share loggers, and many tests capture their output. -->
     <test.parallel>false</test.parallel>
     <test.jvms>1C</test.jvms>
-    <!-- Jazzer attaches an agent to replay the seeds of fuzz targets, but need not instrument any class. -->
-    <test.options>-XX:+EnableDynamicAgentLoading -Djazzer.hooks=false</test.options>
+    <!-- Jazzer attaches an agent to replay the seeds of fuzz targets, but need not instrument any class.
+         ArchUnit caches all imported classes through a soft reference. If the JVM kept that reference, every full
+         garbage collection would pause the nodes of later tests. -->
+    <test.options>-XX:+EnableDynamicAgentLoading -Djazzer.hooks=false -XX:SoftRefLRUPolicyMSPerMB=0</test.options>
   </properties>
 
   <dependencies>
@@ -134,6 +136,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-suite</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
@@ -186,6 +193,21 @@
         </configuration>
       </plugin>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- ArchitectureTests takes longest, so it should start first. -->
+          <runOrder>alphabetical</runOrder>
+          <excludes>
+            <!-- ArchitectureTests runs these tests. -->
+            <exclude>**/architecture/*Test.java</exclude>
+            <exclude>**/RegexRulesTest.java</exclude>
+            <!-- Surefire's default -->
+            <exclude>**/*$*</exclude>
+          </excludes>
+        </configuration>
+      </plugin>
+      <plugin>
         <!-- Runs the container tests, which need the packaged JAR. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
@@ -206,54 +228,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Runs the tests that import all classes with ArchUnit in a JVM of their own. In a shared JVM, the imported
-           classes stay on the heap, and every full garbage collection pauses the nodes of later tests. -->
-      <id>all-tests</id>
-      <activation>
-        <!-- A test selected with -Dtest would run in both executions. -->
-        <property>
-          <name>!test</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-test</id>
-                <configuration>
-                  <excludes>
-                    <exclude>**/architecture/*Test.java</exclude>
-                    <exclude>**/RegexRulesTest.java</exclude>
-                    <!-- Surefire's default -->
-                    <exclude>**/*$*</exclude>
-                  </excludes>
-                </configuration>
-              </execution>
-              <execution>
-                <id>architecture</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <forkCount>1</forkCount>
-                  <!-- These tests use one thread, which leaves a core for the optimizing compiler. -->
-                  <argLine>@{argLine} ${test.jvm} -XX:TieredStopAtLevel=4 ${test.optimizingCompiler}</argLine>
-                  <includes>
-                    <include>**/architecture/*Test.java</include>
-                    <include>**/RegexRulesTest.java</include>
-                  </includes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Rules for code within the modules. {@link RulesCanFailTest} shows that each one can fail. */
-@AnalyzeClasses(packages = "dev.hearsay", importOptions = ImportedClasses.WithoutTests.class)
+@AnalyzeClasses(packages = "dev.hearsay", importOptions = ImportedClasses.Handwritten.class)
 final class CodingRulesTest {
   private static final DescribedPredicate<JavaClass> GENERATED =
       HexagonTest.in(
@@ -39,8 +39,7 @@ final class CodingRulesTest {
   @ArchTest
   static final ArchRule ONLY_THE_BOUNDED_PARSER_PARSES_PROTOBUF =
       noClasses()
-          .that(not(GENERATED))
-          .and()
+          .that()
           .doNotHaveFullyQualifiedName(BoundedParser.class.getName())
           .and()
           .doNotHaveFullyQualifiedName(ZeroCopy.class.getName())
@@ -73,14 +72,7 @@ final class CodingRulesTest {
 
   @ArchTest
   static final ArchRule STATIC_FIELDS_ARE_FINAL =
-      fields()
-          .that()
-          .areStatic()
-          .and()
-          .areDeclaredInClassesThat(not(GENERATED))
-          .should()
-          .beFinal()
-          .because("many nodes run in one process");
+      fields().that().areStatic().should().beFinal().because("many nodes run in one process");
 
   @ArchTest
   static final ArchRule NO_FIELD_IS_OPTIONAL =

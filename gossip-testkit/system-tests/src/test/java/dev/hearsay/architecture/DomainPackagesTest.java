@@ -20,7 +20,7 @@ import java.util.Map;
  * Which package of the domain may depend on which other ones. A new package must be entered here
  * first.
  */
-@AnalyzeClasses(packages = "dev.hearsay", importOptions = ImportedClasses.WithoutTests.class)
+@AnalyzeClasses(packages = "dev.hearsay", importOptions = ImportedClasses.Handwritten.class)
 final class DomainPackagesTest {
   /** The package on which all others may depend. */
   private static final String FOR_ALL = "limit";

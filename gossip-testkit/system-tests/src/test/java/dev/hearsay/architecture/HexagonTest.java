@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -39,7 +40,7 @@ import java.util.stream.Stream;
  *   testkit uses all of the above. bootstrap wires all of it with Guice.
  * </pre>
  */
-@AnalyzeClasses(packages = "dev.hearsay", importOptions = ImportedClasses.WithoutTests.class)
+@AnalyzeClasses(packages = "dev.hearsay", importOptions = ImportedClasses.Handwritten.class)
 final class HexagonTest {
   private static final String DOMAIN = "*.hearsay.domain..";
   private static final String PLATFORM = "*.hearsay.platform..";
@@ -310,6 +311,7 @@ final class HexagonTest {
 
   /** The classes whose relative name matches a regular expression, with their nested classes. */
   private static DescribedPredicate<JavaClass> named(String name) {
-    return describe(name, type -> type.getName().matches("\\w+\\.hearsay\\." + name + "(\\$.*)?"));
+    Pattern pattern = Pattern.compile("\\w+\\.hearsay\\." + name + "(\\$.*)?");
+    return describe(name, type -> pattern.matcher(type.getName()).matches());
   }
 }

@@ -5,6 +5,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
+import java.util.regex.Pattern;
 
 /**
  * The classes that tests check. ArchUnit imports the production classes only once, as long as all
@@ -16,11 +17,19 @@ public final class ImportedClasses {
 
   private ImportedClasses() {}
 
-  /** Leaves out test classes, including those in the test jars of other modules. */
-  public static final class WithoutTests implements ImportOption {
+  /**
+   * Leaves out the classes that protoc generates, and test classes, including those in the test
+   * JARs of other modules.
+   */
+  public static final class Handwritten implements ImportOption {
+    private static final Pattern GENERATED =
+        Pattern.compile(".*/dev/hearsay/wire/(common|gossip|msp|orderer|peer)/.*");
+
     @Override
     public boolean includes(Location location) {
-      return Predefined.DO_NOT_INCLUDE_TESTS.includes(location) && !location.contains("-tests.jar");
+      return Predefined.DO_NOT_INCLUDE_TESTS.includes(location)
+          && !location.contains("-tests.jar")
+          && !location.matches(GENERATED);
     }
   }
 }

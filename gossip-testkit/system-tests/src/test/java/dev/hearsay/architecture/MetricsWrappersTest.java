@@ -11,7 +11,7 @@ import dev.hearsay.domain.port.ForwardingMetrics;
 import dev.hearsay.domain.port.GossipMetrics;
 
 /** A listener that wraps other listeners cannot drop a metric. */
-@AnalyzeClasses(packages = "dev.hearsay", importOptions = ImportedClasses.WithoutTests.class)
+@AnalyzeClasses(packages = "dev.hearsay", importOptions = ImportedClasses.Handwritten.class)
 final class MetricsWrappersTest {
 
   @ArchTest

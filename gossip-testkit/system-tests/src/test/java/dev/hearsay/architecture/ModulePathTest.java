@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 
 /** The rules that Java enforces only when an application runs Hearsay on the module path. */
-@AnalyzeClasses(packages = "dev.hearsay", importOptions = ImportedClasses.WithoutTests.class)
+@AnalyzeClasses(packages = "dev.hearsay", importOptions = ImportedClasses.Handwritten.class)
 class ModulePathTest {
 
   @ArchTest

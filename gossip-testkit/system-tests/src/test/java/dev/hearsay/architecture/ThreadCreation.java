@@ -15,6 +15,10 @@ import java.util.concurrent.ForkJoinPool;
 
 /** The calls that create a thread, or that run a task on threads that the whole JVM shares. */
 final class ThreadCreation extends DescribedPredicate<JavaAccess<?>> {
+  private static final DescribedPredicate<JavaClass> FUTURES =
+      belongToAnyOf(CompletionStage.class, CompletableFuture.class);
+  private static final DescribedPredicate<JavaClass> THREAD_OWNERS =
+      belongToAnyOf(Executors.class, ForkJoinPool.class, Timer.class, Cleaner.class);
 
   ThreadCreation() {
     super("creates a thread or uses the JVM's shared threads");
@@ -27,12 +31,11 @@ final class ThreadCreation extends DescribedPredicate<JavaAccess<?>> {
     if (owner.isAssignableTo(Thread.class)) {
       return name.matches("<init>|ofPlatform|ofVirtual|startVirtualThread");
     }
-    if (belongToAnyOf(CompletionStage.class, CompletableFuture.class).test(owner)) {
+    if (FUTURES.test(owner)) {
       return name.matches("delayedExecutor|defaultExecutor|orTimeout|completeOnTimeout")
           || (name.endsWith("Async") && !access.getTarget().getFullName().endsWith(".Executor)"));
     }
-    return belongToAnyOf(Executors.class, ForkJoinPool.class, Timer.class, Cleaner.class)
-            .test(owner)
+    return THREAD_OWNERS.test(owner)
         || (name.equals("<init>")
             && owner.getName().matches(".*(ThreadPoolExecutor|EventLoopGroup)"))
         || (name.startsWith("parallel") && owner.getPackageName().startsWith("java."));

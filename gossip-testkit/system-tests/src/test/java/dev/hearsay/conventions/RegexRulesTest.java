@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * input. A possessive quantifier, as in {@code (?:\.\w++)*+}, loops instead and never backtracks.
  */
 @Tag("slow")
-@AnalyzeClasses(packages = "dev.hearsay", importOptions = ImportedClasses.WithoutTests.class)
+@AnalyzeClasses(packages = "dev.hearsay", importOptions = ImportedClasses.Handwritten.class)
 class RegexRulesTest {
   private static final SourceTree SOURCES = SourceTree.ofTheRepository();
 
