@@ -9,7 +9,7 @@ LABEL dev.hearsay=files
 COPY bootstrap/src/image bootstrap/target/hearsay.jar /program/
 COPY bootstrap/target/lib /program/lib
 ARG JDK_MODULES
-RUN ["java", "/program/ImageFiles.java", "/program", "/image"]
+RUN ["java", "-XX:TieredStopAtLevel=1", "/program/ImageFiles.java", "/program", "/image"]
 
 FROM scratch
 COPY --from=files /image/ /

@@ -207,6 +207,7 @@ public final class HearsayImage {
     ProcessBuilder command =
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1",
             source.resolve(ASSEMBLER).toString(),
             source.toString(),
             target.toString());
