@@ -71,6 +71,7 @@ class GossipModuleTest extends Nodes {
 
   @ParameterizedTest
   @EnumSource(names = {"DEVELOPMENT", "PRODUCTION"})
+  @Tag("slow")
   void closingTheNodesEndsAllThreadsThatTheModuleCreated(Stage stage) throws InterruptedException {
     Set<Thread> before = hearsayThreads();
     GossipService first = start(Guice.createInjector(stage, module(0)));

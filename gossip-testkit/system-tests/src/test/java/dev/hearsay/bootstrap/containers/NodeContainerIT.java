@@ -47,7 +47,6 @@ final class NodeContainerIT {
   }
 
   @Test
-  @Tag("smoke")
   void commandsAskTheNode() {
     network.awaitMembership();
     HearsayContainer node = network.node("peer0.org1");
