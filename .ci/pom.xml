@@ -203,7 +203,10 @@
               <includeProjectDependencies>false</includeProjectDependencies>
               <includePluginDependencies>true</includePluginDependencies>
               <arguments>
-                <argument>-XX:TieredStopAtLevel=1</argument>
+                <!-- The linters run long enough for the optimizing compiler, but not for all of its inlining. -->
+                <argument>-XX:FreqInlineSize=80</argument>
+                <argument>-XX:InlineSmallCode=800</argument>
+                <argument>-XX:MaxInlineLevel=9</argument>
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>-Xmn800m</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
