@@ -22,6 +22,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -47,6 +48,7 @@ class SessionResumptionTest {
 
   @ParameterizedTest
   @MethodSource("clients")
+  @Tag("slow")
   void clientOfARemovedAuthorityIsRejectedThoughItKeptItsSession(
       TlsVersion version, List<String> algorithms) throws IOException, GeneralSecurityException {
     TestAuthority kept = new TestAuthority(folder, "kept");
