@@ -31,8 +31,7 @@ import java.util.concurrent.TimeUnit;
 @AnalyzeClasses(packages = "dev.hearsay", importOptions = ImportedClasses.Handwritten.class)
 final class CodingRulesTest {
   private static final DescribedPredicate<JavaClass> GENERATED =
-      HexagonTest.in(
-          "wire.common..", "wire.gossip..", "wire.msp..", "wire.orderer..", "wire.peer..");
+      HexagonTest.in("wire." + ImportedClasses.GENERATED_PACKAGES + "..");
 
   private CodingRulesTest() {}
 
@@ -137,13 +136,13 @@ final class CodingRulesTest {
     assertThat(node.scanned()).isGreaterThan(15);
   }
 
-  /** An adapter that is not on the class path would escape all rules. */
+  /** A class that is not on the class path, or is in a generated package, escapes all rules. */
   @ArchTest
   static void everyAdapterIsChecked(JavaClasses classes) {
     List<String> sources =
         SourceTree.ofTheRepository().production().stream()
             .map(SourceTree::unixPath)
-            .filter(file -> file.matches("(adapter-|peer/|extensions/|libraries/).*"))
+            .filter(file -> file.matches("(adapter-|proto/|peer/|extensions/|libraries/).*"))
             .filter(file -> !file.endsWith("package-info.java"))
             .map(file ->
                 file.substring(file.indexOf("dev/hearsay/"), file.lastIndexOf('.'))

@@ -12,6 +12,9 @@ import java.util.regex.Pattern;
  * tests have the same {@code @AnalyzeClasses} annotation.
  */
 public final class ImportedClasses {
+  /** The subpackages of {@code wire} that protoc generates, as a regular expression. */
+  static final String GENERATED_PACKAGES = "(common|gossip|msp|orderer|peer)";
+
   /** The classes that break the rules. */
   static final JavaClasses FIXTURES = new ClassFileImporter().importPackages("fixture.hearsay");
 
@@ -23,7 +26,7 @@ public final class ImportedClasses {
    */
   public static final class Handwritten implements ImportOption {
     private static final Pattern GENERATED =
-        Pattern.compile(".*/dev/hearsay/wire/(common|gossip|msp|orderer|peer)/.*");
+        Pattern.compile(".*/dev/hearsay/wire/" + GENERATED_PACKAGES + "/.*");
 
     @Override
     public boolean includes(Location location) {
