@@ -200,7 +200,7 @@
           <runOrder>alphabetical</runOrder>
           <excludes>
             <!-- ArchitectureTests runs these tests. -->
-            <exclude>**/architecture/*Test.java</exclude>
+            <exclude>dev/hearsay/architecture/*Test.java</exclude>
             <exclude>**/RegexRulesTest.java</exclude>
             <!-- Surefire's default -->
             <exclude>**/*$*</exclude>
