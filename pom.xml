@@ -145,8 +145,8 @@
 
     <!-- The default build skips these to stay fast. The "full" profile includes everything except the nightly
          tests. -->
-    <!-- In a class tagged "slow", a test tagged "smoke" still runs, so that every feature has at least one test in
-         the default build. -->
+    <!-- In a class tagged "slow", a test tagged "smoke" still runs, so that its feature has a test in the
+         default build. -->
     <test.excluded>slow &amp; !smoke,nightly</test.excluded>
     <!-- The tests of the modules that use this property, such as the peer's and the extensions'. The expression is
          false if modules are selected with -pl. -->
