@@ -168,8 +168,6 @@
          several JVMs. -->
     <test.parallel>true</test.parallel>
     <test.jvms>1</test.jvms>
-    <!-- The number of JVMs for the system tests. The full build uses more, because its slow tests often wait. -->
-    <test.systemJvms>1C</test.systemJvms>
 
     <!-- How long the contract tests wait for an adapter. Their default is too short for a busy CI machine. -->
     <hearsay.contracts.timeoutSeconds>120</hearsay.contracts.timeoutSeconds>
@@ -766,7 +764,6 @@
         <test.excluded>nightly</test.excluded>
         <test.coreOnly>false</test.coreOnly>
         <test.slowTestsCompiler>${test.optimizingCompiler}</test.slowTestsCompiler>
-        <test.systemJvms>1.5C</test.systemJvms>
         <source.checks.skip>false</source.checks.skip>
         <distribution.skip>false</distribution.skip>
         <invoker.skip>false</invoker.skip>

@@ -22,7 +22,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Nodes in the same JVM share loggers, and many tests capture their output. -->
     <test.parallel>false</test.parallel>
-    <test.jvms>${test.systemJvms}</test.jvms>
+    <test.jvms>1C</test.jvms>
     <!-- Jazzer attaches an agent to replay the seeds of fuzz targets, but need not instrument any class.
          ArchUnit caches all imported classes through a soft reference. If the JVM kept that reference, every full
          garbage collection would pause the nodes of later tests. -->
