@@ -85,7 +85,7 @@ public final class PortContracts {
   /** The test of a contract itself plants bugs in an adapter, and is not another adapter. */
   private long adaptersOf(String port) {
     String contracts = IN_TRANSPORT_CONTRACT.contains(port) ? "(Transport|" + port + ")" : port;
-    Pattern extension = Pattern.compile("extends\\s+" + contracts + "Contract\\b");
+    Pattern extension = Pattern.compile("\\bextends\\s+" + contracts + "Contract\\b");
     return sources.files().stream()
         .filter(file -> sources.text(file).contains("Contract")) // much faster than the pattern
         .filter(file -> extension.matcher(sources.text(file)).find())
