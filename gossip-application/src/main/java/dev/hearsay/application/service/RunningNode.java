@@ -166,6 +166,7 @@ public final class RunningNode extends NodeApi implements GossipService {
       LOG.warn("reduced security: {}", missing.warning());
     }
     AdapterWarnings.log(ports);
+    AdvertisedEndpoints.warnAboutWildcards(self);
     HeapLimits heap = HeapLimits.ofThisProcess();
     EventListeners listeners =
         EventListeners.of(ports, self.identity().pkiId(), CLOCK::elapsedNanos);

@@ -14,6 +14,7 @@ import dev.hearsay.application.delivery.RequestSigner;
 import dev.hearsay.application.node.BuiltInMaker;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.service.AdvertisedEndpoints;
 import dev.hearsay.application.service.EventListeners;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.service.NodeRuntime;
@@ -28,7 +29,6 @@ import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.election.ElectionSettings;
-import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.BlockFormat;
@@ -142,6 +142,10 @@ public final class NodeBuilder {
    * <p>The node listens on this port on all interfaces, or only on the loopback interface if the
    * host is {@code localhost} or a loopback address.
    *
+   * <p>Peers on other hosts cannot dial a wildcard such as {@code 0.0.0.0:7051} or {@code :7051}.
+   * The node advertises its {@link #externalEndpoint} instead if one is set, and otherwise logs a
+   * warning.
+   *
    * @throws IllegalArgumentException if the address is not in the form {@code host:port}
    */
   public NodeBuilder endpoint(String address) {
@@ -164,7 +168,8 @@ public final class NodeBuilder {
 
   /**
    * Sets the address that the node listens on, overriding the one derived from the {@link
-   * #endpoint}.
+   * #endpoint}. With {@link #grpcService} or {@link #transport}, the application's server or
+   * transport determines that address.
    *
    * @throws IllegalArgumentException if the address is not in the form {@code host:port}
    */
@@ -498,11 +503,7 @@ public final class NodeBuilder {
     Transport links = transport == null ? serve(address) : transport;
     Endpoint reached = Endpoint.of(address.host(), portOf(address, links));
     SelfDescription self =
-        new SelfDescription(
-            externalEndpoint == null ? reached : externalEndpoint,
-            reached,
-            Bytes.EMPTY,
-            own.service().self());
+        AdvertisedEndpoints.describe(reached, externalEndpoint, own.service().self());
     Callbacks callbacks =
         new Callbacks(consumers, withOwnLedger, listeners, EventListeners.CALLBACK_TIMEOUT);
     NodePorts ports =

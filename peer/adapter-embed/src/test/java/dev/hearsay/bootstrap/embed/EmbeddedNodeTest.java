@@ -353,6 +353,23 @@ class EmbeddedNodeTest {
     }
   }
 
+  @Test
+  void wildcardIsReplacedByTheExternalEndpointOrElseReported() {
+    MemoryNetwork links = new MemoryNetwork(Delivery.immediate());
+    try (LogCapture log = new LogCapture("hearsay.node");
+        EmbeddedNode replaced =
+            inMemory(links, 0).endpoint(":1").externalEndpoint("node0:7051").start();
+        EmbeddedNode reported = inMemory(links, 1).endpoint(":2").start()) {
+      assertThat(replaced.service().view().self().internalEndpoint()).hasToString("node0:7051");
+      assertThat(reported.service().view().self().internalEndpoint()).hasToString("0.0.0.0:2");
+      assertThat(log.lines())
+          .filteredOn(line -> line.contains("wildcard"))
+          .singleElement()
+          .asString()
+          .startsWith("WARN this node advertises the wildcard address 0.0.0.0:2");
+    }
+  }
+
   private static NodeBuilder inMemory(MemoryNetwork links, int number) {
     BcCrypto crypto =
         BcCrypto.open(
