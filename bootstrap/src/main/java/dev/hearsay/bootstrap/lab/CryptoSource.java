@@ -12,8 +12,8 @@ public interface CryptoSource {
   SignatureAlgorithm keys();
 
   /**
-   * Returns a module that binds a node's crypto ports. The node trusts its own organization and the
-   * organizations in its channels.
+   * Returns a module that binds a node's {@code CryptoAdapter}. The node trusts its own
+   * organization and the organizations in its channels.
    */
   Module moduleFor(NodeSlot slot);
 }

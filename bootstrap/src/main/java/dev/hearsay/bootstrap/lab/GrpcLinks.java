@@ -3,7 +3,7 @@
 package dev.hearsay.bootstrap.lab;
 
 import com.google.inject.Module;
-import dev.hearsay.bootstrap.wiring.GrpcTransportModule;
+import dev.hearsay.bootstrap.gossip.GrpcModule;
 import dev.hearsay.grpc.GrpcSettings;
 import dev.hearsay.grpc.GrpcTransports;
 import dev.hearsay.grpc.Listen;
@@ -36,7 +36,11 @@ public final class GrpcLinks implements LinkSource {
 
   @Override
   public Module moduleFor(NodeSlot slot) {
-    return new GrpcTransportModule(settings(slot), transports);
+    return binder -> {
+      binder.install(new GrpcModule());
+      binder.bind(GrpcSettings.class).toInstance(settings(slot));
+      binder.bind(GrpcTransports.class).toInstance(transports);
+    };
   }
 
   /** Returns a node's gRPC settings. Clients must also present a certificate from a trusted CA. */

@@ -16,8 +16,8 @@ public interface LinkSource extends AutoCloseable {
   List<Integer> ports(int count);
 
   /**
-   * Returns a module that binds {@link dev.hearsay.domain.port.Comm} for a node. The node trusts
-   * the TLS CAs of its own organization and of the organizations in its channels.
+   * Returns a module that binds a node's {@code TransportAdapter}. The node trusts the TLS CAs of
+   * its own organization and of the organizations in its channels.
    */
   Module moduleFor(NodeSlot slot);
 

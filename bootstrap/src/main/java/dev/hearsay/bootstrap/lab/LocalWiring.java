@@ -7,6 +7,8 @@ import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.application.startup.StartupPlan;
+import dev.hearsay.bootstrap.gossip.CryptoPortsModule;
+import dev.hearsay.bootstrap.gossip.TransportPortsModule;
 import dev.hearsay.bootstrap.wiring.Assembly;
 import dev.hearsay.bootstrap.wiring.HearsayModule;
 import dev.hearsay.bootstrap.wiring.LedgerModule;
@@ -59,7 +61,9 @@ public final class LocalWiring implements NodeWiring {
     List<Module> adapters =
         List.of(
             crypto.moduleFor(slot),
+            new CryptoPortsModule(),
             links.moduleFor(slot),
+            new TransportPortsModule(),
             blockLog == null ? LedgerModule.none() : LedgerModule.inFile(blockLog, slot.name()),
             new ListenerModule(listeners));
     NodePlan node = new NodePlan(settings, slot.internalEndpoint(), slot.externalEndpoint());

@@ -3,7 +3,8 @@
 package dev.hearsay.bootstrap.lab;
 
 import com.google.inject.Module;
-import dev.hearsay.bootstrap.wiring.MemoryTransportModule;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.testkit.lab.network.NodeSlot;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
@@ -29,12 +30,14 @@ public final class MemoryLinks implements LinkSource {
 
   @Override
   public Module moduleFor(NodeSlot slot) {
-    return new MemoryTransportModule(
-        network,
-        slot.name(),
+    Endpoint[] endpoints =
         Stream.of(slot.internalEndpoint(), slot.externalEndpoint())
             .filter(endpoint -> !endpoint.isNone())
-            .toList());
+            .toArray(Endpoint[]::new);
+    TransportAdapter adapter =
+        TransportAdapter.withoutTls(
+            network.join(slot.name(), endpoints), slot.internalEndpoint()::port);
+    return binder -> binder.bind(TransportAdapter.class).toInstance(adapter);
   }
 
   @Override

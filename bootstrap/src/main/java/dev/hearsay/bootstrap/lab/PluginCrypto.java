@@ -4,8 +4,8 @@ package dev.hearsay.bootstrap.lab;
 import com.google.inject.Module;
 import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
 import dev.hearsay.bootstrap.plugin.Plugins;
-import dev.hearsay.bootstrap.wiring.CryptoAdapterModule;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
+import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.domain.provider.CryptoProvider;
 import dev.hearsay.testkit.lab.network.NodeSlot;
 
@@ -18,6 +18,7 @@ record PluginCrypto(CryptoProvider provider) implements CryptoSource {
 
   @Override
   public Module moduleFor(NodeSlot slot) {
-    return new CryptoAdapterModule(Plugins.create(provider, Lab.configured(slot)));
+    CryptoAdapter adapter = Plugins.create(provider, Lab.configured(slot));
+    return binder -> binder.bind(CryptoAdapter.class).toInstance(adapter);
   }
 }

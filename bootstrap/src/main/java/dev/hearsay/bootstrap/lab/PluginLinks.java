@@ -3,7 +3,7 @@ package dev.hearsay.bootstrap.lab;
 
 import com.google.inject.Module;
 import dev.hearsay.bootstrap.plugin.Plugins;
-import dev.hearsay.bootstrap.wiring.TransportAdapterModule;
+import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.domain.provider.TransportProvider;
 import dev.hearsay.testkit.lab.network.FreePorts;
 import dev.hearsay.testkit.lab.network.NodeSlot;
@@ -23,7 +23,8 @@ record PluginLinks(TransportProvider provider, FreePorts free) implements LinkSo
 
   @Override
   public Module moduleFor(NodeSlot slot) {
-    return new TransportAdapterModule(Plugins.create(provider, Lab.configured(slot)));
+    TransportAdapter adapter = Plugins.create(provider, Lab.configured(slot));
+    return binder -> binder.bind(TransportAdapter.class).toInstance(adapter);
   }
 
   @Override

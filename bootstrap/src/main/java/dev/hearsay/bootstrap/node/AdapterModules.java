@@ -3,6 +3,8 @@ package dev.hearsay.bootstrap.node;
 
 import com.google.common.base.Suppliers;
 import com.google.inject.Module;
+import com.google.inject.Provider;
+import com.google.inject.util.Modules;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.node.BuiltInMaker;
@@ -14,20 +16,20 @@ import dev.hearsay.bootstrap.configuration.DataDirectory;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
 import dev.hearsay.bootstrap.configuration.PeerSettings.AdapterNames;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HardwareModule;
+import dev.hearsay.bootstrap.gossip.BouncyCastleModule;
+import dev.hearsay.bootstrap.gossip.CryptoPortsModule;
+import dev.hearsay.bootstrap.gossip.GrpcModule;
+import dev.hearsay.bootstrap.gossip.TransportPortsModule;
 import dev.hearsay.bootstrap.plugin.AdapterCatalog;
 import dev.hearsay.bootstrap.plugin.AdapterCatalog.Chosen;
 import dev.hearsay.bootstrap.plugin.BlockStrategies;
 import dev.hearsay.bootstrap.plugin.PluginContext;
 import dev.hearsay.bootstrap.plugin.PluginMetrics;
 import dev.hearsay.bootstrap.plugin.Plugins;
-import dev.hearsay.bootstrap.wiring.BcCryptoModule;
-import dev.hearsay.bootstrap.wiring.CryptoAdapterModule;
 import dev.hearsay.bootstrap.wiring.GrpcOrdererModule;
-import dev.hearsay.bootstrap.wiring.GrpcTransportModule;
 import dev.hearsay.bootstrap.wiring.LedgerModule;
 import dev.hearsay.bootstrap.wiring.ListenerModule;
 import dev.hearsay.bootstrap.wiring.PrivateDataModule;
-import dev.hearsay.bootstrap.wiring.TransportAdapterModule;
 import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
@@ -37,6 +39,7 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.TransientStore;
 import dev.hearsay.domain.provider.ConfiguredNode;
+import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.domain.provider.CryptoProvider;
 import dev.hearsay.domain.provider.TransientStoreProvider;
 import dev.hearsay.domain.provider.TransportAdapter;
@@ -134,7 +137,9 @@ final class AdapterModules {
     List<Module> modules = new ArrayList<>(shared);
     modules.add(new ListenerModule(metrics.get()));
     modules.add(crypto.create());
+    modules.add(new CryptoPortsModule());
     modules.add(transport(settings.listen().host(), port));
+    modules.add(new TransportPortsModule());
     return modules;
   }
 
@@ -174,9 +179,15 @@ final class AdapterModules {
   }
 
   private Module transport(String host, int port) {
-    return transportPlugin == null
-        ? new GrpcTransportModule(grpc(new Listen.OwnServer(host, port)), transports)
-        : new TransportAdapterModule(Plugins.create(transportPlugin, node(host, port)));
+    if (transportPlugin != null) {
+      TransportAdapter adapter = Plugins.create(transportPlugin, node(host, port));
+      return binder -> binder.bind(TransportAdapter.class).toInstance(adapter);
+    }
+    return binder -> {
+      binder.install(new GrpcModule());
+      binder.bind(GrpcSettings.class).toInstance(grpc(new Listen.OwnServer(host, port)));
+      binder.bind(GrpcTransports.class).toInstance(transports);
+    };
   }
 
   /**
@@ -232,7 +243,7 @@ final class AdapterModules {
   private Chosen<Module> findCrypto(String name) {
     Chosen<Module> chosen =
         AdapterCatalog.of(CryptoProvider.class, this::cryptoOf)
-            .or(AdapterNames.DEFAULTS.crypto(), () -> new BcCryptoModule(bouncyCastle()))
+            .or(AdapterNames.DEFAULTS.crypto(), this::bouncyCastle)
             .find("hearsay.crypto", name);
     if (!chosen.isBuiltIn() && settings.msp().module() != null) {
       throw new SetupException(
@@ -243,7 +254,14 @@ final class AdapterModules {
   }
 
   private Module cryptoOf(CryptoProvider plugin) {
-    return new CryptoAdapterModule(Plugins.create(plugin, node()));
+    CryptoAdapter adapter = Plugins.create(plugin, node());
+    return binder -> binder.bind(CryptoAdapter.class).toInstance(adapter);
+  }
+
+  private Module bouncyCastle() {
+    Provider<BcCrypto> keys = openInBackground();
+    return Modules.override(new BouncyCastleModule())
+        .with(binder -> binder.bind(BcCrypto.class).toProvider(keys));
   }
 
   /**
@@ -252,7 +270,7 @@ final class AdapterModules {
    * with that work. A request to stop cancels the wait, which can be long if an HSM does not
    * respond.
    */
-  private Supplier<BcCrypto> bouncyCastle() {
+  private Provider<BcCrypto> openInBackground() {
     ProviderPreference preference =
         ProviderPreference.parse("hearsay.signatureProvider", settings.signatureProvider());
     CryptoSettings own = CryptoSettings.of(settings.msp().folder(), settings.msp().id());

@@ -3,6 +3,7 @@
 package dev.hearsay.bootstrap.node;
 
 import com.google.inject.Module;
+import com.google.inject.util.Modules;
 import com.sun.net.httpserver.HttpHandler;
 import dev.hearsay.application.admin.HttpAddress;
 import dev.hearsay.application.base.ListenAddress;
@@ -13,12 +14,12 @@ import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.startup.StallDetector;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
+import dev.hearsay.bootstrap.gossip.PrometheusModule;
 import dev.hearsay.bootstrap.log.LogLibrary;
 import dev.hearsay.bootstrap.log.LogbackLevels;
 import dev.hearsay.bootstrap.wiring.AssembledNode;
 import dev.hearsay.bootstrap.wiring.ListenerModule;
 import dev.hearsay.bootstrap.wiring.LogModule;
-import dev.hearsay.bootstrap.wiring.MetricsModule;
 import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.http.admin.AdminServer;
 import dev.hearsay.http.admin.MapRoutes;
@@ -81,7 +82,9 @@ final class NodeMonitor implements AutoCloseable {
   /** Returns the modules through which a node reports its events. */
   List<Module> listeners(NodeOptions options) {
     return List.of(
-        new MetricsModule(metrics),
+        // The metrics outlive a node, which is replaced when its certificates change.
+        Modules.override(new PrometheusModule())
+            .with(binder -> binder.bind(PrometheusGossipMetrics.class).toInstance(metrics)),
         // This initializes logging, which must not happen on two threads concurrently.
         new LogModule("hearsay.node"),
         new ListenerModule(options.tails()),

@@ -63,11 +63,6 @@ public final class AssembledNode {
   }
 
   RunningNode run(NodeMaker maker) {
-    try {
-      return starter.apply(maker);
-    } catch (RuntimeException e) {
-      ports.comm().close();
-      throw e;
-    }
+    return starter.apply(maker);
   }
 }

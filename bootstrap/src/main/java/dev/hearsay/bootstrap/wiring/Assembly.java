@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.wiring;
 
-import com.google.inject.AbstractModule;
+import com.google.inject.Binder;
 import com.google.inject.CreationException;
 import com.google.inject.Guice;
 import com.google.inject.Injector;
@@ -32,7 +32,7 @@ public final class Assembly {
    */
   public static AssembledNode assemble(List<? extends Module> modules) {
     try {
-      return Guice.createInjector(Stage.PRODUCTION, Modules.combine(modules), new Strict())
+      return Guice.createInjector(Stage.PRODUCTION, Modules.combine(modules), Assembly::strict)
           .getInstance(AssembledNode.class);
     } catch (CreationException e) {
       throw firstCause(e, e.getErrorMessages());
@@ -50,7 +50,7 @@ public final class Assembly {
   public static Injector injector(Module node) {
     // In its DEVELOPMENT stage, Guice creates singletons on demand and stops at the first one that
     // fails.
-    Injector injector = Guice.createInjector(Stage.DEVELOPMENT, node, new Strict());
+    Injector injector = Guice.createInjector(Stage.DEVELOPMENT, node, Assembly::strict);
     var ignored = provide(injector.getProvider(NodeStartup.class));
     return injector;
   }
@@ -78,13 +78,10 @@ public final class Assembly {
     return ofGuice;
   }
 
-  private static final class Strict extends AbstractModule {
-    @Override
-    protected void configure() {
-      binder().requireExplicitBindings();
-      binder().requireExactBindingAnnotations();
-      binder().requireAtInjectOnConstructors();
-      binder().disableCircularProxies();
-    }
+  private static void strict(Binder binder) {
+    binder.requireExplicitBindings();
+    binder.requireExactBindingAnnotations();
+    binder.requireAtInjectOnConstructors();
+    binder.disableCircularProxies();
   }
 }

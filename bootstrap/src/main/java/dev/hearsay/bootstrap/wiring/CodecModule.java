@@ -3,16 +3,13 @@
 package dev.hearsay.bootstrap.wiring;
 
 import com.google.inject.AbstractModule;
-import com.google.inject.Provides;
-import com.google.inject.Singleton;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.wire.ProtobufCodec;
 
 /** Binds the codec to Fabric's protobuf messages. */
 public final class CodecModule extends AbstractModule {
-  @Provides
-  @Singleton
-  MessageCodec codec() {
-    return new ProtobufCodec();
+  @Override
+  protected void configure() {
+    bind(MessageCodec.class).toInstance(new ProtobufCodec());
   }
 }

@@ -2,16 +2,17 @@
 
 package dev.hearsay.bootstrap.wiring;
 
+import com.google.common.base.Suppliers;
 import com.google.inject.AbstractModule;
-import com.google.inject.Provides;
-import com.google.inject.Singleton;
+import com.google.inject.util.Modules;
 import dev.hearsay.bootstrap.gossip.GrpcModule;
-import dev.hearsay.domain.provider.TransportAdapter;
+import dev.hearsay.bootstrap.gossip.TransportPortsModule;
 import dev.hearsay.grpc.GrpcComm;
 import dev.hearsay.grpc.GrpcSettings;
 import dev.hearsay.grpc.GrpcTransports;
+import java.util.function.Supplier;
 
-/** Binds the transport to gRPC. */
+/** Binds the transport to gRPC. This is a {@linkplain dev.hearsay.bootstrap.wiring facade}. */
 public final class GrpcTransportModule extends AbstractModule {
   private final GrpcSettings settings;
   private final GrpcTransports transports;
@@ -28,12 +29,10 @@ public final class GrpcTransportModule extends AbstractModule {
 
   @Override
   protected void configure() {
-    install(new GrpcModule(() -> new GrpcComm(settings, transports)));
-  }
-
-  @Provides
-  @Singleton
-  TransportAdapter adapter(GrpcComm grpc) {
-    return TransportAdapter.of(grpc, grpc::port);
+    Supplier<GrpcComm> grpc = Suppliers.memoize(() -> new GrpcComm(settings, transports));
+    install(
+        Modules.override(new GrpcModule())
+            .with(binder -> binder.bind(GrpcComm.class).toProvider(grpc::get)));
+    install(new TransportPortsModule());
   }
 }

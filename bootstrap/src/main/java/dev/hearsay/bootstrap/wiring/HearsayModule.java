@@ -8,14 +8,17 @@ import com.google.inject.Provides;
 import com.google.inject.Singleton;
 import com.google.inject.multibindings.Multibinder;
 import com.google.inject.multibindings.OptionalBinder;
+import com.google.inject.util.Modules;
 import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.commit.CommitPorts;
 import dev.hearsay.application.commit.LedgerStore;
 import dev.hearsay.application.privatedata.PrivateDataHandler;
+import dev.hearsay.application.service.LoopPorts;
+import dev.hearsay.application.service.LoopPorts.OffloadFactory;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.application.startup.StartupPlan;
-import dev.hearsay.bootstrap.gossip.DefaultsModule;
+import dev.hearsay.bootstrap.gossip.NodePortsModule;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat;
@@ -37,10 +40,8 @@ import java.util.Set;
  * FullNode running = Assembly.injector(node).getInstance(NodeStartup.class).start();
  * }</pre>
  *
- * <p>This module installs the same modules as {@link dev.hearsay.bootstrap.gossip.GossipModule},
- * through {@link NodeModule} and the adapters' modules, and adds the peer. Overriding {@code
- * GossipMetrics} replaces all listeners, and the node warns about each one that no longer receives
- * events.
+ * <p>An override of {@code GossipMetrics} replaces all listeners. At startup, the node logs the
+ * class behind each port of the gossip service.
  */
 public final class HearsayModule extends AbstractModule {
   private final NodePlan plan;
@@ -68,9 +69,8 @@ public final class HearsayModule extends AbstractModule {
 
   @Override
   protected void configure() {
-    install(new NodeModule(plan, runtime));
-    install(new DefaultsModule(() -> runtime));
-    install(new CodecModule());
+    install(Modules.override(new NodeModule(plan, runtime)).with(new NodePortsModule()));
+    bind(OffloadFactory.class).toInstance(LoopPorts.defaults(runtime).offload());
     install(new BlockFormatModule());
     adapters.forEach(this::install);
     Multibinder.newSetBinder(binder(), CommitListener.class);

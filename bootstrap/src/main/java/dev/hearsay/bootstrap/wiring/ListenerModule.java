@@ -5,7 +5,7 @@ package dev.hearsay.bootstrap.wiring;
 import com.google.inject.AbstractModule;
 import com.google.inject.multibindings.Multibinder;
 import dev.hearsay.application.commit.CommitListener;
-import dev.hearsay.bootstrap.gossip.ServiceModule;
+import dev.hearsay.bootstrap.gossip.NodePortsModule;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.util.List;
 
@@ -25,7 +25,7 @@ public final class ListenerModule extends AbstractModule {
 
   @Override
   protected void configure() {
-    Multibinder<GossipMetrics> all = ServiceModule.listeners(binder());
+    Multibinder<GossipMetrics> all = NodePortsModule.listeners(binder());
     listeners.forEach(listener -> all.addBinding().toInstance(listener));
     Multibinder<CommitListener> commits = Multibinder.newSetBinder(binder(), CommitListener.class);
     for (GossipMetrics listener : listeners) {

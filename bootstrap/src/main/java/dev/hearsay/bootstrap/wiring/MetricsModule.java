@@ -3,10 +3,13 @@
 package dev.hearsay.bootstrap.wiring;
 
 import com.google.inject.AbstractModule;
-import dev.hearsay.bootstrap.gossip.PrometheusModule;
+import dev.hearsay.bootstrap.gossip.NodePortsModule;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
 
-/** Counts a node's events as Prometheus metrics. */
+/**
+ * Counts a node's events as Prometheus metrics. This is a {@linkplain dev.hearsay.bootstrap.wiring
+ * facade}.
+ */
 public final class MetricsModule extends AbstractModule {
   private final PrometheusGossipMetrics metrics;
 
@@ -19,6 +22,6 @@ public final class MetricsModule extends AbstractModule {
 
   @Override
   protected void configure() {
-    install(new PrometheusModule(() -> metrics));
+    NodePortsModule.listeners(binder()).addBinding().toInstance(metrics);
   }
 }

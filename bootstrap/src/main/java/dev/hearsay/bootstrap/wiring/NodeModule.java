@@ -3,37 +3,43 @@
 package dev.hearsay.bootstrap.wiring;
 
 import com.google.inject.AbstractModule;
-import com.google.inject.Injector;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
+import com.google.inject.multibindings.OptionalBinder;
+import dev.hearsay.application.base.Deflate;
+import dev.hearsay.application.node.BuiltInMaker;
+import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
+import dev.hearsay.application.service.AdvertisedEndpoints;
+import dev.hearsay.application.service.LoopPorts;
 import dev.hearsay.application.service.NodeRuntime;
-import dev.hearsay.bootstrap.gossip.ServiceModule;
-import dev.hearsay.bootstrap.gossip.UnusedBindings;
+import dev.hearsay.application.service.RunningNode;
+import dev.hearsay.bootstrap.gossip.NodePortsModule;
+import dev.hearsay.bootstrap.gossip.WiringCheck;
 import dev.hearsay.domain.discovery.SelfDescription;
-import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
+import dev.hearsay.domain.port.Compressor;
+import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.port.TlsTrust;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
- * Creates a gossip node from its adapters. New applications need only {@link
- * dev.hearsay.bootstrap.gossip.GossipModule}, which has defaults for all adapters.
+ * Creates a gossip node from its adapters, without starting it. New applications need only {@link
+ * dev.hearsay.bootstrap.gossip.GossipModule} or {@link dev.hearsay.bootstrap.gossip.ServiceModule}.
  *
  * <p>Other modules must bind {@link Comm}, {@link TlsTrust}, {@link MessageCodec}, {@link
  * MessageCryptoService}, {@link ChannelConfigurations} and {@link SecurityAdvisor}. Those modules
- * may also add listeners with a {@link ListenerModule}. Without a {@link HearsayModule}, the node
- * does not use a binding of {@code GossipMetrics} or of the node loop's ports. It logs a warning
- * for each port that is bound in vain.
+ * may also add listeners with a {@link ListenerModule}, and bind {@link LoopPorts}. This module
+ * neither binds nor takes {@link GossipMetrics} and the loop's individual ports, because existing
+ * applications bind those types for their own use; {@link HearsayModule} adds them.
  */
 public final class NodeModule extends AbstractModule {
-  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
-
   private final NodePlan plan;
   private final NodeRuntime runtime;
 
@@ -49,30 +55,48 @@ public final class NodeModule extends AbstractModule {
 
   @Override
   protected void configure() {
-    install(new ServiceModule());
+    NodePortsModule.listeners(binder());
+    bind(Compressor.class).toInstance(new Deflate());
+    bind(WiringCheck.class);
+    OptionalBinder.newOptionalBinder(binder(), LoopPorts.class);
   }
 
   @Provides
   @Singleton
-  SelfDescription self(MessageCryptoService crypto) {
-    return new SelfDescription(
-        plan.externalEndpoint(), plan.internalEndpoint(), Bytes.EMPTY, crypto.self());
+  NodePorts ports(
+      Comm comm,
+      TlsTrust tls,
+      MessageCodec codec,
+      MessageCryptoService crypto,
+      SecurityAdvisor advisor,
+      ChannelConfigurations channels,
+      Set<GossipMetrics> listeners) {
+    GossipMetrics metrics = GossipMetrics.all(List.copyOf(listeners));
+    return new NodePorts(comm, codec, crypto, advisor, channels, tls, metrics);
   }
 
-  /**
-   * Provides the node. The ports are injected first, so that bad TLS files are reported without
-   * waiting for an HSM.
-   */
+  @Provides
+  SelfDescription self(MessageCryptoService crypto) {
+    return AdvertisedEndpoints.describe(
+        plan.internalEndpoint(), plan.externalEndpoint(), crypto.self());
+  }
+
   @Provides
   @Singleton
   AssembledNode node(
-      NodePorts ports, SelfDescription self, ServiceModule.Starter starter, Injector injector) {
-    // Not an error, because an existing application may bind a port for its own use.
-    UnusedBindings.in(injector)
-        .ifPresent(unused ->
-            LOG.warn(
-                "the node does not use the binding of {}; a listener belongs in a ListenerModule",
-                unused));
-    return new AssembledNode(self, ports, maker -> starter.start(plan.settings(), runtime, maker));
+      NodePorts ports,
+      SelfDescription self,
+      Compressor compressor,
+      Optional<LoopPorts> bound,
+      WiringCheck check) {
+    LoopPorts loop = bound.orElseGet(() -> LoopPorts.defaults(runtime));
+    return new AssembledNode(
+        self,
+        ports,
+        maker -> {
+          check.report(ports, compressor, loop);
+          NodeMaker nodes = BuiltInMaker.withCompressor(maker, compressor);
+          return RunningNode.start(plan.settings(), self, ports, runtime, nodes, loop);
+        });
   }
 }

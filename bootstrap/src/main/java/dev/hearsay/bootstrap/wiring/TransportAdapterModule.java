@@ -2,8 +2,7 @@
 package dev.hearsay.bootstrap.wiring;
 
 import com.google.inject.AbstractModule;
-import dev.hearsay.domain.port.Comm;
-import dev.hearsay.domain.port.TlsTrust;
+import dev.hearsay.bootstrap.gossip.TransportPortsModule;
 import dev.hearsay.domain.provider.TransportAdapter;
 
 /** Binds the transport ports to an existing adapter that has not been started. */
@@ -18,7 +17,6 @@ public final class TransportAdapterModule extends AbstractModule {
   @Override
   protected void configure() {
     bind(TransportAdapter.class).toInstance(transport);
-    bind(Comm.class).toInstance(transport.comm());
-    bind(TlsTrust.class).toInstance(transport.trust());
+    install(new TransportPortsModule());
   }
 }

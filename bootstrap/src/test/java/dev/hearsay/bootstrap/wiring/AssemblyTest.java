@@ -35,6 +35,7 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.port.TlsTrust;
+import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.ledger.FabricPrivateDataFormat;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
@@ -147,8 +148,31 @@ class AssemblyTest {
     assertThat(warningsWith(application))
         .filteredOn(line -> line.contains("binding"))
         .singleElement(STRING)
-        .contains("binding of GossipMetrics, PrivateDataFormat, Randomness;", "ListenerModule");
+        .contains("binding of GossipMetrics;", "ListenerModule");
     assertThat(ofApplication).isEmpty();
+  }
+
+  @Test
+  void bindingOfACryptoAdapterDoesNotConflictWithAFacadeButIsReported() {
+    Module facade = new CryptoAdapterModule(CryptoAdapter.of(new Keyless().crypto));
+    Module application =
+        new AbstractModule() {
+          @Provides
+          CryptoAdapter adapter(AssembledNode assembled) {
+            return assembled.cryptoAdapter();
+          }
+        };
+
+    try (LogCapture log = new LogCapture("hearsay.node")) {
+      Assembly.assemble(List.of(node, new CodecModule(), links, facade, application))
+          .start()
+          .close();
+
+      assertThat(log.lines())
+          .filteredOn(line -> line.contains("binding"))
+          .singleElement(STRING)
+          .contains("binding of CryptoAdapter;", "CryptoAdapterModule");
+    }
   }
 
   @Test

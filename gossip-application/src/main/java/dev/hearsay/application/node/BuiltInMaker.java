@@ -37,6 +37,11 @@ public interface BuiltInMaker extends NodeMaker {
                 created);
   }
 
+  /** Gives a compressor to a built-in factory. An application's factory is returned unchanged. */
+  static NodeMaker withCompressor(NodeMaker maker, Compressor compressor) {
+    return maker instanceof BuiltInMaker builtIn ? builtIn.with(compressor) : maker;
+  }
+
   /** Returns a factory for nodes that use the given compressor. */
   NodeMaker with(Compressor compressor);
 

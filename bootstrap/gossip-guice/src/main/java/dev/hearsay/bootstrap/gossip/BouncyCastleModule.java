@@ -1,44 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.gossip;
 
-import com.google.common.base.Suppliers;
 import com.google.inject.AbstractModule;
-import com.google.inject.Provider;
 import com.google.inject.Provides;
 import dev.hearsay.crypto.BcCrypto;
+import dev.hearsay.crypto.CryptoSettings;
+import dev.hearsay.crypto.signature.ProviderPreference;
+import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.port.ChannelConfigurations;
-import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.domain.port.SecurityAdvisor;
+import dev.hearsay.domain.provider.CryptoAdapter;
+import java.time.Instant;
 
-/** Binds the crypto ports to Bouncy Castle. */
+/** Binds {@link CryptoAdapter} to Bouncy Castle. */
 @InternalApi
 public final class BouncyCastleModule extends AbstractModule {
-  private final Provider<BcCrypto> crypto;
-
-  /** Creates the module for one node. The provider is called at most once per injector. */
-  public BouncyCastleModule(Provider<BcCrypto> crypto) {
-    this.crypto = crypto;
-  }
-
-  @Override
-  protected void configure() {
-    // Not a Guice singleton, which Stage.PRODUCTION would create even if its ports are overridden.
-    bind(BcCrypto.class).toProvider(Suppliers.memoize(crypto::get)::get);
+  @Provides
+  @LazySingleton
+  BcCrypto bouncyCastle(CryptoSettings settings) {
+    SignatureProvider signatures = SignatureProvider.select(ProviderPreference.AUTO);
+    return BcCrypto.open(settings, signatures, Instant.now());
   }
 
   @Provides
-  MessageCryptoService service(BcCrypto adapter) {
-    return adapter.service();
-  }
-
-  @Provides
-  SecurityAdvisor advisor(BcCrypto adapter) {
-    return adapter.advisor();
-  }
-
-  @Provides
-  ChannelConfigurations channels(BcCrypto adapter) {
-    return adapter.channels();
+  CryptoAdapter adapter(BcCrypto bouncyCastle) {
+    return bouncyCastle.adapter();
   }
 }

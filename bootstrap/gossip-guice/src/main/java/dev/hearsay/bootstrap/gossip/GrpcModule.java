@@ -1,29 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.gossip;
 
-import com.google.common.base.Suppliers;
 import com.google.inject.AbstractModule;
-import com.google.inject.Provider;
+import com.google.inject.Provides;
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.port.Comm;
-import dev.hearsay.domain.port.TlsTrust;
+import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.grpc.GrpcComm;
+import dev.hearsay.grpc.GrpcSettings;
+import dev.hearsay.grpc.GrpcTransports;
 
-/** Binds the transport ports to gRPC. */
+/** Binds {@link TransportAdapter} to gRPC. */
 @InternalApi
 public final class GrpcModule extends AbstractModule {
-  private final Provider<GrpcComm> transport;
-
-  /** Creates the module for one node. The provider is called at most once per injector. */
-  public GrpcModule(Provider<GrpcComm> transport) {
-    this.transport = transport;
+  @Provides
+  @LazySingleton
+  GrpcComm grpc(GrpcSettings settings, GrpcTransports threads) {
+    return new GrpcComm(settings, threads);
   }
 
-  @Override
-  protected void configure() {
-    // Not a Guice singleton, which Stage.PRODUCTION would create even if its ports are overridden.
-    bind(GrpcComm.class).toProvider(Suppliers.memoize(transport::get)::get);
-    bind(Comm.class).to(GrpcComm.class);
-    bind(TlsTrust.class).to(GrpcComm.class);
+  /** {@link GrpcComm#bind} returns the port even before the node starts, so port 0 works. */
+  @Provides
+  TransportAdapter adapter(GrpcComm grpc) {
+    return TransportAdapter.of(grpc, grpc::bind);
   }
 }

@@ -6,16 +6,25 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import com.google.inject.Binder;
 import com.google.inject.Guice;
 import com.google.inject.Injector;
+import com.google.inject.Key;
 import com.google.inject.Module;
+import com.google.inject.PrivateModule;
+import com.google.inject.ProvisionException;
 import com.google.inject.Stage;
+import com.google.inject.matcher.Matchers;
+import com.google.inject.name.Names;
+import com.google.inject.spi.ProvisionListener;
 import com.google.inject.util.Modules;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.grpc.GrpcComm;
 import dev.hearsay.grpc.GrpcTransports;
+import dev.hearsay.metrics.PrometheusGossipMetrics;
 import io.grpc.Server;
 import io.grpc.ServerBuilder;
 import io.grpc.ServerCredentials;
@@ -24,9 +33,10 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -47,18 +57,75 @@ class GossipModuleTest extends Nodes {
     assertBlockTravels(first, other, network.channel(CHANNEL, endpointOf(first)));
   }
 
-  @Test
-  void externalEndpointIsTheEndpointUnlessItIsSetOrHidden() {
-    GossipService plain = start(module(0));
+  // ---- Injectors
 
-    assertThat(externalEndpointOf(plain)).isEqualTo(endpointOf(plain)).doesNotEndWith(":0");
-    assertThat(externalEndpointOf(start(module(0).externalEndpoint("public:1"))))
-        .isEqualTo("public:1");
-    assertThat(externalEndpointOf(start(module(0).externalEndpoint("")))).isEmpty();
+  private static void strict(Binder binder) {
+    binder.requireExplicitBindings();
+    binder.requireExactBindingAnnotations();
+    binder.requireAtInjectOnConstructors();
+    binder.disableCircularProxies();
   }
 
-  private static String externalEndpointOf(GossipService node) {
-    return node.selfMembershipInfo().externalEndpoint().text();
+  private static Module privately(Module node, String name) {
+    return new PrivateModule() {
+      @Override
+      protected void configure() {
+        install(node);
+        bind(named(name)).to(GossipService.class);
+        expose(named(name));
+      }
+    };
+  }
+
+  private static Key<GossipService> named(String name) {
+    return Key.get(GossipService.class, Names.named(name));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DEVELOPMENT", "PRODUCTION"})
+  void nodesInChildAndPrivateInjectorsAreIndependent(Stage stage) {
+    for (Module rules : List.<Module>of(Modules.EMPTY_MODULE, GossipModuleTest::strict)) {
+      Injector parent = Guice.createInjector(stage, rules);
+      GossipService closed = start(parent.createChildInjector(module(0)));
+      GossipService first = start(parent.createChildInjector(module(0)));
+      Injector both =
+          parent.createChildInjector(
+              privately(module(0), "closed"),
+              privately(module(1).bootstrap(endpointOf(first)), "second"));
+      closed.close();
+      both.getInstance(named("closed")).close();
+
+      awaitPeer(closer.register(both.getInstance(named("second"))));
+    }
+    assertThat(logged(Level.WARN)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DEVELOPMENT", "PRODUCTION"})
+  void fakeServiceNeedsNoFilesAndStartsNoThreads(Stage stage, @TempDir Path empty) {
+    GossipService fake = start(module(0));
+    GossipModule hosted = new GossipModule(ORG, empty, "a:1").server(ServerBuilder.forPort(1));
+    Set<Class<?>> created = new HashSet<>();
+    Module test =
+        binder -> {
+          binder.bind(GossipService.class).toInstance(fake);
+          binder.bindListener(
+              Matchers.any(),
+              new ProvisionListener() {
+                @Override
+                public <T> void onProvision(ProvisionInvocation<T> provision) {
+                  created.add(provision.getBinding().getKey().getTypeLiteral().getRawType());
+                }
+              });
+        };
+
+    for (Module module : List.of(new GossipModule(ORG, empty, ANY_PORT), hosted)) {
+      assertThat(start(Guice.createInjector(stage, Modules.override(module).with(test))))
+          .isSameAs(fake);
+    }
+    assertThat(created)
+        .contains(GossipService.class)
+        .doesNotContain(NodeRuntime.class, GrpcTransports.class, PrometheusGossipMetrics.class);
   }
 
   // ---- Ownership
@@ -126,7 +193,17 @@ class GossipModuleTest extends Nodes {
   }
 
   @Test
-  void errorNamesTheFileThatIsMissing(@TempDir Path empty) {
+  void nothingIsCreatedForANodeThatCouldNotStart(@TempDir Path empty) {
+    Injector injector = Guice.createInjector(new GossipModule(ORG, empty, ANY_PORT));
+    assertThatThrownBy(() -> start(injector)).isInstanceOf(ProvisionException.class);
+
+    assertThatThrownBy(() -> injector.getInstance(NodeRuntime.class))
+        .hasMessageContaining("create a new injector");
+  }
+
+  /** The MSP directory is missing too, but keys in an HSM could take long to open. */
+  @Test
+  void errorNamesTheTlsFileThatIsMissing(@TempDir Path empty) {
     assertThatThrownBy(() -> start(new GossipModule(ORG, empty, ANY_PORT)))
         .hasMessageContaining(empty.resolve("tls").toString());
   }
@@ -135,10 +212,7 @@ class GossipModuleTest extends Nodes {
 
   @Test
   void peersReachTheNodeOnTheServerOfTheApplication() throws IOException {
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = freePort();
     Path tls = network.peer(ORG, 0).resolve("tls");
     ServerCredentials credentials =
         TlsServerCredentials.newBuilder()

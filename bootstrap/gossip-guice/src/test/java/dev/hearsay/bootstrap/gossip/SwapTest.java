@@ -3,23 +3,21 @@ package dev.hearsay.bootstrap.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.fail;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import ch.qos.logback.classic.Level;
 import com.google.inject.AbstractModule;
 import com.google.inject.Binder;
 import com.google.inject.Guice;
 import com.google.inject.Inject;
 import com.google.inject.Injector;
-import com.google.inject.Key;
 import com.google.inject.Module;
 import com.google.inject.Provider;
 import com.google.inject.Provides;
 import com.google.inject.Stage;
-import com.google.inject.name.Names;
 import com.google.inject.util.Modules;
 import dev.hearsay.application.base.Deflate;
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.application.service.FabricGossipApi;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.LoopPorts;
 import dev.hearsay.application.service.LoopPorts.OffloadFactory;
@@ -29,27 +27,20 @@ import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.domain.port.ForwardingComm;
 import dev.hearsay.domain.port.GossipMetrics;
-import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.domain.port.Offload;
 import dev.hearsay.domain.port.Randomness;
-import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.port.SecurityAdvisor;
-import dev.hearsay.domain.port.SigningService;
-import dev.hearsay.domain.port.StrictCryptoService;
 import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.domain.provider.TransportProvider;
-import dev.hearsay.domain.routing.DisseminationStrategy;
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.grpc.GrpcComm;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
@@ -60,6 +51,7 @@ import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
@@ -69,14 +61,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** A binding of a port is used or refused, never ignored. */
+/** Wraps and replaces single ports and whole adapters. */
 @Timeout(300)
 class SwapTest extends Nodes {
 
@@ -139,45 +131,6 @@ class SwapTest extends Nodes {
     assertThat(called).containsExactlyInAnyOrderElementsOf(DEFAULTS.keySet());
   }
 
-  // ---- Bindings without an effect
-
-  @ParameterizedTest
-  @ValueSource(
-      classes = {
-        StrictCryptoService.class, SigningService.class, Scheduler.class, Offload.class,
-        BlockReader.class, Ledger.class, DisseminationStrategy.class, TransportProvider.class,
-        CryptoAdapter.class, TransportAdapter.class
-      })
-  void bindingThatTheNodeWouldIgnoreIsRefused(Class<?> port) {
-    assertThatThrownBy(() -> start(module(0), binder -> bindUnused(binder, Key.get(port))))
-        .hasMessageContaining("does not use the binding of " + port.getSimpleName() + ";")
-        .hasMessageContaining("MessageCryptoService, OffloadFactory");
-  }
-
-  private static <T> void bindUnused(Binder binder, Key<T> key) {
-    binder.bind(key).toProvider(() -> fail("%s was injected", key));
-  }
-
-  @Test
-  void applicationMayBindAPortForItsOwnUse() {
-    Module application =
-        new AbstractModule() {
-          @Override
-          protected void configure() {
-            bindUnused(binder(), Key.get(Ledger.class, Names.named("archive")));
-            bindUnused(binder(), Key.get(BlockReader.class));
-            bind(FabricGossipApi.class).to(GossipService.class);
-          }
-
-          @Provides
-          Runnable export(Provider<BlockReader> blocks) {
-            return blocks::get;
-          }
-        };
-
-    assertThat(start(module(0), application).hasFailed()).isFalse();
-  }
-
   // ---- Whole adapters
 
   private final MemoryNetwork links = new MemoryNetwork(Delivery.immediate());
@@ -218,59 +171,134 @@ class SwapTest extends Nodes {
         .isEqualTo(other.service().self().pkiId());
   }
 
+  private TransportAdapter memoryAdapter(String endpoint) {
+    return TransportAdapter.withoutTls(links.join(endpoint, Endpoint.parse(endpoint)), () -> 1);
+  }
+
+  /** Each call of an unscoped provider creates another adapter, which knows no channel. */
+  private Module unscopedAdapters(int peer, String endpoint, Queue<Object> created) {
+    return new AbstractModule() {
+      @Provides
+      TransportAdapter transport() {
+        created.add(TransportAdapter.class);
+        return memoryAdapter(endpoint);
+      }
+
+      @Provides
+      CryptoAdapter crypto() {
+        created.add(CryptoAdapter.class);
+        return Guice.createInjector(module(peer)).getInstance(CryptoAdapter.class);
+      }
+    };
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"DEVELOPMENT", "PRODUCTION"})
-  void transportWithoutItsTlsTrustIsRefused(Stage stage) {
-    Module half = Modules.override(module(0, "a:1")).with(memoryTransport("a:1"));
+  void oneBindingReplacesAllPortsOfAnAdapterWithOneInstance(Stage stage, @TempDir Path empty)
+      throws InterruptedException {
+    Queue<Object> created = new ConcurrentLinkedQueue<>();
+    Module withoutFiles =
+        Modules.override(new GossipModule(ORG, empty, "a:1").settings(FAST))
+            .with(unscopedAdapters(0, "a:1", created));
+    GossipService first = start(Guice.createInjector(stage, withoutFiles));
+    assertThat(created).containsExactly(TransportAdapter.class, CryptoAdapter.class);
+    GossipService second =
+        start(module(1, "b:1").bootstrap("a:1"), unscopedAdapters(1, "b:1", created));
 
-    assertThatThrownBy(() -> start(Guice.createInjector(stage, half)))
-        .hasMessageContaining("bind TlsTrust too");
+    assertBlockTravels(second, first, network.channel(CHANNEL));
+    assertThat(logged(Level.WARN)).isEmpty();
+  }
+
+  static final class Wrapper extends ForwardingComm {
+    @Inject
+    Wrapper(TransportAdapter transport) {
+      super(transport.comm());
+    }
+  }
+
+  private static TransportProvider provider(Function<ConfiguredNode, TransportAdapter> factory) {
+    return new TransportProvider() {
+      @Override
+      public String name() {
+        return "test";
+      }
+
+      @Override
+      public TransportAdapter create(ConfiguredNode node) {
+        return factory.apply(node);
+      }
+    };
+  }
+
+  @Test
+  void replacedTransportCanBeWrapped() {
+    Module memory = GossipModule.transport(provider(node -> memoryAdapter("a:1")));
+    GossipService wrapped =
+        start(module(0, "a:1"), memory, binder -> binder.bind(Comm.class).to(Wrapper.class));
+    start(module(1, "b:1").bootstrap("a:1"), memoryTransport("b:1"), SwapTest::withoutTls);
+
+    awaitPeer(wrapped);
+    assertThat(logged(Level.INFO)).anyMatch(line -> line.contains(Wrapper.class.getName()));
+  }
+
+  @Test
+  void providerIsToldWhereToListen() {
+    Queue<String> addresses = new ConcurrentLinkedQueue<>();
+    TransportProvider provider =
+        provider(node -> {
+          addresses.add(node.listenHost() + ":" + node.listenPort());
+          return memoryAdapter("a:1");
+        });
+
+    start(module(0, "a:1"), GossipModule.transport(provider)).close();
+    GossipService node =
+        start(module(0, "a:1").listen("127.0.0.1:2"), GossipModule.transport(provider));
+
+    assertThat(addresses).containsExactly("0.0.0.0:1", "127.0.0.1:2");
+    assertThat(endpointOf(node)).isEqualTo("a:1");
   }
 
   @Test
   void replacedTransportNeedsAKnownPort() {
-    assertThatThrownBy(() -> start(module(0), memoryTransport("a:1"), SwapTest::withoutTls))
-        .hasMessageContaining("specify a port other than 0");
+    IntSupplier notStarted =
+        () -> {
+          throw new IllegalStateException("not started");
+        };
+
+    for (IntSupplier port : List.of(notStarted, () -> 0)) {
+      var adapter = TransportAdapter.withoutTls(links.join("a"), port);
+      assertThatThrownBy(() ->
+              start(module(0), binder -> binder.bind(TransportAdapter.class).toInstance(adapter)))
+          .hasMessageContaining("specify a port other than 0");
+    }
   }
 
   @Test
-  void transportOfAProviderIsClosedIfTheNodeCannotStart(@TempDir Path empty) {
-    AtomicBoolean isClosed = new AtomicBoolean();
-    TransportProvider provider =
-        new TransportProvider() {
-          @Override
-          public String name() {
-            return "memory";
-          }
+  void freePortOfGrpcIsReportedIfBothTransportPortsAreReplaced() {
+    start(module(0), memoryTransport("a:1"), SwapTest::withoutTls);
 
+    assertThat(logged(Level.WARN))
+        .singleElement(STRING)
+        .contains("specify a port other than 0 unless your Comm and TlsTrust wrap GrpcComm");
+  }
+
+  @Test
+  void replacedTransportIsClosedIfTheNodeCannotStart(@TempDir Path empty) {
+    AtomicBoolean isClosed = new AtomicBoolean();
+    Comm comm =
+        new ForwardingComm(links.join("a", Endpoint.parse("a:1"))) {
           @Override
-          public TransportAdapter create(ConfiguredNode node) {
-            Comm comm =
-                new ForwardingComm(links.join("a", Endpoint.parse("a:1"))) {
-                  @Override
-                  public void close() {
-                    isClosed.set(true);
-                  }
-                };
-            return TransportAdapter.withoutTls(comm, node::listenPort);
+          public void close() {
+            isClosed.set(true);
           }
         };
+    TransportProvider provider =
+        provider(node -> TransportAdapter.withoutTls(comm, node::listenPort));
 
     assertThatThrownBy(
             () -> start(new GossipModule(ORG, empty, "a:1"), GossipModule.transport(provider)))
         .hasMessageContaining(empty.resolve("msp").toString());
     assertThat(isClosed).isTrue();
-  }
-
-  @Test
-  void cryptoServiceThatWouldNotLearnOfChannelsIsRefused() {
-    BcCrypto other = Guice.createInjector(module(0)).getInstance(BcCrypto.class);
-
-    assertThatThrownBy(() ->
-            start(
-                module(0),
-                binder -> binder.bind(MessageCryptoService.class).toInstance(other.service())))
-        .hasMessageContaining("bind SecurityAdvisor and ChannelConfigurations too");
   }
 
   // ---- Metrics

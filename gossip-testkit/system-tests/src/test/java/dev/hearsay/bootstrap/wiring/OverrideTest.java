@@ -19,6 +19,7 @@ import dev.hearsay.application.commit.LedgerStore;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.delivery.DeliveryClientSettings.OrdererOverride;
+import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.participation.JoinBlockSource;
 import dev.hearsay.application.participation.ParticipationStore;
@@ -72,13 +73,10 @@ import dev.hearsay.grpc.Listen;
 import dev.hearsay.grpc.TransportSecurity;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
-import dev.hearsay.socket.StreamComm;
-import dev.hearsay.socket.StreamSettings;
-import dev.hearsay.socket.TcpTransport;
 import dev.hearsay.testkit.memory.Delivery;
+import dev.hearsay.testkit.memory.MemoryNetwork;
 import dev.hearsay.testkit.memory.MemoryOrderers;
 import dev.hearsay.testkit.simulation.SimulatedLedger;
-import dev.hearsay.wire.ProtobufCodec;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -271,8 +269,7 @@ class OverrideTest {
       start(Modules.override(node(Leadership.NONE)).with(overrides)).close();
       return log.lines().stream()
           .filter(line ->
-              line.startsWith("WARN")
-                  && Stream.of("binding", "overridden", "port:", "wrap").anyMatch(line::contains))
+              line.startsWith("WARN") && Stream.of("binding", "wrap").anyMatch(line::contains))
           .toList();
     }
   }
@@ -290,11 +287,18 @@ class OverrideTest {
   }
 
   @Test
-  void overrideThatDisconnectsPrometheusIsReported() {
-    assertThat(warningsWith(binder -> binder.bind(GossipMetrics.class).toInstance(event -> {})))
-        .singleElement()
-        .asString()
-        .contains("PrometheusGossipMetrics receives only", "ListenerModule");
+  void bindingOfTheTransportAdapterReplacesGrpc() {
+    Comm memory = new MemoryNetwork(Delivery.immediate()).join("node");
+    TransportAdapter adapter = TransportAdapter.withoutTls(memory, () -> 1);
+    Module swap = binder -> binder.bind(TransportAdapter.class).toInstance(adapter);
+
+    NodePorts ports =
+        Assembly.injector(Modules.override(node(Leadership.NONE)).with(swap))
+            .getInstance(NodePorts.class);
+
+    assertThat(ports.comm()).isSameAs(memory);
+    assertThat(ports.tls()).isSameAs(adapter.trust());
+    assertThat(warningsWith(swap)).isEmpty();
   }
 
   @Test
@@ -303,23 +307,6 @@ class OverrideTest {
         .singleElement()
         .asString()
         .contains("does not use the binding of Ledger;", "LedgerStore");
-  }
-
-  @Test
-  void transportThatGetsNoCasBecauseTlsTrustIsStillGrpcIsReported() {
-    Comm tcp =
-        new StreamComm(
-            new TcpTransport(),
-            "127.0.0.1",
-            0,
-            null,
-            new ProtobufCodec(),
-            StreamSettings.defaults());
-
-    assertThat(warningsWith(binder -> binder.bind(Comm.class).toInstance(tcp)))
-        .singleElement()
-        .asString()
-        .contains("StreamComm implements TlsTrust", "GrpcComm");
   }
 
   @Test

@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import com.google.inject.AbstractModule;
 import com.google.inject.Module;
 import com.google.inject.Provides;
-import com.google.inject.Singleton;
 import com.google.inject.util.Modules;
 import dev.hearsay.bootstrap.lab.BcCryptoSource;
 import dev.hearsay.bootstrap.lab.GrpcLinks;
@@ -20,7 +19,7 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.domain.port.Comm;
+import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.grpc.GrpcComm;
 import dev.hearsay.testkit.lab.TestTimers;
 import dev.hearsay.testkit.lab.network.NetworkPlan.Organization;
@@ -176,9 +175,8 @@ class EndpointDisclosureTest {
     /** Wraps the transport of the recording node. */
     private final class RecordingModule extends AbstractModule {
       @Provides
-      @Singleton
-      Comm comm(GrpcComm grpc) {
-        return new EnvelopeRecorder(grpc, recorded);
+      TransportAdapter transport(GrpcComm grpc) {
+        return new TransportAdapter(new EnvelopeRecorder(grpc, recorded), grpc, grpc::port);
       }
     }
   }

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap.gossip;
+
+import com.google.inject.Inject;
+import com.google.inject.Provider;
+import dev.hearsay.application.node.BuiltInMaker;
+import dev.hearsay.application.node.NodeMaker;
+import dev.hearsay.application.node.NodePorts;
+import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.LoopPorts;
+import dev.hearsay.application.service.NodeRuntime;
+import dev.hearsay.application.service.RunningNode;
+import dev.hearsay.domain.discovery.Seed;
+import dev.hearsay.domain.discovery.SelfDescription;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.port.Compressor;
+import java.util.List;
+
+/** Starts the node, and closes the {@link NodeResources} when it is closed or fails to start. */
+final class NodeProvider implements Provider<GossipService> {
+  record BootstrapPeers(List<Endpoint> endpoints) {}
+
+  /** Everything that a node is made of. */
+  record Parts(
+      NodePorts ports,
+      SelfDescription self,
+      NodeSettings settings,
+      NodeRuntime runtime,
+      NodeMaker maker,
+      Compressor compressor,
+      LoopPorts loop) {
+    @Inject
+    Parts {}
+  }
+
+  /** A provider, so that if one part cannot be created, this class can close the earlier ones. */
+  private final Provider<Parts> parts;
+
+  private final BootstrapPeers peers;
+  private final NodeResources resources;
+  private final WiringCheck check;
+
+  @Inject
+  NodeProvider(
+      Provider<Parts> parts, BootstrapPeers peers, NodeResources resources, WiringCheck check) {
+    this.parts = parts;
+    this.peers = peers;
+    this.resources = resources;
+    this.check = check;
+  }
+
+  @Override
+  public GossipService get() {
+    resources.requireOpen();
+    try {
+      RunningNode node = start(parts.get());
+      node.closeLast(resources::close);
+      peers.endpoints().stream().map(Seed.Bootstrap::new).forEach(node::connect);
+      return node;
+    } catch (RuntimeException | Error failure) {
+      resources.closeAfter(failure);
+      throw failure;
+    }
+  }
+
+  private RunningNode start(Parts node) {
+    check.report(node.ports(), node.compressor(), node.loop());
+    NodeMaker maker = BuiltInMaker.withCompressor(node.maker(), node.compressor());
+    return RunningNode.start(
+        node.settings(), node.self(), node.ports(), node.runtime(), maker, node.loop());
+  }
+}
