@@ -31,6 +31,11 @@
       <artifactId>gossip-guice</artifactId>
     </dependency>
     <dependency>
+      <!-- The transport that replaces gRPC. -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-testkit-memory</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
       <version>${slf4j.version}</version>

@@ -2,6 +2,7 @@
 package example;
 
 import com.google.inject.Guice;
+import com.google.inject.Injector;
 import com.google.inject.Module;
 import com.google.inject.util.Modules;
 import dev.hearsay.application.service.GossipService;
@@ -10,24 +11,33 @@ import dev.hearsay.bootstrap.gossip.GossipModule;
 import dev.hearsay.crypto.generate.ExampleNetwork;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Content.DataMessage;
-import dev.hearsay.metrics.PrometheusGossipMetrics;
-import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import dev.hearsay.domain.port.Comm;
+import dev.hearsay.domain.provider.TransportAdapter;
+import dev.hearsay.testkit.memory.Delivery;
+import dev.hearsay.testkit.memory.MemoryNetwork;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Starts two gossip nodes and passes a block from one to the other. {@link GossipModule}
- * corresponds to Fabric's {@code gossip.New}, and {@code run} uses the nodes as a Fabric peer uses
- * {@code gossipSvc}.
+ * Passes a block between two gossip nodes: first over gRPC, and then over a transport that replaces
+ * gRPC. {@link GossipModule} corresponds to Fabric's {@code gossip.New}, and {@code passBlock} uses
+ * the nodes as a Fabric peer uses {@code gossipSvc}.
  */
 public final class Minimal {
   private static final String ORG = "Org1MSP";
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
 
-  private Minimal() {}
+  private final ExampleNetwork network;
+  private final MemoryNetwork links = new MemoryNetwork(Delivery.immediate());
+
+  private Minimal(Path directory) {
+    // In a real network, the keys come from a CA, and the channel and its blocks from an orderer.
+    network = new ExampleNetwork(directory, /* peers...= */ 2);
+  }
 
   /** Runs the example. The only argument is an empty directory for keys and certificates. */
   public static void main(String[] args) throws InterruptedException {
@@ -35,18 +45,26 @@ public final class Minimal {
   }
 
   static void run(Path directory, Consumer<String> out) throws InterruptedException {
-    // In a real network, the keys come from a CA, and the channel and its blocks from an orderer.
-    var network = new ExampleNetwork(directory, /* peers...= */ 2);
-    var metrics = new PrometheusGossipMetrics();
+    var app = new Minimal(directory);
+    out.accept(app.passBlock(app.node(0, "127.0.0.1:0"), app.node(1, "127.0.0.1:0")));
+    out.accept(app.passBlock(app.inMemory(0, "alice:7051"), app.inMemory(1, "bob:7051")));
+  }
 
-    // The first node has the default adapters. The second node has one binding replaced.
-    Module first = new GossipModule(ORG, network.peer(ORG, 0), "127.0.0.1:0");
-    Module second =
-        Modules.override(new GossipModule(ORG, network.peer(ORG, 1), "127.0.0.1:0"))
-            .with(binder -> binder.bind(PrometheusGossipMetrics.class).toInstance(metrics));
+  private Module node(int peer, String endpoint) {
+    return new GossipModule(ORG, network.peer(ORG, peer), endpoint);
+  }
 
+  private Module inMemory(int peer, String endpoint) {
+    Endpoint address = Endpoint.parse(endpoint);
+    var transport = TransportAdapter.withoutTls(links.join(endpoint, address), address::port);
+    return Modules.override(node(peer, endpoint))
+        .with(binder -> binder.bind(TransportAdapter.class).toInstance(transport));
+  }
+
+  private String passBlock(Module first, Module second) throws InterruptedException {
+    Injector receiver = Guice.createInjector(second);
     try (var a = Guice.createInjector(first).getInstance(GossipService.class);
-        var b = Guice.createInjector(second).getInstance(GossipService.class);
+        var b = receiver.getInstance(GossipService.class);
         var blocks = b.accept(MessageFilter.blocksOf(CHANNEL))) {
       // A node carries out calls in order, so there is no need to wait for their results.
       for (GossipService node : List.of(a, b)) {
@@ -62,10 +80,11 @@ public final class Minimal {
       a.updateLedgerHeight(block.number() + 1, CHANNEL);
 
       var received = (DataMessage) blocks.poll(Duration.ofSeconds(60)).orElseThrow().content();
-      out.accept("b received block " + received.payload().number());
-      b.peers().forEach(peer -> out.accept("b knows " + peer.externalEndpoint()));
-      String text = PrometheusTextFormatWriter.create().toDebugString(metrics.registry().scrape());
-      text.lines().filter(line -> line.startsWith("gossip_comm_messages_")).forEach(out);
+      return "received block %s from %s over %s"
+          .formatted(
+              received.payload().number(),
+              b.peers().getFirst().externalEndpoint(),
+              receiver.getInstance(Comm.class).getClass().getSimpleName());
     }
   }
 }

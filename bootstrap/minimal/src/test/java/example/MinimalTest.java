@@ -15,16 +15,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MinimalTest {
 
   @Test
-  void secondNodeReceivesTheBlockAndKnowsTheFirst(@TempDir Path directory) throws Exception {
+  void blockTravelsOverGrpcAndThenOverItsReplacement(@TempDir Path directory) throws Exception {
     List<String> lines = new ArrayList<>();
 
     Minimal.run(directory, lines::add);
 
     lines.forEach(System.out::println);
     assertThat(lines)
-        .contains("b received block 1")
-        .anyMatch(line -> line.startsWith("b knows 127.0.0.1:"))
-        .anyMatch(line -> line.matches("gossip_comm_messages_received [1-9].*"));
+        .satisfiesExactly(
+            line -> assertThat(line).matches("received block 1 from 127.0.0.1:\\d+ over GrpcComm"),
+            line -> assertThat(line).isEqualTo("received block 1 from alice:7051 over MemoryComm"));
   }
 
   /** These types are public API, so their names do not change. */
