@@ -35,7 +35,14 @@ class StoredDataTest {
   @TempDir private Path keys;
 
   @ParameterizedTest
-  @CsvSource({"f99477bf, 21", "58e32d3d, 0", "ea195f0c, 0", "5265ede2, 0", "762d4229, 0"})
+  @CsvSource({
+    "f99477bf, 21",
+    "58e32d3d, 0",
+    "ea195f0c, 0",
+    "5265ede2, 0",
+    "762d4229, 0",
+    "68e2ab74, 0"
+  })
   void everyBlockIsReadWithoutAWarning(String release, long firstVerified) throws IOException {
     unpack("data-" + release + ".zip");
     CryptoAdapter crypto = new SampleNetwork(keys).crypto();
