@@ -107,7 +107,7 @@ final class DirectMessages {
     Envelope envelope = Envelope.unsigned(codec.encode(message));
     if (envelope.weight() > maxMessageBytes) {
       throw new IllegalArgumentException(
-          "%s of %s bytes; the transport sends at most %s"
+          "%s of %s bytes; the transport sends at most %s (Comm.maxMessageBytes)"
               .formatted(name, envelope.weight(), maxMessageBytes));
     }
     return envelope;

@@ -237,7 +237,7 @@ class ServiceMessagesTest {
 
     assertThatThrownBy(() -> carol.send(nodes.block(1, 20_000), addressOf(bob)))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("at most 10000");
+        .hasMessageContainingAll("at most 10000", "Comm.maxMessageBytes");
   }
 
   @Test

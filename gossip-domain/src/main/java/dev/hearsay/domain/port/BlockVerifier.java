@@ -26,7 +26,7 @@ public interface BlockVerifier {
    */
   default BlockVerdict verifyHeader(ChannelId channel, long claimedNumber, Bytes header) {
     DefaultMethodProbe.signalIfProbe(channel);
-    return new BlockVerdict.Refused("headers cannot be verified");
+    return new BlockVerdict.Refused("the crypto adapter does not implement verifyHeader");
   }
 
   /**

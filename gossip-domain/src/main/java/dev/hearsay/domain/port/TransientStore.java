@@ -91,7 +91,9 @@ public interface TransientStore extends AutoCloseable {
    *     until the data expires
    */
   default void purge(ChannelId channel, long block, List<Purge> purges, WriteSets writeSets) {
-    throw new UnsupportedOperationException(getClass().getName() + " cannot purge private data");
+    throw new UnsupportedOperationException(
+        getClass().getName()
+            + " cannot purge private data; implement or forward TransientStore.purge");
   }
 
   /** Closes the store. Subsequent calls have no effect. */

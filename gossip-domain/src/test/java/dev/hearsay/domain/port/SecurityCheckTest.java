@@ -41,6 +41,14 @@ final class SecurityCheckTest {
   }
 
   @Test
+  void inheritedVerifyHeaderNamesItselfWhenItRejectsAHeader() {
+    assertThat(new Minimal().verifyHeader(ChannelId.of("mychannel"), 1, Bytes.utf8("header")))
+        .isInstanceOfSatisfying(
+            MessageCryptoService.BlockVerdict.Refused.class,
+            refused -> assertThat(refused.detail()).contains("verifyHeader"));
+  }
+
+  @Test
   void aForwardingWrapperLacksWhatItsTargetLacks() {
     MessageCryptoService target = new Minimal();
 

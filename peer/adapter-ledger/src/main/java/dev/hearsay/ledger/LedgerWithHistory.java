@@ -92,7 +92,7 @@ final class LedgerWithHistory implements BackfillableLedger {
       LOG.warn(
           "{}: blocks {} to {} are served although their signatures are not verified, because the"
               + " ledger is wrapped; make the wrapper implement BackfillableLedger and forward all"
-              + " of its methods",
+              + " of its methods, including firstVerified",
           name,
           Long.toUnsignedString(first),
           Long.toUnsignedString(verified - 1));

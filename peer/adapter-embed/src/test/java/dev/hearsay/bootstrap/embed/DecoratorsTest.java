@@ -3,8 +3,10 @@
 package dev.hearsay.bootstrap.embed;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.LedgerStore;
 import dev.hearsay.application.delivery.ElectedDelivery;
 import dev.hearsay.application.delivery.OrdererDelivery;
@@ -84,6 +86,16 @@ class DecoratorsTest {
     return port.cast(Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, handler));
   }
 
+  /** Returns a wrapper that forwards the abstract methods, and inherits the default methods. */
+  private static <T> T inheritingDefaults(Class<T> port, Object adapter) {
+    return implement(
+        port,
+        (proxy, method, arguments) ->
+            method.isDefault()
+                ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                : method.invoke(adapter, arguments));
+  }
+
   private List<String> reports() {
     return log.lines().stream().filter(line -> line.contains(" wrap")).toList();
   }
@@ -141,14 +153,7 @@ class DecoratorsTest {
     startWith(new ForwardingCryptoService(keys.service()) {}, keys);
     assertThat(reports()).isEmpty();
 
-    startWith(
-        implement(
-            StrictCryptoService.class,
-            (proxy, method, arguments) ->
-                method.isDefault()
-                    ? InvocationHandler.invokeDefault(proxy, method, arguments)
-                    : method.invoke(keys.service(), arguments)),
-        keys);
+    startWith(inheritingDefaults(StrictCryptoService.class, keys.service()), keys);
 
     assertReported("WARN", "verifyContent", "ForwardingCryptoService");
   }
@@ -267,6 +272,27 @@ class DecoratorsTest {
     nodeWith(decorated(Ledger.class, openBlockLog())).start().close();
 
     assertReported("WARN", "blocks 1 to 1 are served although", "BackfillableLedger");
+  }
+
+  @Test
+  void ledgerWarningNamesFirstVerifiedIfItsDecoratorInheritsIt() {
+    storeUnverifiedBlock();
+
+    nodeWith(inheritingDefaults(BackfillableLedger.class, openBlockLog())).start().close();
+
+    assertThat(reports())
+        .anySatisfy(
+            line -> assertThat(line).startsWith("WARN").contains("blocks 1 to 1", "firstVerified"));
+  }
+
+  @Test
+  void storeThatInheritsReplaceNamesTheMethodAndKeepsTheOriginalFailure() {
+    LedgerStore store = inheritingDefaults(LedgerStore.class, LedgerStore.none());
+    SetupException unusable = new SetupException("the ledger is corrupt");
+
+    assertThatThrownBy(() -> store.replace(ChannelFile.read(network.genesis()), unusable))
+        .isSameAs(unusable)
+        .hasStackTraceContaining("does not implement LedgerStore.replace");
   }
 
   @Test

@@ -42,6 +42,9 @@ public interface LedgerStore {
    *     always throws {@code failure}
    */
   default Ledger replace(JoinBlock channel, SetupException failure) {
+    failure.addSuppressed(
+        new UnsupportedOperationException(
+            getClass().getName() + " does not implement LedgerStore.replace"));
     throw failure;
   }
 

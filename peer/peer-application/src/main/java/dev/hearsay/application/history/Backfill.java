@@ -348,7 +348,9 @@ public final class Backfill implements FetchTarget {
       return new Verdict.Rejected(Rejection.BAD_BLOCK, problem.get());
     }
     if (!ledger.replace(number, block)) {
-      diskProblem = "the ledger cannot replace a block that has invalid signatures";
+      diskProblem =
+          "the ledger cannot replace a block that has invalid signatures; implement or forward"
+              + " BackfillableLedger.replace";
       return new Verdict.Dropped();
     }
     audit.passed(first);

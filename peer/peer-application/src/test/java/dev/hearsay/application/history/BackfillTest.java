@@ -156,6 +156,19 @@ class BackfillTest extends ChannelFixture {
   }
 
   @Test
+  void stalledRepairNamesTheMethodThatTheLedgerInherits() {
+    ledger.implementsReplace = false;
+    storeDamagedHistory();
+    gossip.peer("honest", 0, 7, CHAIN::block);
+    ChannelLifecycle channel = join(CHAIN, 6);
+
+    loop.advance(10);
+
+    assertThat(gossip.served()).containsExactly(5L, 6L);
+    assertThat(channel.backfill().problem()).contains("BackfillableLedger.replace");
+  }
+
+  @Test
   void ordererIsNotLeftWhileALargeBlockArrives() {
     leadership = Leadership.STATIC;
     join(CHAIN, 6);

@@ -16,6 +16,7 @@ public final class MemoryLedger implements BackfillableLedger {
   public final TreeMap<Long, Bytes> blocks = new TreeMap<>();
   public boolean isFull;
   public boolean failsToForce;
+  public boolean implementsReplace = true;
   public int forces;
   public Runnable duringForce = () -> {};
 
@@ -54,7 +55,9 @@ public final class MemoryLedger implements BackfillableLedger {
 
   @Override
   public boolean replace(long number, Bytes block) {
-    return blocks.replace(number, block) != null;
+    return implementsReplace
+        ? blocks.replace(number, block) != null
+        : BackfillableLedger.super.replace(number, block);
   }
 
   @Override
