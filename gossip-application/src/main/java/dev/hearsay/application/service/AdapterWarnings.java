@@ -2,15 +2,9 @@
 
 package dev.hearsay.application.service;
 
-import dev.hearsay.application.base.Wrappers;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.domain.port.BlockVerifier;
-import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
-import dev.hearsay.domain.port.GossipMetrics;
-import dev.hearsay.domain.port.ListenerGroup;
-import dev.hearsay.domain.port.MessageCryptoService;
-import dev.hearsay.domain.port.TlsTrust;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,14 +24,6 @@ final class AdapterWarnings {
               + " genesis block or the blocks of former orderers; if it wraps another adapter,"
               + " extend ForwardingCryptoService");
     }
-    Wrappers.warnAboutHiddenMethods(MessageCryptoService.class, ports.crypto());
-    Wrappers.warnAboutHiddenMethods(Comm.class, ports.comm());
-    Wrappers.warnAboutHiddenMethods(TlsTrust.class, ports.tls());
-    Wrappers.warnIfSplit(Comm.class, ports.comm(), TlsTrust.class, ports.tls());
-    Wrappers.warnIfSplit(
-        MessageCryptoService.class, ports.crypto(), ChannelConfigurations.class, ports.channels());
-    ListenerGroup.membersOf(ports.metrics())
-        .forEach(listener -> Wrappers.warnAboutHiddenMethods(GossipMetrics.class, listener));
     // This is not a warning, because a custom transport need not have the capability.
     if (Comm.Resolver.find(ports.comm(), ports.tls()).isEmpty()) {
       LOG.info(

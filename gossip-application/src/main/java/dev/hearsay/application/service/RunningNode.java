@@ -98,8 +98,7 @@ public final class RunningNode extends NodeApi implements GossipService {
    * by the name in the node's certificate. Dots in that name become hyphens, because log formats
    * abbreviate everything before the last dot.
    *
-   * <p>A warning is always logged for each {@link SecurityCheck} that the crypto adapter omits, and
-   * for the default methods that a wrapper of an adapter does not forward.
+   * <p>A warning is always logged for each {@link SecurityCheck} that the crypto adapter omits.
    *
    * <p>The node owns the transport in {@code ports}, and also closes it if the start fails.
    *

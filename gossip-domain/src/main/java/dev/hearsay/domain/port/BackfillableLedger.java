@@ -30,6 +30,9 @@ public interface BackfillableLedger extends Ledger {
    * #markVerified}. The node does not serve unverified blocks. The default implementation returns
    * {@link #first}, so blocks that are still unverified when the node stops are later served
    * unchecked.
+   *
+   * <p><b>A wrapper must forward this method.</b> If it does not, only the built-in ledger logs a
+   * warning, and {@code BackfillableLedgerContract} skips its tests of verification.
    */
   default long firstVerified() {
     return first();
@@ -38,6 +41,10 @@ public interface BackfillableLedger extends Ledger {
   /**
    * Records that the prepended blocks from the given number onward have valid signatures. A crash
    * may lose the record. A number that is not in the ledger is ignored.
+   *
+   * <p><b>A wrapper must forward this method.</b> The default implementation records nothing, so
+   * the node verifies the blocks again after every restart. {@code BackfillableLedgerContract}
+   * detects the omission.
    */
   default void markVerified(long first) {}
 

@@ -85,6 +85,9 @@ public interface Comm extends AutoCloseable {
    * Returns the maximum size of a message that can be written. The default is 100 MiB, as in
    * Fabric. If a message exceeds the receiver's limit, only its link is closed, and the receiver
    * reports {@link LinkEnd#OVERSIZED}.
+   *
+   * <p><b>A wrapper must forward this method.</b> Otherwise, the node does not learn of a lower
+   * limit, and writes messages that close their links.
    */
   default int maxMessageBytes() {
     return 100 * 1024 * 1024;

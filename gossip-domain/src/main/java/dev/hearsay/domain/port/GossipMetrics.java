@@ -22,6 +22,9 @@ import java.util.List;
  * events for it. At twice that backlog, the node discards them too, and sends the listener a {@link
  * GossipEvent.SubscriberFailed} in their place. Only an {@link OutOfMemoryError} in a listener
  * stops the node.
+ *
+ * <p><b>A wrapper must forward the default methods.</b> Otherwise, the wrapped listener silently
+ * misses their reports. To add a listener, use {@link #all} instead of a wrapper.
  */
 @FunctionalInterface
 public interface GossipMetrics {

@@ -25,7 +25,13 @@ public interface HistoricalVerifier {
     DefaultMethodProbe.signalIfProbe(earlier.channel());
   }
 
-  /** Switches back to verifying all of a channel's blocks with its current configuration. */
+  /**
+   * Switches back to verifying all of a channel's blocks with its current configuration.
+   *
+   * <p><b>A wrapper must forward this method.</b> The default implementation does nothing, so the
+   * configuration from {@link #verifyPast} silently stays in effect. {@code CryptoContract} detects
+   * the omission.
+   */
   default void verifyPresent(ChannelId channel) {}
 
   /**

@@ -62,6 +62,9 @@ public interface Ledger extends BlockReader, AutoCloseable {
    * configuration. A ledger that determines the active configuration on its own must record that
    * this block's configuration is to be ignored.
    *
+   * <p><b>A wrapper must forward this method.</b> The default implementation appends an ordinary
+   * block, so such a ledger can adopt the configuration after a crash.
+   *
    * @param number the block number, as for {@link #append}
    */
   default void appendInvalidConfiguration(long number, Bytes block) {

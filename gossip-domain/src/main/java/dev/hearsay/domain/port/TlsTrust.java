@@ -27,6 +27,10 @@ public interface TlsTrust {
    * Returns the certificates specified in this transport's settings, in PEM or DER format. The node
    * includes them whenever it replaces the trusted certificates, so that it can reach peers in its
    * own organization even if it has not joined a channel.
+   *
+   * <p><b>A wrapper must forward this method.</b> The default implementation returns no
+   * certificates, so the transport silently stops trusting its configured CAs when the node joins a
+   * channel. {@code TransportContract} detects the omission.
    */
   default List<Bytes> configured() {
     return List.of();

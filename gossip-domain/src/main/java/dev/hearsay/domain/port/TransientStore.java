@@ -45,8 +45,8 @@ public interface TransientStore extends AutoCloseable {
    * a block that precedes the purge, in which case storing the data would bring back the purged
    * value.
    *
-   * <p>The default implementation does not perform this check. The node warns about that only if
-   * the store wraps one that does.
+   * <p><b>A wrapper must forward this method.</b> The default implementation does not perform this
+   * check, and the node logs no warning. {@code TransientStoreContract} detects the omission.
    *
    * @param writeSets the parser for the data
    */

@@ -59,8 +59,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A decorator implements only the public interface of a port. Whatever else it hides is either not
- * needed or reported.
+ * A decorator implements only the public interface of a port. A node works with it, and reports the
+ * hidden capabilities that it needs.
  */
 @Timeout(300)
 class DecoratorsTest {
@@ -115,19 +115,22 @@ class DecoratorsTest {
   }
 
   @Test
-  void listenerThatDoesNotForwardDefaultMethodsIsReported() {
-    network.first().metrics(new CarelessMetrics(new PrometheusGossipMetrics())).start().close();
+  void listenerThatInheritsTheDefaultMethodsReceivesEventsWithoutAWarning() {
+    CompletableFuture<GossipEvent> received = new CompletableFuture<>();
 
-    assertReported("WARN", "CarelessMetrics", "backfilling, fetching");
+    joinElection(new CarelessMetrics(received::complete));
+
+    assertThat(received).succeedsWithin(TIMEOUT);
+    assertThat(reports()).isEmpty();
   }
 
   @Test
-  void tlsTrustThatHidesTheConfiguredCasIsReported() {
+  void tlsTrustMayBeALambdaThatCallsTheTransport() {
     StreamComm transport = tcp();
 
     startWith(transport, certificates -> transport.replaceTrusted(List.copyOf(certificates)));
 
-    assertReported("WARN", "TlsTrust", "configured");
+    assertThat(reports()).isEmpty();
   }
 
   @Test

@@ -7,7 +7,6 @@ import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import static dev.hearsay.domain.id.BlockNumbers.lower;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.application.base.Wrappers;
 import dev.hearsay.application.history.ChannelLedger;
 import dev.hearsay.application.history.VerifiedBlocks;
 import dev.hearsay.application.ledger.ChannelGossip;
@@ -139,8 +138,6 @@ public final class Committer implements ChannelLedger, AutoCloseable {
       Ledger ledger,
       Consumer<CommitWarning> warnings) {
     try {
-      Wrappers.warnAboutHiddenMethods(
-          ledger instanceof BackfillableLedger ? BackfillableLedger.class : Ledger.class, ledger);
       return new Committer(start, block, ports, ledger, warnings);
     } catch (RuntimeException unusable) {
       ledger.close();

@@ -8,6 +8,9 @@ import dev.hearsay.domain.port.Ledger;
 /**
  * The port through which a node opens the {@link Ledger} of each of its channels. The node closes
  * the ledgers.
+ *
+ * <p><b>A wrapper must forward the default methods.</b> Otherwise, backfill is always on, an
+ * unusable ledger is not replaced, and a problem with any ledger stops the node.
  */
 @FunctionalInterface
 public interface LedgerStore {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.delivery;
 
-import dev.hearsay.application.base.Wrappers;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.id.Bytes;
@@ -37,7 +36,6 @@ public final class SharedOrdererClient implements AutoCloseable {
    * @param client a client that has not been started; closed with this object
    */
   public SharedOrdererClient(OrdererClient client) {
-    Wrappers.warnAboutHiddenMethods(OrdererClient.class, client);
     this.client = client;
     client.start(new Router());
   }

@@ -17,6 +17,10 @@ import java.util.Optional;
  * <p><b>The two interfaces differ in durability:</b> a block is durable as soon as {@link #append}
  * returns. With {@code Ledger.append}, as with {@link #appendLater}, a block is not durable until
  * {@code force} returns.
+ *
+ * <p><b>A wrapper must forward the default methods.</b> Otherwise, it silently loses the durability
+ * of {@link #force}, the hash chain check of {@link #lastHash}, and the blocks that {@link #read}
+ * serves.
  */
 public interface BlockSink extends BlockReader, AutoCloseable {
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.privatedata;
 
-import dev.hearsay.application.base.Wrappers;
 import dev.hearsay.application.loop.SystemTime;
 import dev.hearsay.application.privatedata.WaitingBlocks.WaitingBlock;
 import dev.hearsay.application.service.GossipService;
@@ -171,8 +170,6 @@ public final class PrivateDataHandler implements AutoCloseable {
       TransientStore store,
       PrivateDataFormat format,
       long retention) {
-    Wrappers.warnAboutHiddenMethods(TransientStore.class, store);
-    Wrappers.warnAboutHiddenMethods(PrivateDataFormat.class, format);
     PrivateDataHandler handler =
         new PrivateDataHandler(service, crypto, store, format, retention, new SystemTime());
     handler.pushes.consume(handler::acceptPush);

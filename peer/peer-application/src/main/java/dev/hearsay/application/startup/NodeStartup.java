@@ -2,10 +2,8 @@
 package dev.hearsay.application.startup;
 
 import dev.hearsay.application.base.Closer;
-import dev.hearsay.application.base.Wrappers;
 import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.commit.CommitPorts;
-import dev.hearsay.application.commit.LedgerStore;
 import dev.hearsay.application.node.BuiltInMaker;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.service.GossipService;
@@ -72,7 +70,6 @@ public record NodeStartup(
    */
   @InternalApi
   public FullNode serve(NodeMaker maker) {
-    Wrappers.warnAboutHiddenMethods(LedgerStore.class, commit.ledgers());
     RunningNode service = gossip.apply(maker);
     service
         .deliverCallLog()

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hearsay.bootstrap.TestPorts;
-import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.process.CommandResult;
 import dev.hearsay.testkit.lab.LabCommand;
 import java.io.IOException;
@@ -50,15 +49,6 @@ class DemoCommandTest {
         .containsEntry("expectedDeliveries", 80)
         .containsEntry("duplicateDeliveries", 0)
         .containsKeys("membershipMillis", "dials", "rejections", "latencyMillis");
-  }
-
-  @Test
-  void builtInListenersAreNotReportedAsWrappers() {
-    try (LogCapture log = new LogCapture("hearsay.node")) {
-      demo.run("--transport=memory", "--orgs=1", "--peers=1", "--blocks=0").expectSuccess();
-
-      assertThat(log.lines()).noneMatch(line -> line.contains("appears to wrap"));
-    }
   }
 
   @Test
