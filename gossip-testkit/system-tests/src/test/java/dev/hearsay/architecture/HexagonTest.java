@@ -82,6 +82,16 @@ final class HexagonTest {
           "are in peer-application",
           type -> type.getSource().orElseThrow().getUri().toString().contains("/peer-application"));
 
+  /** The beginnings of the full names of the methods that bypass a class's interface. */
+  private static final Pattern DEEP_REFLECTION =
+      Pattern.compile(
+          String.join(
+              "|",
+              "java\\.lang\\.reflect\\.\\w+\\.(setAccessible|trySetAccessible)\\(",
+              "java\\.lang\\.reflect\\.Field\\.",
+              "java\\.lang\\.Class\\.getDeclared(Field|Method|Constructor)",
+              "java\\.lang\\.invoke\\.MethodHandles\\.privateLookupIn\\("));
+
   private HexagonTest() {}
 
   // ---- from the outside in
@@ -189,6 +199,22 @@ final class HexagonTest {
                               type.getName()
                                   .matches("java\\.io\\.(RandomAccess)?File(?!NotFound).*"))))
           .because("files and sockets belong to adapters");
+
+  /**
+   * Calling a public method by reflection is allowed, as {@code Arguments} does for records. {@link
+   * #APPLICATION_USES_NO_LIBRARY_BUT_SLF4J} and {@link #DOMAIN_IS_PURE} ban {@code
+   * sun.misc.Unsafe}.
+   */
+  @ArchTest
+  static final ArchRule CORE_DOES_NOT_BREAK_ENCAPSULATION =
+      noClasses()
+          .that(APPLICATION.or(resideInAnyPackage(DOMAIN, PLATFORM)))
+          .should()
+          .accessTargetWhere(
+              describe(
+                  "the target gives access to fields or private members",
+                  access -> DEEP_REFLECTION.matcher(access.getTarget().getFullName()).lookingAt()))
+          .because("the hexagon knows its adapters only through their ports");
 
   /** Gossip cannot use peer-application either, because it is compiled without that module. */
   @ArchTest
