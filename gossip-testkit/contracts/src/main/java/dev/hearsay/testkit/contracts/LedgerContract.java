@@ -357,6 +357,21 @@ public abstract class LedgerContract {
   }
 
   @Test
+  @DisplayName("appendInvalidConfiguration keeps a configuration from taking effect after a crash")
+  void invalidConfigurationDoesNotTakeEffectAfterACrash() {
+    Ledger crashing = open();
+    crashing.append(0, block(0), true);
+    crashing.appendInvalidConfiguration(1, block(1));
+    crashing.force();
+
+    simulateCrash(crashing);
+
+    try (Ledger ledger = open()) {
+      assertThat(ledger.configuration()).contains(block(0));
+    }
+  }
+
+  @Test
   @DisplayName("block numbers are unsigned")
   void numbersAreUnsigned() {
     try (Ledger ledger = open()) {

@@ -454,6 +454,7 @@ public abstract class TransientStoreContract {
       Outcome outcome =
           store.put(CHANNEL, writes(6, "tx2", "secrets", "alice=2"), LONG, new TextWrites());
       assertThat(outcome)
+          .as("the result of put() with WriteSets, which a wrapper must forward")
           .isInstanceOfSatisfying(
               Outcome.Refused.class,
               refused -> assertThat(refused.detail()).contains("block 6", "purge"));

@@ -43,6 +43,7 @@ class LedgerContractTest {
     ADOPTS_AN_INVALID_CONFIGURATION("invalidConfigurationIsStoredButNeverTakesEffect"),
     ADOPTS_AN_INVALID_CONFIGURATION_UNTIL_A_RESTART(
         "invalidConfigurationIsStoredButNeverTakesEffect"),
+    INHERITS_APPEND_INVALID_CONFIGURATION("invalidConfigurationDoesNotTakeEffectAfterACrash"),
     KEEPS_ITS_FIRST_CONFIGURATION("latestConfigurationIsReturned"),
     LOSES_THE_CONFIGURATION_AT_A_GAP("ledgerRestartsAfterAGap"),
     IGNORES_A_CONFIGURATION_AFTER_A_GAP("configurationMayFollowAGap"),
@@ -85,6 +86,7 @@ class LedgerContractTest {
   static class Contract extends LedgerContract {
     @RegisterExtension final PlantedBug planted = new PlantedBug();
 
+    private boolean hasMarkedABlockAsInvalid;
     private Map<Long, Bytes> savedBlocks = Map.of();
     private Optional<Bytes> savedConfiguration = Optional.empty();
 
@@ -94,7 +96,12 @@ class LedgerContractTest {
     }
 
     @Override
-    protected void simulateCrash(Ledger ledger) {}
+    protected void simulateCrash(Ledger ledger) {
+      // Block 1 is a configuration in every test with a crash, and the recovery recognizes it.
+      if (!hasMarkedABlockAsInvalid && savedBlocks.containsKey(1L)) {
+        savedConfiguration = ledger.read(1);
+      }
+    }
 
     private final class BuggyLedger implements Ledger {
       private final @Nullable Bug bug;
@@ -221,6 +228,11 @@ class LedgerContractTest {
 
       @Override
       public void appendInvalidConfiguration(long number, Bytes block) {
+        if (bug == Bug.INHERITS_APPEND_INVALID_CONFIGURATION) {
+          Ledger.super.appendInvalidConfiguration(number, block);
+          return;
+        }
+        hasMarkedABlockAsInvalid = true;
         switch (bug) {
           case OVERWRITES_WITH_AN_INVALID_CONFIGURATION -> store(number, block);
           case STORES_AN_INVALID_CONFIGURATION_AT_THE_HEIGHT ->

@@ -171,7 +171,7 @@ class TransientStoreContractTest {
       namespaces.add(data.namespace());
       Stream<Bytes> keys = writeSets.keyHashes(data.rwset());
       return switch (bug) {
-        case ACCEPTS_PURGED_KEYS -> put(channel, data, lifetime);
+        case ACCEPTS_PURGED_KEYS -> TransientStore.super.put(channel, data, lifetime, writeSets);
         case CHECKS_ONLY_THE_FIRST_KEY ->
             !purged.isEmpty() && keys.limit(1).noneMatch(purged::contains)
                 ? put(channel, data, lifetime)

@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,13 +16,16 @@ class BlockLogLedgerContractTest extends LedgerContract {
 
   @TempDir private Path folder;
 
-  /** After a crash, a block log has its caller recognize the configuration blocks. */
-  private Optional<Bytes> configuration = Optional.empty();
+  /**
+   * After a crash, a block log has its caller recognize the configuration blocks. The tests with a
+   * crash use only blocks 0 and 1 as configurations.
+   */
+  private List<Bytes> configurations = List.of();
 
   /** Continues with a copy of the files as they were before the ledger was closed. */
   @Override
   protected void simulateCrash(Ledger ledger) {
-    configuration = ledger.configuration();
+    configurations = List.of(ledger.read(0).orElseThrow(), ledger.read(1).orElseThrow());
     try (ledger;
         Stream<Path> files = Files.list(folder)) {
       List<Path> written = files.toList();
@@ -39,8 +41,6 @@ class BlockLogLedgerContractTest extends LedgerContract {
   @Override
   protected Ledger open() {
     return BlockLog.openLedger(
-        folder.resolve("blocks.log"),
-        0,
-        (before, block) -> configuration.equals(Optional.of(block)));
+        folder.resolve("blocks.log"), 0, (before, block) -> configurations.contains(block));
   }
 }
