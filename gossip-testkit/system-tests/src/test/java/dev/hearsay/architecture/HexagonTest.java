@@ -13,6 +13,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.google.inject.Injector;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -134,6 +135,14 @@ final class HexagonTest {
           .dependOnClassesThat()
           .resideInAnyPackage("com.google.inject..", "jakarta.inject..", "javax.inject..")
           .because("an application that embeds a node chooses its own dependency injection");
+
+  @ArchTest
+  static final ArchRule MODULES_LOOK_NOTHING_UP =
+      noClasses()
+          .that(in("bootstrap.gossip..").and(not(named("bootstrap.gossip.WiringCheck"))))
+          .should()
+          .dependOnClassesThat(belongToAnyOf(Injector.class))
+          .because("a class should state its dependencies, so that Guice can check them");
 
   @ArchTest
   static final ArchRule ADAPTERS_DO_NOT_KNOW_EACH_OTHER =
