@@ -45,7 +45,7 @@ public final class PreviousTests {
     int failed = 0;
     for (TestExecutionSummary.Failure failure : summary.getFailures()) {
       String name = simpleName + methodOf(failure.getTestIdentifier());
-      if (!intended.contains(name)) {
+      if (!intended.contains(name) && !intended.contains(name.split("\\[", -1)[0])) {
         failed++;
         System.out.println("FAILED " + name + ": " + failure.getException());
         failure.getException().printStackTrace();
