@@ -133,6 +133,12 @@ public final class GrpcComm implements Comm, Comm.Resolver, TlsTrust {
     return own.port();
   }
 
+  /** Returns the {@link #port}, and first calls {@link #bind} if the server has never run. */
+  @InternalApi
+  public int portOrBind() {
+    return server == null ? bind() : port();
+  }
+
   /**
    * Starts the node's own server before the node itself is started. Use this method if you need the
    * port number in order to construct the node's endpoint. Until the node is started, the server

@@ -18,6 +18,7 @@ import dev.hearsay.application.service.LoopPorts.OffloadFactory;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.application.startup.StartupPlan;
+import dev.hearsay.bootstrap.gossip.LifecycleModule;
 import dev.hearsay.bootstrap.gossip.NodePortsModule;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -69,6 +70,7 @@ public final class HearsayModule extends AbstractModule {
 
   @Override
   protected void configure() {
+    install(new LifecycleModule());
     install(Modules.override(new NodeModule(plan, runtime)).with(new NodePortsModule()));
     bind(OffloadFactory.class).toInstance(LoopPorts.defaults(runtime).offload());
     install(new BlockFormatModule());

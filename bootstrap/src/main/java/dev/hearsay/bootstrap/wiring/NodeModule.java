@@ -25,7 +25,10 @@ import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.port.TlsTrust;
+import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.domain.provider.TransportAdapter;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -40,6 +43,13 @@ import java.util.Set;
  * applications bind those types for their own use; {@link HearsayModule} adds them.
  */
 public final class NodeModule extends AbstractModule {
+  /** The types that the node takes only if other modules pass them on. */
+  private static final Map<Class<?>, String> NEEDS_A_MODULE =
+      Map.of(
+          CryptoAdapter.class, "pass it to a CryptoAdapterModule",
+          TransportAdapter.class, "pass it to a TransportAdapterModule",
+          GossipMetrics.class, "pass it to a ListenerModule");
+
   private final NodePlan plan;
   private final NodeRuntime runtime;
 
@@ -95,6 +105,7 @@ public final class NodeModule extends AbstractModule {
         ports,
         maker -> {
           check.report(ports, compressor, loop);
+          check.warnIfUnused(NEEDS_A_MODULE);
           NodeMaker nodes = BuiltInMaker.withCompressor(maker, compressor);
           return RunningNode.start(plan.settings(), self, ports, runtime, nodes, loop);
         });

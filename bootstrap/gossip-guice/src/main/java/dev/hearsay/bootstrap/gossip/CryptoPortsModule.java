@@ -12,11 +12,6 @@ import dev.hearsay.domain.provider.CryptoAdapter;
 /** Binds the three crypto ports to the parts of the bound {@link CryptoAdapter}. */
 @InternalApi
 public final class CryptoPortsModule extends AbstractModule {
-  @Override
-  protected void configure() {
-    install(new LifecycleModule());
-  }
-
   @Provides
   @LazySingleton
   @ForNode

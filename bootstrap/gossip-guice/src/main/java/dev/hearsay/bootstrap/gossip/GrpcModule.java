@@ -14,13 +14,12 @@ import dev.hearsay.grpc.GrpcTransports;
 public final class GrpcModule extends AbstractModule {
   @Provides
   @LazySingleton
-  GrpcComm grpc(GrpcSettings settings, GrpcTransports threads) {
-    return new GrpcComm(settings, threads);
+  GrpcComm grpc(GrpcSettings settings, GrpcTransports threads, NodeResources resources) {
+    return resources.add(() -> new GrpcComm(settings, threads));
   }
 
-  /** {@link GrpcComm#bind} returns the port even before the node starts, so port 0 works. */
   @Provides
   TransportAdapter adapter(GrpcComm grpc) {
-    return TransportAdapter.of(grpc, grpc::bind);
+    return TransportAdapter.of(grpc, grpc::portOrBind);
   }
 }

@@ -5,12 +5,15 @@ import com.google.inject.AbstractModule;
 import com.google.inject.Scope;
 import com.google.inject.Scopes;
 import com.google.inject.Singleton;
+import dev.hearsay.domain.InternalApi;
 
 /**
  * Binds {@link LazySingleton}, which decides when a part of a node is created, and {@link
- * NodeResources}, which closes it. Several modules of an injector may install this module.
+ * NodeResources}, which closes it. The other modules in this package need both, so a composition
+ * root installs this module.
  */
-final class LifecycleModule extends AbstractModule {
+@InternalApi
+public final class LifecycleModule extends AbstractModule {
   /** Guice creates a binding eagerly only if its scope is {@link Scopes#SINGLETON} itself. */
   @SuppressWarnings("UnnecessaryMethodReference")
   private static final Scope LAZY_SINGLETON = Scopes.SINGLETON::scope;

@@ -40,7 +40,6 @@ public final class NodePortsModule extends AbstractModule {
 
   @Override
   protected void configure() {
-    install(new LifecycleModule());
     listeners(binder());
     bind(MessageCodec.class).toInstance(new ProtobufCodec());
     bind(Compressor.class).toInstance(new Deflate());

@@ -53,21 +53,22 @@ final class NodeProvider implements Provider<GossipService> {
   @Override
   public GossipService get() {
     resources.requireOpen();
+    RunningNode node;
     try {
-      RunningNode node = start(parts.get());
-      node.closeLast(resources::close);
-      peers.endpoints().stream().map(Seed.Bootstrap::new).forEach(node::connect);
-      return node;
+      node = start(parts.get());
     } catch (RuntimeException | Error failure) {
       resources.closeAfter(failure);
       throw failure;
     }
+    node.closeLast(resources::close);
+    peers.endpoints().stream().map(Seed.Bootstrap::new).forEach(node::connect);
+    return node;
   }
 
-  private RunningNode start(Parts node) {
-    check.report(node.ports(), node.compressor(), node.loop());
-    NodeMaker maker = BuiltInMaker.withCompressor(node.maker(), node.compressor());
+  private RunningNode start(Parts from) {
+    check.report(from.ports(), from.compressor(), from.loop());
+    NodeMaker maker = BuiltInMaker.withCompressor(from.maker(), from.compressor());
     return RunningNode.start(
-        node.settings(), node.self(), node.ports(), node.runtime(), maker, node.loop());
+        from.settings(), from.self(), from.ports(), from.runtime(), maker, from.loop());
   }
 }

@@ -118,6 +118,7 @@ public final class ServiceModule extends AbstractModule {
 
   @Override
   protected void configure() {
+    install(new LifecycleModule());
     install(new TransportPortsModule());
     install(new CryptoPortsModule());
     install(new NodePortsModule());

@@ -3,6 +3,7 @@ package dev.hearsay.bootstrap.gossip;
 
 import com.google.inject.AbstractModule;
 import com.google.inject.Key;
+import com.google.inject.name.Names;
 import com.google.inject.spi.ProvisionListener;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.grpc.GossipGrpcService;
@@ -24,7 +25,7 @@ final class SharedServerModule extends AbstractModule {
     bindListener(binding -> binding.getKey().equals(Key.get(GrpcComm.class)), new AddToServer());
     // A service cannot be added to a server that has been built, so the node must not start later.
     bind(GossipService.class)
-        .annotatedWith(ForNode.class)
+        .annotatedWith(Names.named("hearsay.eager"))
         .to(GossipService.class)
         .asEagerSingleton();
   }

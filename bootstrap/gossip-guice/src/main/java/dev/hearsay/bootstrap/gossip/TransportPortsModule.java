@@ -10,17 +10,16 @@ import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.provider.TransportAdapter;
 
 /**
- * Binds the two transport ports to the parts of the bound {@link TransportAdapter}. All instances
- * are equal, so Guice installs only one of them.
+ * Binds the two transport ports to the parts of the bound {@link TransportAdapter}. This is a
+ * record because both a root and a facade may install it, and Guice installs equal modules only
+ * once.
  */
 @InternalApi
 public record TransportPortsModule() implements Module {
   @Override
-  public void configure(Binder binder) {
-    binder.install(new LifecycleModule());
-  }
+  public void configure(Binder binder) {}
 
-  /** A running node closes its transport. Adding it to the resources covers a failed start too. */
+  /** Whoever has created the transport, the node closes it, even if the node fails to start. */
   @Provides
   @LazySingleton
   @ForNode

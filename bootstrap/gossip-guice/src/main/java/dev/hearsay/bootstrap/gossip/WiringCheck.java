@@ -14,16 +14,13 @@ import dev.hearsay.application.service.LoopPorts;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.Compressor;
-import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.port.ListenerGroup;
 import dev.hearsay.domain.port.Offload;
 import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.port.SigningService;
 import dev.hearsay.domain.port.StrictCryptoService;
-import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.domain.provider.CryptoProvider;
-import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.domain.provider.TransportProvider;
 import dev.hearsay.domain.routing.DisseminationStrategy;
 import java.util.Map;
@@ -40,8 +37,8 @@ import org.slf4j.LoggerFactory;
 public final class WiringCheck {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
-  /** The ports that applications bind in vain, and what to do instead. */
-  private static final Map<Class<?>, String> ADVICE =
+  /** The ports that a node never takes from Guice, and what to do instead of binding them. */
+  private static final Map<Class<?>, String> NEVER_TAKEN =
       Map.ofEntries(
           entry(StrictCryptoService.class, "bind MessageCryptoService"),
           entry(SigningService.class, "bind MessageCryptoService"),
@@ -51,11 +48,7 @@ public final class WiringCheck {
           entry(Offload.class, "bind LoopPorts.OffloadFactory"),
           entry(DisseminationStrategy.class, "bind StrategyProvider"),
           entry(BlockReader.class, "pass it to GossipService.serveBlocks"),
-          entry(Ledger.class, "bind LedgerStore in a full node"),
-          // The modules in this package take these three, but some in bootstrap.wiring do not.
-          entry(CryptoAdapter.class, "pass it to a CryptoAdapterModule"),
-          entry(TransportAdapter.class, "pass it to a TransportAdapterModule"),
-          entry(GossipMetrics.class, "pass it to a ListenerModule"));
+          entry(Ledger.class, "bind LedgerStore in a full node"));
 
   private final Injector injector;
 
@@ -81,11 +74,17 @@ public final class WiringCheck {
         className(loop.randomness()),
         className(loop.timers()),
         className(loop.offload()));
-    warnAboutUnusedPorts();
+    warnIfUnused(NEVER_TAKEN);
   }
 
-  /** Reads only the explicit bindings, so that the result is the same in every stage. */
-  private void warnAboutUnusedPorts() {
+  /**
+   * Warns if one of these types is bound without a qualifier, and no explicit binding depends on
+   * it. Just-in-time bindings are ignored, because they depend on the stage and on earlier
+   * requests.
+   *
+   * @param advice what to do instead of binding each type
+   */
+  public void warnIfUnused(Map<Class<?>, String> advice) {
     Map<Key<?>, Binding<?>> bindings = injector.getBindings();
     Set<Key<?>> used =
         bindings.values().stream()
@@ -95,12 +94,12 @@ public final class WiringCheck {
             .collect(Collectors.toSet());
     for (Key<?> key : bindings.keySet()) {
       Class<?> type = key.getTypeLiteral().getRawType();
-      if (ADVICE.containsKey(type) && key.getAnnotationType() == null && !used.contains(key)) {
+      if (advice.containsKey(type) && key.getAnnotationType() == null && !used.contains(key)) {
         LOG.warn(
             "the node does not use the binding of {}; {}, or add a qualifier such as @Named if only"
                 + " the application uses the binding",
             type.getSimpleName(),
-            ADVICE.get(type));
+            advice.get(type));
       }
     }
   }

@@ -12,6 +12,7 @@
  *   BouncyCastleModule      CryptoSettings -&gt; BcCrypto -&gt; CryptoAdapter
  *   PrometheusModule        adds a listener to GossipMetrics
  *   ServiceModule
+ *     LifecycleModule       LazySingleton, NodeResources
  *     TransportPortsModule  TransportAdapter -&gt; Comm, TlsTrust
  *     CryptoPortsModule     CryptoAdapter -&gt; MessageCryptoService, SecurityAdvisor,
  *                           ChannelConfigurations

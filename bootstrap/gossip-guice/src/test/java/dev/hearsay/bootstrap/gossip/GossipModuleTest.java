@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.gossip;
 
+import dev.hearsay.domain.port.Comm;
+import dev.hearsay.domain.port.TlsTrust;
+import dev.hearsay.crypto.CryptoSettings;
+import dev.hearsay.domain.provider.TransportAdapter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -190,6 +194,32 @@ class GossipModuleTest extends Nodes {
     assertThat(endpointOf(start(module(0, "127.0.0.1:" + port)))).endsWith(":" + port);
     assertThatThrownBy(() -> start(injector))
         .hasMessageContainingAll("create a new injector", "no compressor");
+  }
+
+  @Test
+  void failedStartClosesGrpcIfOnlyWrappersUseIt(@TempDir Path empty) {
+    Module broken =
+        binder -> {
+          binder.bind(Comm.class).to(GrpcComm.class);
+          binder.bind(TlsTrust.class).to(GrpcComm.class);
+          binder.bind(CryptoSettings.class).toInstance(CryptoSettings.of(empty, ORG));
+        };
+    Injector injector = Guice.createInjector(Modules.override(module(0, "127.0.0.1:1")).with(broken));
+    assertThatThrownBy(() -> start(injector)).hasMessageContaining(empty.toString());
+
+    assertThatThrownBy(injector.getInstance(GrpcComm.class)::bind)
+        .hasMessageContaining("this transport was closed");
+  }
+
+  /** {@code hearsay node} asks for the port of a node that may have failed in the meantime. */
+  @Test
+  void portIsStillKnownAfterTheNodeHasStopped() {
+    Injector injector = Guice.createInjector(module(0));
+    GossipService node = start(injector);
+    node.close();
+
+    assertThat(endpointOf(node))
+        .endsWith(":" + injector.getInstance(TransportAdapter.class).port().getAsInt());
   }
 
   @Test
