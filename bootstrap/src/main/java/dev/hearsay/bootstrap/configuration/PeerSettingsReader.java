@@ -5,6 +5,7 @@ package dev.hearsay.bootstrap.configuration;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.peer.NodeEndpoints;
+import dev.hearsay.application.service.AdvertisedEndpoints;
 import dev.hearsay.bootstrap.configuration.PeerSettings.AdapterNames;
 import dev.hearsay.bootstrap.configuration.PeerSettings.LocalMsp;
 import dev.hearsay.bootstrap.configuration.PeerSettings.PrivateData;
@@ -83,10 +84,11 @@ public final class PeerSettingsReader {
 
   private static NodeEndpoints endpoints(ConfigValues values, AddressSection addresses) {
     List<Endpoint> internal = addresses.internalEndpoints();
+    Endpoint external = values.get(PeerKeys.EXTERNAL_ENDPOINT);
     return new NodeEndpoints(
-        internal.getFirst(),
+        AdvertisedEndpoints.internal(internal.getFirst(), external),
         internal.subList(1, internal.size()),
-        values.get(PeerKeys.EXTERNAL_ENDPOINT),
+        external,
         values.get(PeerKeys.BOOTSTRAP),
         values.get(PeerKeys.LIST_IN_SERVICE_DISCOVERY));
   }

@@ -6,7 +6,6 @@ import com.google.common.base.Suppliers;
 import com.google.inject.AbstractModule;
 import com.google.inject.util.Modules;
 import dev.hearsay.bootstrap.gossip.GrpcModule;
-import dev.hearsay.bootstrap.gossip.LifecycleModule;
 import dev.hearsay.bootstrap.gossip.TransportPortsModule;
 import dev.hearsay.grpc.GrpcComm;
 import dev.hearsay.grpc.GrpcSettings;
@@ -35,6 +34,5 @@ public final class GrpcTransportModule extends AbstractModule {
         Modules.override(new GrpcModule())
             .with(binder -> binder.bind(GrpcComm.class).toProvider(grpc::get)));
     install(new TransportPortsModule());
-    install(new LifecycleModule());
   }
 }

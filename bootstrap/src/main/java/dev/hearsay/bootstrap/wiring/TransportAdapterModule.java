@@ -2,7 +2,6 @@
 package dev.hearsay.bootstrap.wiring;
 
 import com.google.inject.AbstractModule;
-import dev.hearsay.bootstrap.gossip.LifecycleModule;
 import dev.hearsay.bootstrap.gossip.TransportPortsModule;
 import dev.hearsay.domain.provider.TransportAdapter;
 
@@ -19,6 +18,5 @@ public final class TransportAdapterModule extends AbstractModule {
   protected void configure() {
     bind(TransportAdapter.class).toInstance(transport);
     install(new TransportPortsModule());
-    install(new LifecycleModule());
   }
 }

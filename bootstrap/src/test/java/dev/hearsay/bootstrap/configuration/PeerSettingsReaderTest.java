@@ -51,6 +51,14 @@ class PeerSettingsReaderTest extends ConfigFixture {
   }
 
   @Test
+  void externalEndpointReplacesAWildcardEndpoint() {
+    PeerSettings settings =
+        config.read("peer: {gossip: {endpoint: '0.0.0.0:7051', externalEndpoint: 'public:443'}}");
+
+    assertThat(settings.endpoints().internal()).isEqualTo(Endpoint.parse("public:443"));
+  }
+
+  @Test
   void readsAFileInFabricsStyle() {
     PeerSettings settings =
         config.read(

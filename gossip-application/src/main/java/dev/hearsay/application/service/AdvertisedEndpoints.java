@@ -32,8 +32,12 @@ public final class AdvertisedEndpoints {
   public static SelfDescription describe(
       Endpoint endpoint, @Nullable Endpoint external, ValidatedIdentity identity) {
     Endpoint others = Objects.requireNonNullElse(external, endpoint);
-    Endpoint own = isWildcard(endpoint) && !others.isNone() ? others : endpoint;
-    return new SelfDescription(others, own, Bytes.EMPTY, identity);
+    return new SelfDescription(others, internal(endpoint, others), Bytes.EMPTY, identity);
+  }
+
+  /** Returns the address for the node's own organization. */
+  public static Endpoint internal(Endpoint endpoint, Endpoint external) {
+    return isWildcard(endpoint) && !external.isNone() ? external : endpoint;
   }
 
   static void warnAboutWildcards(SelfDescription self) {

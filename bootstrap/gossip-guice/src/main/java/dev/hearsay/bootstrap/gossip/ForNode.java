@@ -10,8 +10,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Qualifies the instance of an adapter that the node uses. All of an adapter's ports must come from
- * one instance, even if the application binds the adapter without a scope.
+ * Qualifies the bindings that only the node takes. For an adapter, it is the one instance that all
+ * of the adapter's ports come from, even if the application binds the adapter without a scope.
  */
 @Target({METHOD, PARAMETER})
 @Retention(RUNTIME)

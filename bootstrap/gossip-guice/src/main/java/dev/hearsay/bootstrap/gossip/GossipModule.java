@@ -111,12 +111,18 @@ public final class GossipModule extends AbstractModule {
    * endpoint's host is {@code localhost} or a loopback address.
    *
    * @throws IllegalArgumentException if the address is not in the form {@code host:port} or {@code
-   *     :port}
+   *     :port}, or has port 0 although the endpoint has a fixed port
    * @throws IllegalStateException if a {@link #server} is set
    */
   public GossipModule listen(String address) {
     checkState(server == null, LISTEN_OR_SERVER);
-    listen = ListenAddress.require("listen address", address);
+    ListenAddress parsed = ListenAddress.require("listen address", address);
+    checkArgument(
+        parsed.port() != 0 || endpoint.port() == 0,
+        "listen address %s: specify the port at which connections to %s arrive",
+        parsed,
+        endpoint);
+    listen = parsed;
     return this;
   }
 
@@ -143,14 +149,22 @@ public final class GossipModule extends AbstractModule {
   }
 
   /**
-   * Returns an override that binds {@link TransportAdapter} to a provider's transport, such as
-   * {@code new TcpTransport()}. The node's endpoint must have a port other than 0.
+   * Returns an override that binds {@link TransportAdapter} and its ports to a provider's
+   * transport, such as {@code new TcpTransport()}. The node's endpoint must have a port other than
+   * 0.
    */
   public static Module transport(TransportProvider provider) {
     return new AbstractModule() {
+      @Override
+      protected void configure() {
+        install(new TransportPortsModule());
+      }
+
       @Provides
       @LazySingleton
-      TransportAdapter adapter(ConfiguredNode node) {
+      TransportAdapter adapter(ConfiguredNode node, Listen server) {
+        checkState(
+            server instanceof Listen.OwnServer, "do not pass a gRPC server to another transport");
         return provider.create(node);
       }
     };

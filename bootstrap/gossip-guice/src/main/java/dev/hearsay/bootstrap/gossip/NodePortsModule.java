@@ -53,11 +53,18 @@ public final class NodePortsModule extends AbstractModule {
     return GossipMetrics.all(List.copyOf(listeners));
   }
 
+  /** Whoever has created the transport, the node closes it, even if the node fails to start. */
+  @Provides
+  @ForNode
+  Comm transport(Comm bound, NodeResources resources) {
+    return resources.add(() -> bound);
+  }
+
   /** The transport comes first, so that bad TLS files are reported without waiting for an HSM. */
   @Provides
   @LazySingleton
   NodePorts ports(
-      Comm comm,
+      @ForNode Comm comm,
       TlsTrust tls,
       MessageCodec codec,
       MessageCryptoService crypto,

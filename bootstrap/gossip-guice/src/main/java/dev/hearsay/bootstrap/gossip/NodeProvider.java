@@ -16,6 +16,7 @@ import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.Compressor;
 import java.util.List;
+import java.util.Set;
 
 /** Starts the node, and closes the {@link NodeResources} when it is closed or fails to start. */
 final class NodeProvider implements Provider<GossipService> {
@@ -29,7 +30,8 @@ final class NodeProvider implements Provider<GossipService> {
       NodeRuntime runtime,
       NodeMaker maker,
       Compressor compressor,
-      LoopPorts loop) {
+      LoopPorts loop,
+      @ForNode Set<Runnable> beforeStart) {
     @Inject
     Parts {}
   }
@@ -67,6 +69,7 @@ final class NodeProvider implements Provider<GossipService> {
 
   private RunningNode start(Parts from) {
     check.report(from.ports(), from.compressor(), from.loop());
+    from.beforeStart().forEach(Runnable::run);
     NodeMaker maker = BuiltInMaker.withCompressor(from.maker(), from.compressor());
     return RunningNode.start(
         from.settings(), from.self(), from.ports(), from.runtime(), maker, from.loop());

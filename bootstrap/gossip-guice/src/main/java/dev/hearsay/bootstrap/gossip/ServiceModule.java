@@ -5,6 +5,7 @@ import com.google.inject.AbstractModule;
 import com.google.inject.Provider;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
+import com.google.inject.multibindings.Multibinder;
 import com.google.inject.multibindings.OptionalBinder;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.node.BuiltInMaker;
@@ -130,6 +131,7 @@ public final class ServiceModule extends AbstractModule {
     bind(BootstrapPeers.class).toInstance(new BootstrapPeers(List.copyOf(bootstrap)));
     bind(NodeSettings.class).toInstance(settings);
     listeners.forEach(each -> NodePortsModule.listeners(binder()).addBinding().toInstance(each));
+    Multibinder.newSetBinder(binder(), Runnable.class, ForNode.class);
     OptionalBinder.newOptionalBinder(binder(), StrategyProvider.class);
   }
 

@@ -2,9 +2,8 @@
 package dev.hearsay.bootstrap.gossip;
 
 import com.google.inject.AbstractModule;
-import com.google.inject.Key;
+import com.google.inject.multibindings.ProvidesIntoSet;
 import com.google.inject.name.Names;
-import com.google.inject.spi.ProvisionListener;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.grpc.GossipGrpcService;
 import dev.hearsay.grpc.GrpcComm;
@@ -22,7 +21,6 @@ final class SharedServerModule extends AbstractModule {
   @Override
   protected void configure() {
     bind(Listen.class).toInstance(new Listen.EmbeddersServer());
-    bindListener(binding -> binding.getKey().equals(Key.get(GrpcComm.class)), new AddToServer());
     // A service cannot be added to a server that has been built, so the node must not start later.
     bind(GossipService.class)
         .annotatedWith(Names.named("hearsay.eager"))
@@ -30,11 +28,10 @@ final class SharedServerModule extends AbstractModule {
         .asEagerSingleton();
   }
 
-  private final class AddToServer implements ProvisionListener {
-    @Override
-    public <T> void onProvision(ProvisionInvocation<T> grpc) {
-      GossipGrpcService service = ((GrpcComm) grpc.provision()).service();
-      server.addService(service).addStreamTracerFactory(service.streamEndings());
-    }
+  @ProvidesIntoSet
+  @ForNode
+  Runnable beforeStart(GrpcComm grpc) {
+    GossipGrpcService service = grpc.service();
+    return () -> server.addService(service).addStreamTracerFactory(service.streamEndings());
   }
 }

@@ -2,6 +2,7 @@
 package dev.hearsay.bootstrap.gossip;
 
 import com.google.inject.Binder;
+import com.google.inject.Key;
 import com.google.inject.Module;
 import com.google.inject.Provides;
 import dev.hearsay.domain.InternalApi;
@@ -10,22 +11,18 @@ import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.provider.TransportAdapter;
 
 /**
- * Binds the two transport ports to the parts of the bound {@link TransportAdapter}. This is a
- * record because both a root and a facade may install it, and Guice installs equal modules only
- * once.
+ * Binds the two transport ports to the parts of the bound {@link TransportAdapter}. Applications
+ * also install this module through facades, in any injector. It therefore needs no {@link
+ * LifecycleModule}, and is a record, because Guice installs equal modules only once.
  */
 @InternalApi
 public record TransportPortsModule() implements Module {
   @Override
-  public void configure(Binder binder) {}
-
-  /** Whoever has created the transport, the node closes it, even if the node fails to start. */
-  @Provides
-  @LazySingleton
-  @ForNode
-  TransportAdapter adapter(TransportAdapter bound, NodeResources resources) {
-    resources.add(bound::comm);
-    return bound;
+  public void configure(Binder binder) {
+    binder
+        .bind(Key.get(TransportAdapter.class, ForNode.class))
+        .to(TransportAdapter.class)
+        .in(LifecycleModule.LAZY_SINGLETON);
   }
 
   @Provides

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Logs the class behind each port, and warns about bindings that the node does not take. The check
@@ -59,21 +60,23 @@ public final class WiringCheck {
 
   /** Reports the wiring of a node that is about to start. */
   public void report(NodePorts ports, Compressor compressor, LoopPorts loop) {
-    LOG.info(
-        "wiring: Comm={}, TlsTrust={}, MessageCryptoService={}, SecurityAdvisor={},"
-            + " ChannelConfigurations={}, GossipMetrics={}, MessageCodec={}, Compressor={},"
-            + " Randomness={}, SchedulerFactory={}, OffloadFactory={}",
-        className(ports.comm()),
-        className(ports.tls()),
-        className(ports.crypto()),
-        className(ports.advisor()),
-        className(ports.channels()),
-        ListenerGroup.membersOf(ports.metrics()).stream().map(WiringCheck::className).toList(),
-        className(ports.codec()),
-        className(compressor),
-        className(loop.randomness()),
-        className(loop.timers()),
-        className(loop.offload()));
+    // The CLI selects whole adapters, and has a log of its own.
+    LOG.atLevel(ports.metrics().replacesLog() ? Level.DEBUG : Level.INFO)
+        .log(
+            "wiring: Comm={}, TlsTrust={}, MessageCryptoService={}, SecurityAdvisor={},"
+                + " ChannelConfigurations={}, GossipMetrics={}, MessageCodec={}, Compressor={},"
+                + " Randomness={}, SchedulerFactory={}, OffloadFactory={}",
+            className(ports.comm()),
+            className(ports.tls()),
+            className(ports.crypto()),
+            className(ports.advisor()),
+            className(ports.channels()),
+            ListenerGroup.membersOf(ports.metrics()).stream().map(WiringCheck::className).toList(),
+            className(ports.codec()),
+            className(compressor),
+            className(loop.randomness()),
+            className(loop.timers()),
+            className(loop.offload()));
     warnIfUnused(NEVER_TAKEN);
   }
 

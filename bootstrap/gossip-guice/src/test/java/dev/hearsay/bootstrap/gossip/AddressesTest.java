@@ -62,6 +62,9 @@ class AddressesTest extends Nodes {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> module(0).listen("7051"))
         .withMessageContaining("listen address '7051'");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> module(0, "a:1").listen(":0"))
+        .withMessageContaining("specify the port");
     assertThatIllegalStateException()
         .isThrownBy(() -> module(0, "a:1").listen(":1").server(ServerBuilder.forPort(1)))
         .withMessageContaining("either listen or server");

@@ -1,32 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.gossip;
 
-import dev.hearsay.domain.port.Comm;
-import dev.hearsay.domain.port.TlsTrust;
-import dev.hearsay.crypto.CryptoSettings;
-import dev.hearsay.domain.provider.TransportAdapter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
+import com.google.inject.AbstractModule;
 import com.google.inject.Binder;
 import com.google.inject.Guice;
 import com.google.inject.Injector;
 import com.google.inject.Key;
 import com.google.inject.Module;
 import com.google.inject.PrivateModule;
+import com.google.inject.Provides;
 import com.google.inject.ProvisionException;
+import com.google.inject.Singleton;
 import com.google.inject.Stage;
 import com.google.inject.matcher.Matchers;
+import com.google.inject.name.Named;
 import com.google.inject.name.Names;
 import com.google.inject.spi.ProvisionListener;
 import com.google.inject.util.Modules;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.NodeRuntime;
+import dev.hearsay.crypto.CryptoSettings;
+import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.Compressor;
+import dev.hearsay.domain.port.TlsTrust;
+import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.grpc.GrpcComm;
+import dev.hearsay.grpc.GrpcSettings;
 import dev.hearsay.grpc.GrpcTransports;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
 import io.grpc.Server;
@@ -49,6 +54,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(300)
 class GossipModuleTest extends Nodes {
@@ -102,6 +108,13 @@ class GossipModuleTest extends Nodes {
       awaitPeer(closer.register(both.getInstance(named("second"))));
     }
     assertThat(logged(Level.WARN)).isEmpty();
+  }
+
+  @Test
+  void moduleOfATestCanOverrideTheModuleOfAnApplication(@TempDir Path empty) {
+    GossipService node = start(new GossipModule(ORG, empty, "production:1"), module(0));
+
+    assertThat(endpointOf(node)).startsWith("127.0.0.1:");
   }
 
   @ParameterizedTest
@@ -204,7 +217,8 @@ class GossipModuleTest extends Nodes {
           binder.bind(TlsTrust.class).to(GrpcComm.class);
           binder.bind(CryptoSettings.class).toInstance(CryptoSettings.of(empty, ORG));
         };
-    Injector injector = Guice.createInjector(Modules.override(module(0, "127.0.0.1:1")).with(broken));
+    Injector injector =
+        Guice.createInjector(Modules.override(module(0, "127.0.0.1:1")).with(broken));
     assertThatThrownBy(() -> start(injector)).hasMessageContaining(empty.toString());
 
     assertThatThrownBy(injector.getInstance(GrpcComm.class)::bind)
@@ -240,8 +254,24 @@ class GossipModuleTest extends Nodes {
 
   // ---- The application's server
 
-  @Test
-  void peersReachTheNodeOnTheServerOfTheApplication() throws IOException {
+  /** Links {@link GrpcComm} to a binding of the application. */
+  private static final class OwnGrpc extends AbstractModule {
+    @Override
+    protected void configure() {
+      bind(GrpcComm.class).to(Key.get(GrpcComm.class, Names.named("own")));
+    }
+
+    @Provides
+    @Singleton
+    @Named("own")
+    GrpcComm grpc(GrpcSettings settings, GrpcTransports threads) {
+      return new GrpcComm(settings, threads);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void peersReachTheNodeOnTheServerOfTheApplication(boolean bindsGrpc) throws IOException {
     int port = freePort();
     Path tls = network.peer(ORG, 0).resolve("tls");
     ServerCredentials credentials =
@@ -255,7 +285,10 @@ class GossipModuleTest extends Nodes {
             new InetSocketAddress(InetAddress.getLoopbackAddress(), port), credentials);
 
     // The server is built before anything has asked for the node.
-    Injector injector = Guice.createInjector(module(0, "127.0.0.1:" + port).server(builder));
+    Injector injector =
+        Guice.createInjector(
+            Modules.override(module(0, "127.0.0.1:" + port).server(builder))
+                .with(bindsGrpc ? new OwnGrpc() : Modules.EMPTY_MODULE));
     Server server = builder.build().start();
     closer.register(server::shutdownNow);
     GossipService hosted = start(injector);

@@ -47,6 +47,7 @@ import dev.hearsay.metrics.PrometheusGossipMetrics;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
 import dev.hearsay.wire.ProtobufCodec;
+import io.grpc.ServerBuilder;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -234,11 +235,36 @@ class SwapTest extends Nodes {
   void replacedTransportCanBeWrapped() {
     Module memory = GossipModule.transport(provider(node -> memoryAdapter("a:1")));
     GossipService wrapped =
-        start(module(0, "a:1"), memory, binder -> binder.bind(Comm.class).to(Wrapper.class));
+        start(
+            Modules.override(module(0, "a:1")).with(memory),
+            binder -> binder.bind(Comm.class).to(Wrapper.class));
     start(module(1, "b:1").bootstrap("a:1"), memoryTransport("b:1"), SwapTest::withoutTls);
 
     awaitPeer(wrapped);
     assertThat(logged(Level.INFO)).anyMatch(line -> line.contains(Wrapper.class.getName()));
+  }
+
+  @Test
+  void providerReplacesAnEarlierWrapperToo() {
+    Module wrapped =
+        Modules.override(module(0, "a:1"))
+            .with(binder -> binder.bind(Comm.class).to(GrpcComm.class));
+    TransportAdapter memory = memoryAdapter("a:1");
+
+    Injector injector =
+        Guice.createInjector(
+            Modules.override(wrapped).with(GossipModule.transport(provider(node -> memory))));
+
+    assertThat(injector.getInstance(Comm.class)).isSameAs(memory.comm());
+  }
+
+  @Test
+  void providerCannotUseTheGrpcServerOfTheApplication() {
+    GossipModule hosted = module(0, "a:1").server(ServerBuilder.forPort(1));
+    Module memory = GossipModule.transport(provider(node -> memoryAdapter("a:1")));
+
+    assertThatThrownBy(() -> start(hosted, memory))
+        .hasMessageContaining("do not pass a gRPC server");
   }
 
   @Test

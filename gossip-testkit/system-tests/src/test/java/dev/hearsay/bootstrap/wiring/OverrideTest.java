@@ -302,6 +302,20 @@ class OverrideTest {
   }
 
   @Test
+  void adaptersMayBeBoundInAParentInjector() {
+    Comm memory = new MemoryNetwork(Delivery.immediate()).join("node");
+    Injector parent =
+        Guice.createInjector(
+            new BcCryptoModule(() -> crypto),
+            new TransportAdapterModule(TransportAdapter.withoutTls(memory, () -> 1)));
+
+    Injector child =
+        parent.createChildInjector(node(Leadership.NONE, List.of(LedgerModule.none())));
+
+    assertThat(child.getInstance(NodePorts.class).comm()).isSameAs(memory);
+  }
+
+  @Test
   void bindingOfALedgerIsReportedBecauseTheNodeNeedsALedgerStore() {
     assertThat(warningsWith(binder -> binder.bind(Ledger.class).toInstance(new SimulatedLedger())))
         .singleElement()
@@ -360,6 +374,19 @@ class OverrideTest {
   /** A node with the adapters of {@code hearsay node}. */
   private Module node(Leadership leadership) {
     TransportSecurity security = new TransportSecurity.Plaintext();
+    return node(
+        leadership,
+        List.of(
+            new BcCryptoModule(() -> crypto),
+            new GrpcTransportModule(
+                GrpcSettings.defaults(new Listen.OwnServer("127.0.0.1", 0), security), transports),
+            new GrpcOrdererModule(GrpcOrdererSettings.defaults(security), transports),
+            LedgerModule.inDirectory(ledgers),
+            new PrivateDataModule(() -> new InMemoryTransientStore(1 << 20), 1000),
+            new MetricsModule(new PrometheusGossipMetrics())));
+  }
+
+  private Module node(Leadership leadership, List<Module> adapters) {
     DeliveryClientSettings delivery =
         new DeliveryClientSettings(
             leadership,
@@ -371,14 +398,7 @@ class OverrideTest {
         new NodePlan(NodeSettings.defaults(), Endpoint.of("localhost", 7051), Endpoint.NONE),
         new StartupPlan(List.of(), closer.register(new ChannelManager(List.of(genesis))), delivery),
         runtime,
-        List.of(
-            new BcCryptoModule(() -> crypto),
-            new GrpcTransportModule(
-                GrpcSettings.defaults(new Listen.OwnServer("127.0.0.1", 0), security), transports),
-            new GrpcOrdererModule(GrpcOrdererSettings.defaults(security), transports),
-            LedgerModule.inDirectory(ledgers),
-            new PrivateDataModule(() -> new InMemoryTransientStore(1 << 20), 1000),
-            new MetricsModule(new PrometheusGossipMetrics())));
+        adapters);
   }
 
   /** Starts a second node, because a node compresses blocks only for its peers. */
