@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
+import dev.hearsay.domain.channel.ChannelState;
+import dev.hearsay.domain.discovery.Discovery;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.routing.PushGossip;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,16 +21,32 @@ final class Departures {
 
   private record Departure(long ticket, ChannelId channel, long calledNanos) {}
 
-  private final NodeComponents components;
+  private final ChannelOrder order;
+  private final PushGossip push;
+  private final ChannelState channels;
+  private final WatchedLeaders leaders;
+  private final Discovery discovery;
+  private final OutputBuffer outputs;
   private final List<Departure> waiting = new ArrayList<>();
 
-  Departures(NodeComponents components) {
-    this.components = components;
+  Departures(
+      ChannelOrder order,
+      PushGossip push,
+      ChannelState channels,
+      WatchedLeaders leaders,
+      Discovery discovery,
+      OutputBuffer outputs) {
+    this.order = order;
+    this.push = push;
+    this.channels = channels;
+    this.leaders = leaders;
+    this.discovery = discovery;
+    this.outputs = outputs;
   }
 
   /** Begins to leave a channel that the node is in. */
   void begin(long ticket, ChannelId channel, Now now) {
-    components.order.pause(channel);
+    order.pause(channel);
     waiting.add(new Departure(ticket, channel, now.elapsedNanos()));
   }
 
@@ -48,16 +67,15 @@ final class Departures {
 
   private boolean isReady(Departure departure, Now now) {
     return now.hasPassed(TIMEOUT, departure.calledNanos())
-        || (components.push.pendingBlocks() == 0
-            && !components.channels.isSendingBlocks(departure.channel()));
+        || (push.pendingBlocks() == 0 && !channels.isSendingBlocks(departure.channel()));
   }
 
   private void leave(Departure departure, Now now) {
     ChannelId channel = departure.channel();
-    components.channels.leave(channel, now);
-    components.leaders.release(channel);
-    components.discovery.replaceAnchors(channel, List.of(), now);
-    components.outputs.reply(departure.ticket(), new Reply.Done());
-    components.order.resume(channel, now);
+    channels.leave(channel, now);
+    leaders.release(channel);
+    discovery.replaceAnchors(channel, List.of(), now);
+    outputs.reply(departure.ticket(), new Reply.Done());
+    order.resume(channel, now);
   }
 }

@@ -2,9 +2,15 @@
 package dev.hearsay.application.node;
 
 import dev.hearsay.application.node.Input.Command;
+import dev.hearsay.domain.channel.ChannelState;
+import dev.hearsay.domain.connection.Connections;
+import dev.hearsay.domain.discovery.Discovery;
 import dev.hearsay.domain.id.LinkId;
+import dev.hearsay.domain.identity.CertStore;
+import dev.hearsay.domain.identity.IdentityMapper;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.port.Scheduler;
+import dev.hearsay.domain.routing.PushGossip;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.HashSet;
@@ -34,15 +40,35 @@ final class GracefulStop {
     STOPPED
   }
 
-  private final NodeComponents components;
+  private final ChannelOrder order;
+  private final ChannelState channels;
+  private final Discovery discovery;
+  private final CertStore certStore;
+  private final IdentityMapper identities;
+  private final PushGossip push;
+  private final Connections connections;
   private final Scheduler<Input.TimerDue> timers;
   private final Set<LinkId> finishing = new HashSet<>();
   private Phase phase = Phase.RUNNING;
   private @Nullable Now lastData;
   private @Nullable Now lastLeadership;
 
-  GracefulStop(NodeComponents components, Scheduler<Input.TimerDue> timers) {
-    this.components = components;
+  GracefulStop(
+      ChannelOrder order,
+      ChannelState channels,
+      Discovery discovery,
+      CertStore certStore,
+      IdentityMapper identities,
+      PushGossip push,
+      Connections connections,
+      Scheduler<Input.TimerDue> timers) {
+    this.order = order;
+    this.channels = channels;
+    this.discovery = discovery;
+    this.certStore = certStore;
+    this.identities = identities;
+    this.push = push;
+    this.connections = connections;
     this.timers = timers;
   }
 
@@ -73,9 +99,9 @@ final class GracefulStop {
 
   private Duration timeToWait(Duration timeout, Now now) {
     if (isWithin(IN_TRANSIT, lastData, now)
-        || components.connections.unsentBytes() > 0
-        || components.channels.isSendingBlocks()
-        || components.order.hasWaiting()) {
+        || connections.unsentBytes() > 0
+        || channels.isSendingBlocks()
+        || order.hasWaiting()) {
       return timeout;
     }
     if (isWithin(LEADERSHIP_TIMEOUT, lastLeadership, now)) {
@@ -92,7 +118,7 @@ final class GracefulStop {
   void advance(Now now) {
     if (phase == Phase.EMPTYING_QUEUES && areQueuesEmpty()) {
       stopComponents(now);
-      finishing.addAll(components.connections.closingLinks());
+      finishing.addAll(connections.closingLinks());
       phase = Phase.FINISHING_LINKS;
     }
     if (phase == Phase.FINISHING_LINKS && finishing.isEmpty()) {
@@ -101,10 +127,10 @@ final class GracefulStop {
   }
 
   private boolean areQueuesEmpty() {
-    return !components.order.hasWaiting()
-        && components.push.holdsOnlyHeartbeats()
-        && !components.channels.isSendingBlocks()
-        && !components.connections.hasMessagesForReachablePeers();
+    return !order.hasWaiting()
+        && push.holdsOnlyHeartbeats()
+        && !channels.isSendingBlocks()
+        && !connections.hasMessagesForReachablePeers();
   }
 
   /** Handles an input that arrives after the components have stopped. */
@@ -128,12 +154,12 @@ final class GracefulStop {
 
   /** Stops the components that generate messages, and then those that transmit messages. */
   private void stopComponents(Now now) {
-    components.channels.stop(now);
-    components.discovery.stop(now);
-    components.certStore.stop();
-    components.identities.stop();
-    components.push.stop();
-    components.connections.stop(now);
+    channels.stop(now);
+    discovery.stop(now);
+    certStore.stop();
+    identities.stop();
+    push.stop();
+    connections.stop(now);
   }
 
   boolean areComponentsRunning() {

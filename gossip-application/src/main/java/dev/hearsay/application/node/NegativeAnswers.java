@@ -2,6 +2,7 @@
 package dev.hearsay.application.node;
 
 import dev.hearsay.domain.block.serve.StateTransferResponder.Completed;
+import dev.hearsay.domain.connection.Connections;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.limit.BoundedCollections;
@@ -13,6 +14,8 @@ import dev.hearsay.domain.message.TagRules;
 import dev.hearsay.domain.time.Now;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * Tells a peer that this node stores no private data, or has none of the requested blocks. Without
@@ -48,11 +51,18 @@ final class NegativeAnswers {
     }
   }
 
-  private final NodeComponents components;
+  private final Predicate<ChannelId> isKnownChannel;
+  private final Connections connections;
+  private final BiConsumer<Rejection, ReceivedMessage> rejections;
   private final Map<Exchange, Offer> offers = BoundedCollections.map(MAX_OFFERS);
 
-  NegativeAnswers(NodeComponents components) {
-    this.components = components;
+  NegativeAnswers(
+      Predicate<ChannelId> isKnownChannel,
+      Connections connections,
+      BiConsumer<Rejection, ReceivedMessage> rejections) {
+    this.isKnownChannel = isKnownChannel;
+    this.connections = connections;
+    this.rejections = rejections;
   }
 
   /** Records how many subscribers have received a message. */
@@ -103,11 +113,10 @@ final class NegativeAnswers {
       respond(message, new Content.RemoteStateResponse(List.of()), now);
       return;
     }
-    boolean isKnown = components.channels.view(message.signed().message().channel()).isPresent();
-    components.router.reject(
-        isKnown ? Rejection.NO_SUBSCRIBER : Rejection.UNKNOWN_CHANNEL, message);
+    boolean isKnown = isKnownChannel.test(message.signed().message().channel());
+    rejections.accept(isKnown ? Rejection.NO_SUBSCRIBER : Rejection.UNKNOWN_CHANNEL, message);
     if (message.content() instanceof Content.PrivateDataMessage) {
-      components.connections.acknowledge(message, "this node does not store private data", now);
+      connections.acknowledge(message, "this node does not store private data", now);
     } else if (message.content() instanceof Content.RemotePrivateDataRequest) {
       respond(message, new Content.RemotePrivateDataResponse(List.of()), now);
     }
@@ -117,6 +126,6 @@ final class NegativeAnswers {
     GossipMessage asked = request.signed().message();
     GossipMessage response =
         new GossipMessage(asked.nonce(), asked.channel(), TagRules.tagFor(nothing), nothing);
-    components.connections.respond(request.from(), response, now);
+    connections.respond(request.from(), response, now);
   }
 }

@@ -65,9 +65,9 @@ final class NodeComponents {
   final StateTransferResponder transferResponder;
   final ChannelState channels;
   final MessageRouter router;
-  final NegativeAnswers negativeAnswers = new NegativeAnswers(this);
+  final NegativeAnswers negativeAnswers;
   final ChannelOrder order;
-  final Departures departures = new Departures(this);
+  final Departures departures;
   final OutputBuffer outputs;
   final Subscribers subscribers;
   final PassThroughSubscribers passThrough;
@@ -236,8 +236,21 @@ final class NodeComponents {
         new ChannelOrder(
             new Load(
                 settings.service().maxWaitingPublishers(), settings.service().unpushed().bytes()));
+    negativeAnswers =
+        new NegativeAnswers(
+            channel -> channels.view(channel).isPresent(), connections, router::reject);
+    departures = new Departures(order, push, channels, leaders, discovery, outputs);
     commands = new CommandHandler(this, ports, environment);
-    stop = new GracefulStop(this, environment.timers());
+    stop =
+        new GracefulStop(
+            order,
+            channels,
+            discovery,
+            certStore,
+            identities,
+            push,
+            connections,
+            environment.timers());
     push.start(discovery, channels);
   }
 
