@@ -4,7 +4,6 @@ package dev.hearsay.domain.extension;
 import dev.hearsay.domain.block.accept.ChannelBlocks;
 import dev.hearsay.domain.block.fetch.BlockFetcher;
 import dev.hearsay.domain.block.state.BlockContext;
-import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
@@ -13,7 +12,7 @@ import dev.hearsay.domain.port.BlockMessages;
 import dev.hearsay.domain.time.Now;
 
 /** Passes the blocks that have arrived in parts to the channel, which treats them as pushed. */
-record AssembledBlocks(BlockContext context, ChannelBlocks blocks, BlockFetcher fetcher)
+record AssembledBlocks(BlockContext context, ChannelBlocks.Entrance entrance, BlockFetcher fetcher)
     implements BlockParts.Owner {
 
   @Override
@@ -40,8 +39,8 @@ record AssembledBlocks(BlockContext context, ChannelBlocks blocks, BlockFetcher 
   public void assembled(SignedMessage block, PkiId source, Now now) {
     long number = BlockMessages.payloadOf(block).number();
     fetcher.assembled(number, source, now);
-    blocks
-        .admit(block, source, BlockRoute.PUSHED, /* isAssembled= */ true, now)
+    entrance
+        .admit(block, source, now)
         .ifPresent(reason -> {
           report(reason, source, number);
           fetcher.resume(now);

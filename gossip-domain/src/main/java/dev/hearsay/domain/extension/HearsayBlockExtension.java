@@ -47,7 +47,6 @@ public final class HearsayBlockExtension implements BlockExtension {
 
   private static final BlockTimer PARTS_DUE = new BlockTimer.OfExtension("PartsDue");
 
-  private final ChannelBlocks blocks;
   private final BlockPeers peers;
   private final PartPeers partPeers;
   private final CompressionQueue compression;
@@ -70,7 +69,6 @@ public final class HearsayBlockExtension implements BlockExtension {
       PartBudgets budgets,
       CompressionQueue compression) {
     BlockContext context = host.context();
-    this.blocks = host.blocks();
     this.peers = context.peers();
     this.partPeers = partPeers;
     this.compression = compression;
@@ -84,7 +82,7 @@ public final class HearsayBlockExtension implements BlockExtension {
             context.services().withTimers(tick -> PARTS_DUE),
             partPeers,
             compression,
-            new AssembledBlocks(context, blocks, host.fetcher()));
+            new AssembledBlocks(context, host.entrance(), host.fetcher()));
   }
 
   // ---- the path of a block, in order
@@ -95,10 +93,8 @@ public final class HearsayBlockExtension implements BlockExtension {
   }
 
   @Override
-  public void pushRejected(SignedMessage block, long number, PkiId from, Now now) {
-    if (lazyPush.takeLatePush(number, block.envelope())) {
-      blocks.forward(block, number, from, now);
-    }
+  public boolean pushRejected(SignedMessage block, long number) {
+    return lazyPush.takeLatePush(number, block.envelope());
   }
 
   /** The source of an assembled block has vouched for it, so the result affects its reputation. */
@@ -114,13 +110,11 @@ public final class HearsayBlockExtension implements BlockExtension {
     }
   }
 
-  /** Forwards a pulled block if a peer has also pushed it in the meantime. */
+  /** A pulled block is forwarded if a peer has also pushed it in the meantime. */
   @Override
-  public void delivered(SignedMessage block, long number, BlockRoute route, Now now) {
+  public Optional<PkiId> delivered(long number, BlockRoute route, Now now) {
     Optional<PkiId> pusher = lazyPush.held(number, route, now);
-    if (route == BlockRoute.PULLED) {
-      pusher.ifPresent(peer -> blocks.forward(block, number, peer, now));
-    }
+    return route == BlockRoute.PULLED ? pusher : Optional.empty();
   }
 
   /** A block that comes from outside the prefix tree makes this node the source of its parts. */

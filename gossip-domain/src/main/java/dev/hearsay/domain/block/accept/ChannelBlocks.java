@@ -83,7 +83,18 @@ public final class ChannelBlocks {
   private static final int SWEEPS_PER_TTL = 100;
 
   /** The components of a channel that its {@link BlockExtension} may use. */
-  public record Host(BlockContext context, ChannelBlocks blocks, BlockFetcher fetcher) {}
+  public record Host(BlockContext context, BlockFetcher fetcher, Entrance entrance) {}
+
+  /** The only way for an extension to add a block. The block then takes all five steps. */
+  @FunctionalInterface
+  public interface Entrance {
+    /**
+     * Starts verifying a block that has been assembled from pushed parts, if the gate admits it.
+     *
+     * @return the reason if the block is rejected, which the caller must report
+     */
+    Optional<Rejection> admit(SignedMessage block, PkiId source, Now now);
+  }
 
   private final ChannelId channel;
   private final Duration sweepInterval;
@@ -149,7 +160,7 @@ public final class ChannelBlocks {
     this.accepted = new AcceptedBlocks(context, listener);
     this.server = new BlockServer(context, responder);
     this.fetcher = new BlockFetcher(context, server, new Fetched());
-    this.extension = extensions.apply(new Host(context, this, fetcher));
+    this.extension = extensions.apply(new Host(context, fetcher, this::admitAssembled));
   }
 
   private BlockExtension extension() {
@@ -182,11 +193,19 @@ public final class ChannelBlocks {
 
   private void rejectPush(SignedMessage block, long number, Rejection reason, PkiId from, Now now) {
     reports.rejected(reason, from, gate.detailOf(reason, from, number));
-    extension.pushRejected(block, number, from, now);
+    // The rejected copy has not been verified, so it must be identical to the stored block.
+    if (extension.pushRejected(block, number)
+        && store.get(number).filter(block.envelope()::equals).isPresent()) {
+      forward(block, number, from, now);
+    }
     if (reason == Rejection.KNOWN_BLOCK) {
       duplicatePushes.add();
       fetcher.pushedWhole(number, Math.min(store.sizeOf(number), block.weight()), from, now);
     }
+  }
+
+  private Optional<Rejection> admitAssembled(SignedMessage block, PkiId source, Now now) {
+    return admit(block, source, BlockRoute.PUSHED, /* isAssembled= */ true, now);
   }
 
   /**
@@ -195,7 +214,7 @@ public final class ChannelBlocks {
    * @param isAssembled see {@link Copy}
    * @return the reason if the block is rejected, which the caller must report
    */
-  public Optional<Rejection> admit(
+  private Optional<Rejection> admit(
       SignedMessage block, PkiId from, BlockRoute route, boolean isAssembled, Now now) {
     Copy copy = Copy.of(block, extension.acceptedEncoding(), from, route, isAssembled);
     Optional<Rejection> rejection = gate.admit(copy, now);
@@ -276,7 +295,9 @@ public final class ChannelBlocks {
     pushedBlocks += copy.isPushed() ? 1 : 0;
     reports.delivered(number, block.block(), copy.route(), copy.from(), sinceArrival);
     listener.accept(new BlockEvent.Delivered(block, isBelow(number, delivered.height())), now);
-    extension.delivered(block.message(), number, copy.route(), now);
+    extension
+        .delivered(number, copy.route(), now)
+        .ifPresent(pusher -> forward(block.message(), number, pusher, now));
     if (copy.isPushed() && !copy.isAssembled()) {
       fetcher.pushedWhole(number, copy.envelope().weight(), copy.from(), now);
     }
@@ -285,7 +306,7 @@ public final class ChannelBlocks {
   // ---- 5. forward
 
   /** Pushes a verified block to the peers that the dissemination strategy selects. */
-  public void forward(SignedMessage block, long number, PkiId from, Now now) {
+  private void forward(SignedMessage block, long number, PkiId from, Now now) {
     extension.forwarding(block, number, from, now);
     messenger.gossip(block, from, now);
   }
@@ -324,7 +345,7 @@ public final class ChannelBlocks {
     if (isNew) {
       seenHeight = BlockNumbers.higher(seenHeight, number + 1);
       reports.delivered(number, payload.block(), BlockRoute.PUBLISHED, PkiId.NONE, Duration.ZERO);
-      extension.delivered(message, number, BlockRoute.PUBLISHED, now);
+      var ignored = extension.delivered(number, BlockRoute.PUBLISHED, now);
       extension.finished(number, now);
     }
     return problem;

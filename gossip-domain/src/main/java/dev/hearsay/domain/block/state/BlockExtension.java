@@ -12,15 +12,16 @@ import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.trust.VerificationResult;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The seam at which additions to Fabric's block gossip attach to a channel. The default methods add
  * nothing, so you can skip every call to this interface when you read the basic protocol. {@code
  * HearsayBlockExtension} adds parts, compression and lazy push.
  *
- * <p>An extension can move blocks in other ways, but it cannot deliver them. Every block from a
- * peer passes the {@link BlockGate} and is verified. Confined to the node loop. Block numbers are
- * unsigned.
+ * <p>An extension can move blocks in other ways, but it cannot deliver or forward them. Every block
+ * from a peer passes the {@link BlockGate} and is verified. Confined to the node loop. Block
+ * numbers are unsigned.
  */
 public interface BlockExtension {
 
@@ -32,14 +33,26 @@ public interface BlockExtension {
   /** Called when a peer has pushed a block, before the gate sees it. */
   default void pushArrived(long number, PkiId from, Now now) {}
 
-  /** Called when the gate has rejected a pushed block. */
-  default void pushRejected(SignedMessage block, long number, PkiId from, Now now) {}
+  /**
+   * Called when the gate has rejected a pushed block. Returns whether to forward the block anyway,
+   * which the channel does only if it has verified an identical copy.
+   */
+  default boolean pushRejected(SignedMessage block, long number) {
+    return false;
+  }
 
   /** Called with the result of a copy's verification. */
   default void verified(Copy copy, VerificationResult<?> result, Now now) {}
 
-  /** Called when a new block has been stored and, if it came from a peer, passed to subscribers. */
-  default void delivered(SignedMessage block, long number, BlockRoute route, Now now) {}
+  /**
+   * Called when a new block has been stored and, if it came from a peer, passed to subscribers.
+   *
+   * @return the peer that has also pushed a pulled block, if the block should be forwarded for that
+   *     reason
+   */
+  default Optional<PkiId> delivered(long number, BlockRoute route, Now now) {
+    return Optional.empty();
+  }
 
   /**
    * Called before a block is pushed to other peers.
