@@ -31,24 +31,30 @@ final class NegativeAnswers {
   /** A message that a predicate selects is never declined, so old offers must be forgotten. */
   private static final int MAX_OFFERS = 4_096;
 
-  /** Identifies both a request and its response. */
-  private record Exchange(PkiId peer, ChannelId channel, long nonce) {
-    Exchange(PkiId peer, GossipMessage message) {
-      this(peer, message.channel(), message.nonce());
+  /**
+   * Identifies a message. The nonce is not enough, because it is usually 0.
+   *
+   * @param payloadHash 0 for a state request, which must also be found from its response
+   */
+  private record Exchange(PkiId peer, ChannelId channel, long nonce, int payloadHash) {
+    static Exchange of(ReceivedMessage received) {
+      PkiId peer = received.from().peer().pkiId();
+      GossipMessage message = received.signed().message();
+      int hash = received.signed().envelope().payload().hashCode();
+      return message.content() instanceof Content.RemoteStateRequest
+          ? ofStateTransfer(peer, message)
+          : new Exchange(peer, message.channel(), message.nonce(), hash);
     }
 
-    Exchange(ReceivedMessage received) {
-      this(received.from().peer().pkiId(), received.signed().message());
+    static Exchange ofStateTransfer(PkiId peer, GossipMessage message) {
+      return new Exchange(peer, message.channel(), message.nonce(), 0);
     }
   }
 
+  /** Identical messages share an offer, which is answered only if all of them are declined. */
   private static final class Offer {
-    private int undecided;
-    private boolean isAnswerWithheld;
-
-    Offer(int subscribers) {
-      undecided = subscribers;
-    }
+    private long undecided;
+    private long withheldAnswers;
   }
 
   private final Predicate<ChannelId> isKnownChannel;
@@ -67,15 +73,19 @@ final class NegativeAnswers {
 
   /** Records how many subscribers have received a message. */
   void offered(ReceivedMessage message, int subscribers) {
-    if (Input.Command.Decline.appliesTo(message.content())) {
-      offers.compute(
-          new Exchange(message), (key, former) -> subscribers > 0 ? new Offer(subscribers) : null);
+    if (!Input.Command.Decline.appliesTo(message.content())) {
+      return;
+    }
+    if (subscribers == 0) {
+      offers.remove(Exchange.of(message));
+    } else {
+      offers.computeIfAbsent(Exchange.of(message), first -> new Offer()).undecided += subscribers;
     }
   }
 
   /** Handles a message about private data, which only a subscriber can accept. */
   void receivePrivateData(ReceivedMessage message, Now now) {
-    if (!withhold(new Exchange(message))) {
+    if (!withhold(Exchange.of(message))) {
       answer(message, now);
     }
   }
@@ -85,24 +95,24 @@ final class NegativeAnswers {
     return read instanceof Completed.Answered(PkiId requester, var response)
         && response.content() instanceof Content.RemoteStateResponse(var blocks)
         && blocks.isEmpty()
-        && withhold(new Exchange(requester, response.message()));
+        && withhold(Exchange.ofStateTransfer(requester, response.message()));
   }
 
   private boolean withhold(Exchange exchange) {
     Offer offer = offers.get(exchange);
     if (offer != null) {
-      offer.isAnswerWithheld = true;
+      offer.withheldAnswers++;
     }
     return offer != null;
   }
 
   /** Records that one subscriber has declined a message. */
   void declined(ReceivedMessage message, Now now) {
-    Exchange exchange = new Exchange(message);
+    Exchange exchange = Exchange.of(message);
     Offer offer = offers.get(exchange);
     if (offer != null && --offer.undecided == 0) {
       offers.remove(exchange);
-      if (offer.isAnswerWithheld) {
+      for (long i = 0; i < offer.withheldAnswers; i++) {
         answer(message, now);
       }
     }

@@ -165,6 +165,37 @@ class PassedThroughMessagesTest extends SimulatedChannelFixture {
   }
 
   @Test
+  void onlyAMessageThatEverySubscriberDeclinesIsRejectedAlthoughAllNoncesAreZero() {
+    subscribeToEverything(SUBSCRIPTION);
+    subscribeToEverything(SUBSCRIPTION + 1);
+    ReceivedMessage first = sendWithoutNonce(1);
+    ReceivedMessage copy = sendWithoutNonce(1);
+    ReceivedMessage second = sendWithoutNonce(2);
+    ReceivedMessage unwanted = sendWithoutNonce(3);
+
+    List.of(first, copy, second, unwanted).forEach(this::decline);
+    assertRejected(foreignPeer);
+    decline(unwanted);
+
+    assertRejected(foreignPeer, Rejection.NO_SUBSCRIBER);
+    assertThat(acknowledgements(0)).hasSize(1);
+  }
+
+  @Test
+  void eachOfTwoIdenticalMessagesIsRefusedIfBothAreDeclined() {
+    subscribeToEverything(SUBSCRIPTION);
+
+    List.of(sendWithoutNonce(1), sendWithoutNonce(1)).forEach(this::decline);
+
+    assertThat(acknowledgements(0)).hasSize(2);
+  }
+
+  private ReceivedMessage sendWithoutNonce(int transaction) {
+    foreignPeer.send(messages.of(messages.privateData(transaction).content()));
+    return lastOffered();
+  }
+
+  @Test
   void nodeServesItsBlocksAlthoughASubscriberSeesTheRequest() {
     subscribeToEverything(SUBSCRIPTION);
     execute(target, new Command.Gossip(channel.block(1)));
@@ -217,13 +248,19 @@ class PassedThroughMessagesTest extends SimulatedChannelFixture {
     target.command(new Command.SubscribePassThrough(subscription, Interest.EVERYTHING));
   }
 
+  private ReceivedMessage lastOffered() {
+    return target.replies().passedThrough().stream()
+        .filter(message -> Command.Decline.appliesTo(message.content()))
+        .toList()
+        .getLast();
+  }
+
   private void decline() {
-    ReceivedMessage request =
-        target.replies().passedThrough().stream()
-            .filter(message -> Command.Decline.appliesTo(message.content()))
-            .toList()
-            .getLast();
-    target.command(new Command.Decline(request));
+    decline(lastOffered());
+  }
+
+  private void decline(ReceivedMessage message) {
+    target.command(new Command.Decline(message));
     simulation.run(Duration.ofMillis(100));
   }
 
