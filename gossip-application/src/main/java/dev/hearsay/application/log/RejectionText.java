@@ -18,7 +18,7 @@ final class RejectionText {
   private static String effect(Rejection reason) {
     return switch (reason) {
       case SUBSCRIBER_FULL -> "not delivered to";
-      case LANE_FULL, NO_ROUTE, UNREACHABLE -> "not sent to";
+      case LANE_FULL, NO_ROUTE, UNREACHABLE, TOO_MANY_PENDING_ACKS -> "not sent to";
       case HANDSHAKE_EXPECTED,
           HANDSHAKE_TIMEOUT,
           TLS_BINDING_MISMATCH,

@@ -148,6 +148,7 @@ class EventLogTest {
     log.on(new GossipEvent.Rejected(Rejection.UNREACHABLE, "peer1", "connection refused"));
     log.on(new GossipEvent.Rejected(Rejection.UNREACHABLE, "peer2", ""));
     log.on(new GossipEvent.Rejected(Rejection.SUBSCRIBER_FULL, "ledger", ""));
+    log.on(new GossipEvent.Rejected(Rejection.TOO_MANY_PENDING_ACKS, "peer2", ""));
 
     assertLogged(
         "WARN rejected data from peer1: PKI-ID mismatch (claims another)",
@@ -156,7 +157,8 @@ class EventLogTest {
         "WARN not sent to peer1: lane full (the lane is BLOCKS)",
         "DEBUG not sent to peer1: connection refused",
         "DEBUG not sent to peer2: unreachable",
-        "WARN not delivered to ledger: subscriber full");
+        "WARN not delivered to ledger: subscriber full",
+        "WARN not sent to peer2: too many pending acks");
   }
 
   @ParameterizedTest

@@ -194,8 +194,7 @@ final class MessageSender {
   void sendAcked(PeerAddress target, long token, GossipMessage message, Duration timeout, Now now) {
     PkiId peer = target.peer();
     if (acks.isFull()) {
-      context.countRejection(
-          Rejection.OVERLOADED, peer.toString(), "too many pending acknowledgments");
+      context.countRejection(Rejection.TOO_MANY_PENDING_ACKS, peer.toString(), "");
       context.listener().acknowledged(token, peer, "too many pending acknowledgments", now);
       return;
     }

@@ -189,7 +189,11 @@ public enum Rejection {
   /** The store rejected the private data, usually because the store is full. */
   NOT_STORED,
   /** Private data could not be read or written. */
-  STORE_FAILED;
+  STORE_FAILED,
+
+  // ---- Acknowledgments ----
+  /** A message was not sent, because this node is waiting for too many acknowledgments. */
+  TOO_MANY_PENDING_ACKS;
 
   /**
    * Returns the name in readable form. For example, {@code BAD_PKI_ID_LENGTH} becomes {@code bad

@@ -130,7 +130,7 @@ class AcknowledgementsTest {
     assertThat(node.listener.reports)
         .containsExactly(
             "proved ann@Org1", "acknowledged 3 ann 'too many pending acknowledgments'");
-    assertThat(node.rejections()).containsExactly(Rejection.OVERLOADED);
+    assertThat(node.rejections()).containsExactly(Rejection.TOO_MANY_PENDING_ACKS);
   }
 
   @Test

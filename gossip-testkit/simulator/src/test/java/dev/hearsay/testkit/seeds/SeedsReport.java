@@ -21,8 +21,9 @@ import java.util.Set;
 final class SeedsReport {
 
   /**
-   * Reasons of {@code PrivateDataHandler}, which runs above a node and not in simulations, and of
-   * orderers that change, which those of simulated channels do not.
+   * Reasons of {@code PrivateDataHandler}, which runs above a node and not in simulations; of
+   * orderers that change, which those of simulated channels do not; and of an application that
+   * sends without waiting, which no scenario does.
    */
   private static final Set<Rejection> NOT_SIMULATED =
       EnumSet.of(
@@ -30,7 +31,8 @@ final class SeedsReport {
           Rejection.BAD_COLLECTION,
           Rejection.COLLECTION_RULE_NOT_MET,
           Rejection.NOT_STORED,
-          Rejection.STORE_FAILED);
+          Rejection.STORE_FAILED,
+ Rejection.TOO_MANY_PENDING_ACKS);
 
   private final Map<FaultKind, Long> faults = new EnumMap<>(FaultKind.class);
   private final Map<Rejection, Long> rejections = new EnumMap<>(Rejection.class);
