@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire;
 
-import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import java.util.List;
 
-/** A reader for the contents of the transactions in a block. */
-@InternalApi
+/**
+ * A reader for the contents of the transactions in a block. The transactions have not been
+ * validated, so they include those that Fabric peers mark as invalid.
+ */
 public final class TransactionPayloads {
 
   private TransactionPayloads() {}

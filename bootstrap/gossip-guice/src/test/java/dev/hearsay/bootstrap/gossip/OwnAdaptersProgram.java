@@ -7,8 +7,6 @@ import com.google.inject.Stage;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.MessageFilter;
-import dev.hearsay.domain.config.ChannelConfig;
-import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -18,13 +16,10 @@ import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
-import dev.hearsay.testkit.crypto.KeylessCrypto;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -40,8 +35,7 @@ public final class OwnAdaptersProgram implements Callable<String> {
   private GossipService start(String name, GossipMetrics listener) {
     Endpoint endpoint = Endpoint.of(name, 7051);
     var transport = TransportAdapter.withoutTls(links.join(name, endpoint), endpoint::port);
-    var identity = authority.newIdentity(ORG, name, Instant.MAX);
-    var crypto = CryptoAdapter.of(new KeylessCrypto(authority, identity, Set.of()));
+    var crypto = authority.newCrypto(ORG, name);
     var service = new ServiceModule(endpoint.text()).bootstrap("a:7051").metrics(listener);
     Module adapters =
         binder -> {
@@ -51,10 +45,6 @@ public final class OwnAdaptersProgram implements Callable<String> {
     service.settings(NodeSettings.defaults().faster(20));
     return Guice.createInjector(Stage.PRODUCTION, service, adapters)
         .getInstance(GossipService.class);
-  }
-
-  private static List<Organization> only(OrgId org) {
-    return List.of(new Organization(org, Bytes.EMPTY, List.of(), List.of()));
   }
 
   @Override
@@ -70,7 +60,7 @@ public final class OwnAdaptersProgram implements Callable<String> {
         var b = start("b", listener);
         var blocks = b.accept(MessageFilter.blocksOf(CHANNEL))) {
       for (GossipService node : List.of(a, b)) {
-        node.joinChan(new ChannelConfig(CHANNEL, 1, only(ORG), only(new OrgId("OrdererMSP"))));
+        node.joinChan(authority.newChannel(CHANNEL, ORG));
         node.updateLedgerHeight(1, CHANNEL);
       }
       a.gossipBlock(CHANNEL, 1, authority.newBlock(CHANNEL, 1, Bytes.utf8("hello")));

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.crypto;
 
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
@@ -8,6 +10,7 @@ import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.Sha256;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
+import dev.hearsay.domain.provider.CryptoAdapter;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.Collections;
@@ -16,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Issues and revokes the identities in one simulation, and computes all signatures. A signature is
@@ -76,6 +80,31 @@ public final class KeylessAuthority {
     KeylessIdentity identity = KeylessIdentity.of(org, name, caOf(org), notAfter);
     issued.put(identity.validated().identity(), identity);
     return identity.validated();
+  }
+
+  /**
+   * Creates the crypto adapter of a node whose identity never expires. The node trusts its own
+   * organization, and the organizations in the channels that it joins.
+   *
+   * @param name distinguishes nodes within an organization
+   */
+  public CryptoAdapter newCrypto(OrgId org, String name) {
+    return CryptoAdapter.of(new KeylessCrypto(this, newIdentity(org, name, Instant.MAX), Set.of()));
+  }
+
+  /**
+   * Returns the configuration of a channel that accepts the blocks of {@link #newBlock}. The
+   * channel has no anchor peers, so introduce nodes of different organizations with {@code
+   * GossipService.connect} and a {@code Seed.Anchor}.
+   */
+  public ChannelConfig newChannel(ChannelId channel, OrgId... members) {
+    List<Organization> orderers = List.of(organization(new OrgId("OrdererMSP")));
+    return new ChannelConfig(
+        channel, /* sequence= */ 1, Stream.of(members).map(this::organization).toList(), orderers);
+  }
+
+  private Organization organization(OrgId org) {
+    return new Organization(org, mspOf(org), List.of(), List.of());
   }
 
   /**
@@ -222,6 +251,12 @@ public final class KeylessAuthority {
   public static Bytes headerOf(Bytes block) {
     int hashes = linkOf(block).isKnown() ? PREVIOUS.length() + HASH_LENGTH : 0;
     return block.slice(0, endOfNumber(block) + hashes);
+  }
+
+  /** Returns the data that was passed to {@link #newBlock}. */
+  public static Bytes dataOf(Bytes block) {
+    int start = headerOf(block).length();
+    return block.slice(start, block.length() - start);
   }
 
   /** Returns the block's hash, which is a signature of everything except the metadata. */
