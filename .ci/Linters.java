@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -35,8 +36,11 @@ public final class Linters {
             "-classpath",
             classPath,
             // The course's checks need its starter code, whose unfinished methods are not linted.
+            // The system tests need the service's sample.
             "-sourcepath",
-            root.resolve("dist/course/src/main/java").toString(),
+            root.resolve("dist/course/src/main/java")
+                + File.pathSeparator
+                + root.resolve("dist/service/src/main/java"),
             "-implicit:none",
             "-processorpath",
             System.getProperty("java.class.path"),

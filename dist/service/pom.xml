@@ -34,6 +34,23 @@
       <artifactId>slf4j-simple</artifactId>
       <version>2.0.20</version>
     </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-testkit-memory</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <version>5.14.5</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <version>4.4.0</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -63,16 +80,17 @@
         <version>3.16.0</version>
       </plugin>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <version>3.6.1</version>
+      </plugin>
+      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.6.4</version>
         <configuration>
           <executable>java</executable>
-          <!-- The first two options prevent warnings about gRPC and Guice on recent Java versions. -->
-          <commandlineArgs>
-            --enable-native-access=ALL-UNNAMED -Dguice_bytecode_gen_option=DISABLED
-            -classpath %classpath example.TwoOrganizations
-          </commandlineArgs>
+          <!-- The first option prevents a warning about gRPC's native library on recent Java versions. -->
+          <commandlineArgs>--enable-native-access=ALL-UNNAMED -classpath %classpath example.TwoOrganizations</commandlineArgs>
         </configuration>
       </plugin>
     </plugins>

@@ -79,6 +79,7 @@ public final class Minimal {
       a.gossipBlock(CHANNEL, block.number(), block.serialized());
       a.updateLedgerHeight(block.number() + 1, CHANNEL);
 
+      // With more than one block, b must also report its height; see docs/howto/use-the-service.md.
       var received = (DataMessage) blocks.poll(Duration.ofSeconds(60)).orElseThrow().content();
       return "received block %s from %s over %s"
           .formatted(

@@ -9,18 +9,18 @@ import dev.hearsay.application.service.Await;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
+import dev.hearsay.application.service.SendCriteria;
 import dev.hearsay.bootstrap.gossip.GossipModule;
 import dev.hearsay.crypto.generate.ExampleNetwork;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.message.Content.DataMessage;
 import dev.hearsay.domain.message.Content.PrivateDataMessage;
 import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.wire.TransactionPayloads;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.List;
 
 public class TwoOrganizations {
   static final ChannelId CHANNEL = ChannelId.of("mychannel");
@@ -46,27 +46,30 @@ public class TwoOrganizations {
     try (var a = start(first);
         var b = start(second.bootstrap(a.selfMembershipInfo().externalEndpoint().text()));
         var c = start(third)) {
-      var blocks = c.accept(MessageFilter.blocksOf(CHANNEL));
-      var messages =
-          a.acceptPassThrough(
-              MessageFilter.<IncomingMessage>everything().saying(PrivateDataMessage.class));
       var channel = network.channel(CHANNEL, a.selfMembershipInfo().externalEndpoint().text());
-      for (var node : List.of(a, b, c)) {
-        Await.result(node.joinChan(channel), TIMEOUT);
-        node.updateLedgerHeight(1, CHANNEL);
-      }
+      var publisher = new Replica(a, channel, block -> {});
+      new Replica(b, channel, block -> {});
+      new Replica(c, channel, block -> print("c", TransactionPayloads.in(block).getFirst()));
 
       var block = network.orderer(CHANNEL).next("hello");
-      a.gossipBlock(CHANNEL, block.number(), block.serialized());
-      a.updateLedgerHeight(block.number() + 1, CHANNEL);
-      var data = (DataMessage) blocks.poll(TIMEOUT).orElseThrow().content();
-      System.out.println("c received block " + data.payload().number());
-      c.updateLedgerHeight(data.payload().number() + 1, CHANNEL);
+      publisher.publish(block.number(), block.serialized());
+      publisher.awaitCopies(2);
 
+      a.acceptPassThrough(
+              MessageFilter.<IncomingMessage>everything().saying(PrivateDataMessage.class))
+          .consume(message -> {
+            print("a", ((PrivateDataMessage) message.content()).payload().rwset());
+            message.acknowledge(null);
+          });
       var payload = new PrivatePayload("notes", "app", "tx1", Bytes.utf8("thanks"), 0, Bytes.EMPTY);
-      c.send(GossipMessage.of(new PrivateDataMessage(payload)), a.selfMembershipInfo().address());
-      var message = (PrivateDataMessage) messages.poll(TIMEOUT).orElseThrow().content();
-      System.out.println("a received " + message.payload().rwset().toUtf8());
+      var recipient = a.selfMembershipInfo().pkiId();
+      var toA = SendCriteria.of(TIMEOUT, 1, 1).matching(peer -> peer.pkiId().equals(recipient));
+      Await.result(
+          c.sendByCriteria(GossipMessage.of(new PrivateDataMessage(payload)), toA), TIMEOUT);
     }
+  }
+
+  static void print(String node, Bytes text) {
+    System.out.println(node + " received " + text.toUtf8());
   }
 }

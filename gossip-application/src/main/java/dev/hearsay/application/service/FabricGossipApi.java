@@ -44,7 +44,8 @@ public interface FabricGossipApi extends AutoCloseable {
 
   /**
    * Sends an unsigned message to peers on a best-effort basis. Messages that cannot be delivered
-   * are dropped and counted. The tag is not checked.
+   * are dropped and counted. By default, at most 200 messages are queued for a peer, so use {@link
+   * #sendByCriteria} for a burst. The tag is not checked.
    *
    * @param peers the recipients, whose PKI-IDs must be known
    * @return a stage that completes when the message is queued for sending, which does not guarantee
@@ -90,7 +91,8 @@ public interface FabricGossipApi extends AutoCloseable {
   /**
    * Reports that the application's ledger for a channel holds all blocks below {@code height},
    * which is unsigned. These blocks are no longer delivered, and the next StateInfo advertises the
-   * height to other peers.
+   * height to other peers. Blocks arrive in any order, so report the lowest missing number, not the
+   * number after the latest block.
    */
   CompletionStage<Void> updateLedgerHeight(long height, ChannelId channel);
 
@@ -109,9 +111,10 @@ public interface FabricGossipApi extends AutoCloseable {
    * once, even after it has been added to the ledger.
    *
    * @return a stage that completes when the message is stored and the backlog of blocks to push is
-   *     small enough. A caller that waits for this stage therefore publishes no faster than the
-   *     network can forward blocks. If a peer has not accepted any data for two seconds, the blocks
-   *     queued for it are excluded from the backlog. The stage fails with {@link
+   *     small enough, even if no peer is known yet. It does not confirm delivery. A caller that
+   *     waits for this stage therefore publishes no faster than the network can forward blocks. If
+   *     a peer has not accepted any data for two seconds, the blocks queued for it are excluded
+   *     from the backlog. The stage fails with {@link
    *     java.util.concurrent.RejectedExecutionException} if too many calls are already waiting. It
    *     fails with {@link ForkedBlockException} if a block does not belong to its channel's chain;
    *     such a block is neither stored nor pushed.

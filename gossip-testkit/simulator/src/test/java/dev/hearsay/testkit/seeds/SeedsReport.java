@@ -32,7 +32,7 @@ final class SeedsReport {
           Rejection.COLLECTION_RULE_NOT_MET,
           Rejection.NOT_STORED,
           Rejection.STORE_FAILED,
- Rejection.TOO_MANY_PENDING_ACKS);
+          Rejection.TOO_MANY_PENDING_ACKS);
 
   private final Map<FaultKind, Long> faults = new EnumMap<>(FaultKind.class);
   private final Map<Rejection, Long> rejections = new EnumMap<>(Rejection.class);

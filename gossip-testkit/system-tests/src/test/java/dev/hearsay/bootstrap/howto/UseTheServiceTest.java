@@ -2,10 +2,12 @@
 package dev.hearsay.bootstrap.howto;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.inject.Guice;
 import com.google.inject.Injector;
 import com.google.inject.Module;
+import com.google.inject.multibindings.Multibinder;
 import com.google.inject.util.Modules;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.GossipService;
@@ -18,6 +20,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.metrics.MetricsEndpoint;
@@ -80,6 +83,22 @@ class UseTheServiceTest {
       assertThat(blocks.poll(TIMEOUT)).isPresent();
       assertThat(CountingCrypto.SIGNATURES).hasPositiveValue();
       assertThat(log.lines().toString()).doesNotContain("wrap", "port:", "adapter");
+    }
+  }
+
+  @Test
+  void injectedListenerSeesAPeerComeAndGo() {
+    Module listener =
+        binder ->
+            Multibinder.newSetBinder(binder, GossipMetrics.class).addBinding().to(MemberLog.class);
+
+    try (LogCapture log = new LogCapture("members");
+        var a = start(module(0, 0), listener)) {
+      try (var b =
+          start(module(1, 0).bootstrap(a.selfMembershipInfo().externalEndpoint().text()))) {
+        await().atMost(TIMEOUT).until(() -> log.contains("live peers: 1", 1));
+      }
+      await().atMost(TIMEOUT).until(() -> log.contains("live peers: 0", 1));
     }
   }
 

@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap.howto;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.inject.Guice;
+import com.google.inject.Module;
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.service.Await;
+import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.IncomingMessage;
+import dev.hearsay.application.service.MessageFilter;
+import dev.hearsay.application.service.SendCriteria;
+import dev.hearsay.bootstrap.gossip.ServiceModule;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.discovery.Seed;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.message.Content.PrivateDataMessage;
+import dev.hearsay.domain.message.Content.PrivatePayload;
+import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.domain.provider.TransportAdapter;
+import dev.hearsay.testkit.crypto.KeylessAuthority;
+import dev.hearsay.testkit.memory.Delivery;
+import dev.hearsay.testkit.memory.MemoryNetwork;
+import example.Replica;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The code in {@code docs/howto/use-the-service.md}, under the conditions of real use. */
+@Timeout(300)
+class ReplicaFaultsTest {
+  private static final ChannelId CHANNEL = ChannelId.of("mychannel");
+  private static final OrgId ORG = new OrgId("Org1MSP");
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  private final MemoryNetwork network = new MemoryNetwork(Delivery.immediate());
+  private final KeylessAuthority authority = new KeylessAuthority("test");
+  private final ChannelConfig config = authority.newChannel(CHANNEL, ORG, new OrgId("Org2MSP"));
+  private final List<Bytes> received = new CopyOnWriteArrayList<>();
+
+  @AutoClose private final Closer closer = new Closer();
+
+  private GossipService start(String name, OrgId org) {
+    var endpoint = Endpoint.of(name, 7051);
+    var transport = TransportAdapter.withoutTls(network.join(name, endpoint), endpoint::port);
+    Module adapters =
+        binder -> {
+          binder.bind(TransportAdapter.class).toInstance(transport);
+          binder.bind(CryptoAdapter.class).toInstance(authority.newCrypto(org, name));
+        };
+    var service = new ServiceModule(endpoint.text()).settings(NodeSettings.defaults().faster(10));
+    return closer.register(
+        Guice.createInjector(service, adapters).getInstance(GossipService.class));
+  }
+
+  private static void connectToA(GossipService node) {
+    node.connect(new Seed.Anchor(Endpoint.of("a", 7051), ORG));
+  }
+
+  /** Returns blocks 1 to {@code count}, which form a hash chain. */
+  private List<Bytes> chain(int count, String text) {
+    List<Bytes> chain = new ArrayList<>();
+    for (int number = 1; number <= count; number++) {
+      Bytes previous = chain.isEmpty() ? Bytes.EMPTY : chain.getLast();
+      chain.add(authority.newBlock(CHANNEL, number, previous, Bytes.utf8(text)));
+    }
+    return chain;
+  }
+
+  private void assertReceives(List<Bytes> chain) {
+    await().atMost(TIMEOUT).until(() -> received.size() >= chain.size());
+    assertThat(received).isEqualTo(chain);
+  }
+
+  /** A node keeps only 100 blocks in memory, so older ones must come from the replica. */
+  @ParameterizedTest
+  @CsvSource({"100, Org1MSP", "100, Org2MSP", "400, Org1MSP"})
+  void lateNodeGetsEveryBlockWhileMoreAreBeingPublished(int count, String org) throws Exception {
+    List<Bytes> chain = chain(count, "entry");
+    Replica publisher = new Replica(start("a", ORG), config, block -> {});
+    for (int number = 1; number <= count - 10; number++) {
+      publisher.publish(number, chain.get(number - 1));
+    }
+
+    GossipService late = start("late", new OrgId(org));
+    new Replica(late, config, received::add);
+    connectToA(late);
+    await().atMost(TIMEOUT).until(() -> !late.peersOfChannel(CHANNEL).isEmpty());
+    for (int number = count - 9; number <= count; number++) {
+      publisher.publish(number, chain.get(number - 1));
+    }
+
+    assertReceives(chain);
+    assertThat(KeylessAuthority.dataOf(received.getLast()).toUtf8()).isEqualTo("entry");
+  }
+
+  /** Returns a node that pushes to a replica, but has no replica itself. */
+  private GossipService pusher() throws Exception {
+    GossipService pusher = start("a", ORG);
+    Await.result(pusher.joinChan(config), TIMEOUT);
+    pusher.updateLedgerHeight(1, CHANNEL);
+    GossipService reader = start("reader", ORG);
+    new Replica(reader, config, received::add);
+    connectToA(reader);
+    await().atMost(TIMEOUT).until(() -> !pusher.peersOfChannel(CHANNEL).isEmpty());
+    return pusher;
+  }
+
+  @Test
+  void blocksThatArriveInAnyOrderAreAppliedOnceAndInOrder() throws Exception {
+    List<Bytes> chain = chain(100, "entry");
+    List<Integer> numbers = new ArrayList<>(IntStream.rangeClosed(1, 100).boxed().toList());
+    Collections.shuffle(numbers, new Random(1));
+    GossipService pusher = pusher();
+
+    for (int number : numbers) {
+      Await.result(pusher.gossipBlock(CHANNEL, number, chain.get(number - 1)), TIMEOUT);
+    }
+
+    assertReceives(chain);
+  }
+
+  @Test
+  void blockOfAForkIsNotApplied() throws Exception {
+    List<Bytes> chain = chain(2, "entry");
+    GossipService pusher = pusher();
+    Await.result(pusher.gossipBlock(CHANNEL, 2, chain(2, "fork").getLast()), TIMEOUT);
+    pusher.close();
+
+    Replica publisher = new Replica(start("a", ORG), config, block -> {});
+    publisher.publish(1, chain.get(0));
+    publisher.publish(2, chain.get(1));
+
+    assertReceives(chain);
+  }
+
+  @Test
+  void publisherThatKnowsNoPeerYetLosesNothingIfItAwaitsACopyBeforeItCloses() throws Exception {
+    List<Bytes> chain = chain(1, "entry");
+    GossipService reader = start("reader", ORG);
+    new Replica(reader, config, received::add);
+
+    try (GossipService node = start("a", ORG)) {
+      Replica publisher = new Replica(node, config, block -> {});
+      publisher.publish(1, chain.getFirst());
+      connectToA(reader);
+      publisher.awaitCopies(1);
+
+      assertThat(received).isEqualTo(chain);
+    }
+  }
+
+  @Test
+  void senderThatAwaitsEachAcknowledgmentLosesNoMessageOfABurst() throws Exception {
+    AtomicInteger handled = new AtomicInteger();
+    start("a", ORG)
+        .acceptPassThrough(
+            MessageFilter.<IncomingMessage>everything().saying(PrivateDataMessage.class))
+        .consume(message -> {
+          handled.incrementAndGet();
+          message.acknowledge(null);
+        });
+    GossipService sender = start("sender", ORG);
+    sender.connect(new Seed.Bootstrap(Endpoint.of("a", 7051)));
+    await().atMost(TIMEOUT).until(() -> !sender.peers().isEmpty());
+    var data = new PrivatePayload("notes", "app", "tx", Bytes.wrap(new byte[1000]), 0, Bytes.EMPTY);
+    var message = GossipMessage.of(new PrivateDataMessage(data));
+
+    for (int i = 0; i < 5_000; i++) {
+      Await.result(sender.sendByCriteria(message, SendCriteria.of(TIMEOUT, 1, 1)), TIMEOUT);
+    }
+
+    assertThat(handled).hasValue(5_000);
+  }
+}
