@@ -5,15 +5,15 @@
  * Each port states what it does not promise, and has a contract test. {@code
  * docs/reference/ports.md} lists their adapters.
  *
- * <p>These are all the driven ports of the gossip service:
+ * <p><b>What you implement.</b> To replace an adapter of the gossip service, implement its port:
  *
  * <ul>
  *   <li>Network: {@link dev.hearsay.domain.port.Comm} and {@link dev.hearsay.domain.port.TlsTrust}.
- *   <li>Cryptography: {@link dev.hearsay.domain.port.MessageCryptoService}, {@link
+ *   <li>Cryptography: {@link dev.hearsay.domain.port.MessageCryptoService}, through its
+ *       subinterface {@link dev.hearsay.domain.port.StrictCryptoService}, as well as {@link
  *       dev.hearsay.domain.port.SecurityAdvisor} and {@link
  *       dev.hearsay.domain.port.ChannelConfigurations}.
- *   <li>Formats: {@link dev.hearsay.domain.port.MessageCodec} and {@link
- *       dev.hearsay.domain.port.Compressor}.
+ *   <li>Wire format: {@link dev.hearsay.domain.port.MessageCodec}.
  *   <li>Reading stored blocks: {@link dev.hearsay.domain.port.BlockReader}.
  *   <li>Timers, slow work and random numbers: {@link dev.hearsay.domain.port.Scheduler}, {@link
  *       dev.hearsay.domain.port.Offload} and {@link dev.hearsay.domain.port.Randomness}.
@@ -26,9 +26,31 @@
  * source code of {@code peer-application}, the package {@code dev.hearsay.application.peer} lists
  * them with the peer's other ports.
  *
- * <p>The remaining types are not ports. They are the roles that make up {@code
- * MessageCryptoService}, the listeners and values that ports pass, base classes for wrappers, and
- * helpers for calling a port.
+ * <p>To wrap an adapter, extend {@link dev.hearsay.domain.port.ForwardingComm} or {@link
+ * dev.hearsay.domain.port.ForwardingCryptoService}.
+ *
+ * <p><b>What your adapter calls.</b> The node implements {@link
+ * dev.hearsay.domain.port.CommListener} and {@link dev.hearsay.domain.port.OrdererListener}, and an
+ * adapter reports to them. The rest of the API consists of the six roles that make up {@code
+ * MessageCryptoService}, and of the values and exceptions that the ports use.
+ *
+ * <p><b>Internal.</b> Types and members that are marked {@code InternalApi} can change in any
+ * release. The types are the {@link dev.hearsay.domain.port.Compressor} port, {@code
+ * BlockMessages}, {@code ForwardingMetrics}, {@code InlineListener}, {@code ListenerGroup}, {@code
+ * Metric} and {@code TlsFailure}, and nested types such as {@code Comm.Resolver}.
+ *
+ * <p><b>Only for compatibility.</b> The following keep existing adapters working. Do not copy them
+ * into a new port:
+ *
+ * <ul>
+ *   <li>The default methods of {@code MessageCryptoService} that disable a {@link
+ *       dev.hearsay.domain.port.SecurityCheck}, and {@code DefaultMethodProbe}, which detects them.
+ *       Make every method of a new port abstract.
+ *   <li>The search for a {@code Comm.Resolver} in the node's {@code TlsTrust}. Make a new
+ *       capability a port of its own.
+ *   <li>The block number with which an {@code OrdererClient.DeliverRequest} asks for the newest
+ *       block. Give a new kind of request its own type.
+ * </ul>
  */
 @NullMarked
 package dev.hearsay.domain.port;
