@@ -56,7 +56,10 @@ public class Application {
         .start();
   }
 
-  /** Publishes blocks once both nodes are running. */
+  /**
+   * Publishes blocks once both nodes are running. The nodes may not have met yet, so the
+   * application must keep running until the blocks have arrived.
+   */
   @Bean
   CommandLineRunner publishing(EmbeddedNode publisher, EmbeddedNode subscriber) {
     return arguments -> {

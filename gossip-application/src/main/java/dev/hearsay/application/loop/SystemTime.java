@@ -5,7 +5,7 @@ import dev.hearsay.domain.time.Now;
 import java.time.Instant;
 import java.util.function.Supplier;
 
-/** The adapter for the time port, {@code Supplier<Now>}, that reads the system clocks. */
+/** Reads the system clocks for a running node. The simulator supplies virtual time instead. */
 public final class SystemTime implements Supplier<Now> {
 
   @Override

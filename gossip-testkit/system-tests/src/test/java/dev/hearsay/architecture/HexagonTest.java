@@ -292,14 +292,14 @@ final class HexagonTest {
   static final ArchRule APPLICATION_READS_NO_CLOCK =
       noClasses()
           .that(APPLICATION)
-          // Exception: SystemTime is the adapter for the time port.
+          // Exception: SystemTime supplies the current time to a running node.
           .and(not(named("application.loop.SystemTime")))
           // Exception: a Deadline limits how long a real thread blocks, which no other clock can
           // do.
           .and(not(named("application.base.Deadline")))
           .should()
           .accessTargetWhere(NondeterministicCalls.clocks())
-          .because("time comes from a port, so tests and the simulator can supply it");
+          .because("time is passed in, so tests and the simulator can supply it");
 
   // ---- everywhere
 
