@@ -129,6 +129,7 @@ public final class Main extends CommandGroup {
     PrintWriter err = new PrintWriter(System.err, true, System.err.charset());
     int code = ExitCodes.FAILURE;
     try {
+      disableGeneratedClasses();
       HeapGrowth.limitSoon();
       if (args.length > 0 && args[0].equals("node") && LogLibrary.hasLogback()) {
         JdkLogBridge.install();
@@ -142,6 +143,11 @@ public final class Main extends CommandGroup {
     }
   }
 
+  /** This also disables Guice AOP, so it is only for a JVM that runs nothing but Hearsay. */
+  static void disableGeneratedClasses() {
+    System.getProperties().putIfAbsent(GENERATED_CLASSES, "DISABLED");
+  }
+
   /**
    * Runs the CLI. Interrupting the calling thread stops a command that would otherwise run
    * indefinitely.
@@ -151,7 +157,6 @@ public final class Main extends CommandGroup {
   public static int run(String[] args, PrintWriter out, PrintWriter err) {
     System.getProperties().putIfAbsent(MAX_HTTP_CONNECTIONS, "1000");
     System.getProperties().putIfAbsent(IGNORED_TLS_EXTENSIONS, "server_name");
-    System.getProperties().putIfAbsent(GENERATED_CLASSES, "DISABLED");
     DnsCache.shorten();
     LogLibrary.select();
     return commandLine(args).setOut(out).setErr(err).execute(args);

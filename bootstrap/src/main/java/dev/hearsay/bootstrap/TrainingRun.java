@@ -57,6 +57,7 @@ public final class TrainingRun {
    * Runs the training workload. Throws an exception if any command other than {@code node} fails.
    */
   public static void main(String[] args) throws IOException, InterruptedException {
+    Main.disableGeneratedClasses();
     // This process may run unattended, so make sure that it exits even if something hangs.
     var ignored =
         Threads.timer("watchdog")

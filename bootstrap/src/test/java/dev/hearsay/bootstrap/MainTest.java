@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -23,6 +24,15 @@ import org.junit.jupiter.api.io.TempDir;
 class MainTest {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
+
+  @Test
+  void runningACommandLeavesGuiceAopToTheApplication() {
+    PrintWriter ignored = new PrintWriter(Writer.nullWriter());
+
+    assertThat(Main.run(new String[] {"--version"}, ignored, ignored)).isZero();
+
+    assertThat(System.getProperty("guice_bytecode_gen_option")).isNull();
+  }
 
   @Test
   void versionIsPrinted() {
