@@ -35,6 +35,7 @@ public final class Replica {
     this.channel = config.channel();
     this.application = application;
     node.serveBlocks(channel, number -> Optional.ofNullable(blocks.headMap(height).get(number)));
+    node.requireEveryBlock(channel, true);
     var news = node.acceptChain(channel); // Subscribe before joining, so that nothing is missed.
     Await.result(node.joinChan(config), TIMEOUT);
     node.updateLedgerHeight(height, channel);
@@ -48,7 +49,7 @@ public final class Replica {
         delivery.done();
       }
       case ChainNews.Withdrawn fork -> blocks.subMap(fork.from(), fork.to()).clear();
-      case BlockNews.GivenUp gap -> throw new IllegalStateException("no peer has " + gap);
+      case BlockNews.GivenUp gap -> throw new IllegalStateException("unexpected " + gap);
     }
   }
 
@@ -68,7 +69,7 @@ public final class Replica {
 
   /** Waits until this many other nodes have reported that they have this node's blocks. */
   public void awaitCopies(int count) throws InterruptedException, TimeoutException {
-    long wanted = height;
+    long wanted = blocks.isEmpty() ? height : blocks.lastKey() + 1;
     for (long waited = 0; copies(wanted) < count; waited += 100) {
       if (waited > TIMEOUT.toMillis()) {
         throw new TimeoutException("too few peers have reached height " + wanted);

@@ -51,7 +51,8 @@ public class TwoOrganizations {
       new Replica(b, channel, block -> {});
       new Replica(c, channel, block -> print("c", TransactionPayloads.in(block).getFirst()));
 
-      var block = network.orderer(CHANNEL).next("hello");
+      var orderer = network.orderer(CHANNEL); // Each orderer creates a chain of its own.
+      var block = orderer.next("hello");
       publisher.publish(block.number(), block.serialized());
       publisher.awaitCopies(2);
 

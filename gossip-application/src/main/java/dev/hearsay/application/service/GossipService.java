@@ -135,6 +135,16 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
   }
 
   /**
+   * Sets whether a channel waits indefinitely for missing blocks. By default, a channel skips the
+   * blocks that no reachable peer has, which can happen within seconds while their only holder is
+   * down. Require every block only if the application {@linkplain #serveBlocks serves} the blocks
+   * below its height. The node does not need to have joined the channel yet.
+   *
+   * <p><b>A wrapper must forward this method.</b> The default implementation does nothing.
+   */
+  default void requireEveryBlock(ChannelId channel, boolean required) {}
+
+  /**
    * Returns the number of messages that this node has queued for each peer because the peer or the
    * network cannot keep up. Peers with no queued messages are omitted.
    *
@@ -200,10 +210,6 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
   default void ledgerGrew(long height, Bytes lastHash, ChannelId channel) {
     var ignored = updateLedgerHeight(height, lastHash, channel);
   }
-
-  /** Sets whether a channel never skips blocks; kept for compatibility. Does nothing by default. */
-  @InternalApi
-  default void requireEveryBlock(ChannelId channel, boolean required) {}
 
   /** Requests unverified blocks from a peer; kept for compatibility. Fails by default. */
   @InternalApi

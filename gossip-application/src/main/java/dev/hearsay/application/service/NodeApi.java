@@ -350,7 +350,6 @@ abstract class NodeApi implements GossipService, CommitService {
     ledgers.put(channel, ledger);
   }
 
-  @InternalApi
   @Override
   public void requireEveryBlock(ChannelId channel, boolean required) {
     Arguments.requireComplete("channel", channel);

@@ -9,6 +9,7 @@ import com.google.inject.Module;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.Await;
+import dev.hearsay.application.service.BlockNews;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
@@ -109,6 +110,35 @@ class ReplicaFaultsTest {
 
     assertReceives(chain);
     assertThat(KeylessAuthority.dataOf(received.getLast()).toUtf8()).isEqualTo("entry");
+  }
+
+  /** A node that may skip blocks gives up when its only peer says that it does not have them. */
+  @Test
+  void replicaWaitsWhileTheOnlyHolderOfOlderBlocksIsUnreachable() throws Exception {
+    List<Bytes> chain = chain(3, "entry");
+    Replica holder = new Replica(start("a", ORG), config, block -> {});
+    holder.publish(1, chain.get(0));
+    holder.publish(2, chain.get(1));
+    GossipService writer = start("writer", ORG);
+    GossipService reader = start("reader", ORG);
+    GossipService impatient = start("impatient", ORG);
+    Replica publisher = new Replica(writer, config, block -> {});
+    new Replica(reader, config, received::add);
+    List<BlockNews> news = new CopyOnWriteArrayList<>();
+    impatient.acceptBlocks(CHANNEL).consume(news::add);
+    impatient.joinChan(config);
+    impatient.updateLedgerHeight(1, CHANNEL);
+    reader.connect(new Seed.Bootstrap(Endpoint.of("writer", 7051)));
+    await().atMost(TIMEOUT).until(() -> !writer.peersOfChannel(CHANNEL).isEmpty());
+    publisher.publish(3, chain.get(2));
+    impatient.connect(new Seed.Bootstrap(Endpoint.of("writer", 7051)));
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> news.stream().anyMatch(BlockNews.GivenUp.class::isInstance));
+
+    connectToA(reader);
+
+    assertReceives(chain);
   }
 
   /** Returns a node that pushes to a replica, but has no replica itself. */
