@@ -90,12 +90,14 @@ class ReplicaFaultsTest {
     assertThat(received).isEqualTo(chain);
   }
 
-  /** A node keeps only 100 blocks in memory, so older ones must come from the replica. */
+  /** The node has room for only the latest blocks, so older ones must come from the replica. */
   @ParameterizedTest
   @CsvSource({"100, Org1MSP", "100, Org2MSP", "400, Org1MSP"})
   void lateNodeGetsEveryBlockWhileMoreAreBeingPublished(int count, String org) throws Exception {
     List<Bytes> chain = chain(count, "entry");
-    Replica publisher = new Replica(start("a", ORG), config, block -> {});
+    GossipService first = start("a", ORG);
+    first.limitStoredBlocks(4_000);
+    Replica publisher = new Replica(first, config, block -> {});
     for (int number = 1; number <= count - 10; number++) {
       publisher.publish(number, chain.get(number - 1));
     }
