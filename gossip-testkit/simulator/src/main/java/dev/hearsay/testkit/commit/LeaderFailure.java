@@ -19,7 +19,13 @@ public enum LeaderFailure {
    * A firewall forgets the node's links to its peers, and all nodes' connections to the orderers.
    * New connections work.
    */
-  FORGOTTEN_CONNECTIONS;
+  FORGOTTEN_CONNECTIONS,
+
+  /** The node's orderer answers, but gets no new blocks. */
+  LAGGING_ORDERER,
+
+  /** All packets between the node and the orderers are lost. The connections survive that. */
+  LOST_PACKETS;
 
   /**
    * Starts the failure, and returns the action that ends it.
@@ -41,6 +47,8 @@ public enum LeaderFailure {
       case NOT_FORWARDING -> at.stopForwarding();
       case HUNG_ORDERER -> at.hangOrderer();
       case FORGOTTEN_CONNECTIONS -> at.forgetConnections();
+      case LAGGING_ORDERER -> at.lagOrderer();
+      case LOST_PACKETS -> at.orderers().losePackets();
     };
   }
 }

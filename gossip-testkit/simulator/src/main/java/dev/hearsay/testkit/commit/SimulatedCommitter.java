@@ -213,6 +213,11 @@ public final class SimulatedCommitter {
     return leadersOrderer().map(chain.hungOrderer()::hang).orElse(() -> {});
   }
 
+  /** Keeps this leader's orderer from getting new blocks until the returned action runs. */
+  Runnable lagOrderer() {
+    return leadersOrderer().map(orderers::lag).orElse(() -> {});
+  }
+
   /**
    * Silences the node's links to its peers until the returned action runs, and all connections to
    * orderers.

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.commit;
 
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.Queue;
+import dev.hearsay.domain.time.Progress;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.delivery.SilentConnections;
@@ -30,40 +34,35 @@ import org.jspecify.annotations.Nullable;
  * Deliveries of headers share one connection per orderer, which stays open once it has carried an
  * awaited header, and every other delivery has its own. Like the gRPC client, this one relies on
  * {@link SilentConnections} to replace silent connections.
+ *
+ * <p>Like TCP, a connection retransmits lost packets at intervals that double. After an outage, it
+ * can therefore stay silent for as long again, although new connections work at once.
  */
 final class SimulatedConnections implements OrdererClient {
   private static final Duration ROUND_TRIP = Duration.ofMillis(10);
   private static final Duration CONNECT_TIMEOUT = DeliverySettings.defaults().connectTimeout();
+  private static final Duration FIRST_RETRANSMISSION = Duration.ofMillis(300);
 
   private final Simulation simulation;
   private final OrdererClient client;
-  private final Predicate<Endpoint> isReachable;
-
-  /** How often the firewall in front of the orderers has forgotten its connections. */
-  private final IntSupplier firewallResets;
-
+  private final SimulatedOrderers orderers;
+  private final OrderedChain chain;
   private final SilentConnections silence = new SilentConnections(CONNECT_TIMEOUT);
 
   /** The oldest connection comes first. */
   private final List<Connection> open = new ArrayList<>();
 
-  private final Map<Long, Connection> deliveries = new TreeMap<>();
-
-  /** The deliveries that ask for the newest block. */
-  private final Set<Long> questions = new HashSet<>();
+  private final Map<Long, Delivery> deliveries = new TreeMap<>();
 
   private @Nullable OrdererListener listener;
   private boolean isCheckPlanned;
 
   SimulatedConnections(
-      Simulation simulation,
-      OrdererClient client,
-      Predicate<Endpoint> isReachable,
-      IntSupplier firewallResets) {
-    this.firewallResets = firewallResets;
+      Simulation simulation, OrdererClient client, SimulatedOrderers orderers, OrderedChain chain) {
     this.simulation = simulation;
     this.client = client;
-    this.isReachable = isReachable;
+    this.orderers = orderers;
+    this.chain = chain;
   }
 
   @Override
@@ -72,33 +71,27 @@ final class SimulatedConnections implements OrdererClient {
     client.start(
         new OrdererListener() {
           @Override
-          public void received(long delivery, Bytes block) {
-            if (arrives(delivery)) {
-              Objects.requireNonNull(deliveries.get(delivery)).outlastsDeliveries |=
-                  !questions.contains(delivery);
-              target.received(delivery, block);
-            }
+          public void received(long number, Bytes block) {
+            find(number).ifPresent(delivery -> delivery.send(block));
           }
 
           @Override
-          public void ended(long delivery, DeliveryEnd cause, String detail) {
-            if (arrives(delivery)) {
-              release(
-                  delivery,
-                  cause == DeliveryEnd.UNREACHABLE || cause == DeliveryEnd.CONNECTION_LOST);
-              target.ended(delivery, cause, detail);
-            }
+          public void ended(long number, DeliveryEnd cause, String detail) {
+            find(number).ifPresent(delivery -> delivery.sendEnd(cause, detail));
           }
         });
   }
 
-  private boolean arrives(long delivery) {
-    Connection connection = deliveries.get(delivery);
-    return connection != null && connection.hears();
+  private Optional<Delivery> find(long number) {
+    return Optional.ofNullable(deliveries.get(number));
+  }
+
+  private OrdererListener listener() {
+    return Objects.requireNonNull(listener);
   }
 
   @Override
-  public void deliver(long delivery, Orderer orderer, DeliverRequest request) {
+  public void deliver(long number, Orderer orderer, DeliverRequest request) {
     boolean isShared = request.content() == Content.HEADERS;
     Connection connection =
         open.stream()
@@ -106,31 +99,24 @@ final class SimulatedConnections implements OrdererClient {
             .findFirst()
             .orElseGet(() -> new Connection(orderer.endpoint(), isShared));
     connection.usedNanos = now();
-    deliveries.put(delivery, connection);
-    if (request.asksForNewest()) {
-      questions.add(delivery);
+    Delivery delivery = new Delivery(number, request, connection);
+    deliveries.put(number, delivery);
+    if (orderers.isLosingPackets()) {
+      simulation.plan(CONNECT_TIMEOUT, delivery::timeOut);
     }
-    client.deliver(delivery, orderer, request);
+    client.deliver(number, orderer, request);
     check();
   }
 
   @Override
-  public void request(long delivery, int blocks) {
-    client.request(delivery, blocks);
+  public void request(long number, int blocks) {
+    client.request(number, blocks);
   }
 
   @Override
-  public void cancel(long delivery) {
-    release(delivery, /* isBroken= */ false);
-    client.cancel(delivery);
-  }
-
-  private void release(long delivery, boolean isBroken) {
-    Connection connection = deliveries.remove(delivery);
-    questions.remove(delivery);
-    if (connection != null && (isBroken || !connection.staysOpen())) {
-      open.remove(connection);
-    }
+  public void cancel(long number) {
+    find(number).ifPresent(delivery -> delivery.release(/* isBroken= */ false));
+    client.cancel(number);
   }
 
   @Override
@@ -141,7 +127,7 @@ final class SimulatedConnections implements OrdererClient {
   }
 
   private void check() {
-    silence.check(open.stream().filter(deliveries::containsValue).toList(), now());
+    silence.check(open.stream().filter(each -> !each.deliveries().isEmpty()).toList(), now());
     if (!isCheckPlanned && !deliveries.isEmpty()) {
       isCheckPlanned = true;
       simulation.plan(
@@ -157,13 +143,107 @@ final class SimulatedConnections implements OrdererClient {
     return simulation.elapsed().toNanos();
   }
 
+  private final class Delivery {
+    private final long number;
+    private final DeliverRequest request;
+    private final Connection connection;
+
+    /** The number of blocks that are on their way. */
+    private int transfers;
+
+    private boolean hasPartialBlock;
+    private Runnable afterTransfer = () -> {};
+
+    Delivery(long number, DeliverRequest request, Connection connection) {
+      this.number = number;
+      this.request = request;
+      this.connection = connection;
+    }
+
+    private boolean isOpen() {
+      return deliveries.containsKey(number);
+    }
+
+    /** Runs an action when bytes from the orderer arrive, unless the delivery has ended by then. */
+    private void onArrival(Runnable action) {
+      connection.transmit(() -> {
+        if (isOpen()) {
+          action.run();
+        }
+      });
+    }
+
+    void send(Bytes block) {
+      transfers++;
+      sendRest(block, block.length());
+    }
+
+    private void sendRest(Bytes block, int bytes) {
+      if (orderers.timePerStep().isZero() || bytes <= Progress.STEP_BYTES) {
+        onArrival(() -> completed(block, bytes));
+        return;
+      }
+      simulation.plan(
+          orderers.timePerStep(),
+          () ->
+              onArrival(() -> {
+                hasPartialBlock = true;
+                connection.outlastsDeliveries |= !request.asksForNewest();
+                orderers.countSent(Progress.STEP_BYTES);
+                listener().receiving(number, Progress.STEP_BYTES);
+                sendRest(block, bytes - Progress.STEP_BYTES);
+              }));
+    }
+
+    private void completed(Bytes block, int lastBytes) {
+      hasPartialBlock = false;
+      connection.outlastsDeliveries |= !request.asksForNewest();
+      orderers.countSent(lastBytes);
+      listener().received(number, block);
+      if (--transfers == 0) {
+        afterTransfer.run();
+      }
+    }
+
+    void sendEnd(DeliveryEnd cause, String detail) {
+      if (transfers > 0 && cause == DeliveryEnd.SUCCESS) {
+        afterTransfer = () -> sendEnd(cause, detail);
+      } else {
+        onArrival(() -> end(cause, detail));
+      }
+    }
+
+    void timeOut() {
+      if (isOpen() && orderers.isLosingPackets()) {
+        client.cancel(number);
+        end(DeliveryEnd.UNREACHABLE, "no connection");
+      }
+    }
+
+    void end(DeliveryEnd cause, String detail) {
+      release(cause == DeliveryEnd.UNREACHABLE || cause == DeliveryEnd.CONNECTION_LOST);
+      listener().ended(number, cause, detail);
+    }
+
+    void release(boolean isBroken) {
+      deliveries.remove(number);
+      if (isBroken || !connection.staysOpen()) {
+        open.remove(connection);
+      }
+    }
+  }
+
   private final class Connection implements SilentConnections.Connection {
     private final Endpoint orderer;
     private final boolean isShared;
+    private final int earlierResets = chain.firewallResets();
+
+    /** What happens when the bytes that the orderer has sent arrive, in order. */
+    private final Queue<Runnable> inFlight = new ArrayDeque<>();
+
     private long heardNanos = now();
     private long usedNanos;
     private boolean outlastsDeliveries;
-    private final int earlierResets = firewallResets.getAsInt();
 
     Connection(Endpoint orderer, boolean isShared) {
       this.orderer = orderer;
@@ -171,15 +251,35 @@ final class SimulatedConnections implements OrdererClient {
       open.add(this);
     }
 
-    boolean staysOpen() {
-      return isShared && (outlastsDeliveries || deliveries.containsValue(this));
+    List<Delivery> deliveries() {
+      return deliveries.values().stream().filter(each -> equals(each.connection)).toList();
     }
 
-    /** Receives bytes from the orderer, and returns whether they have arrived. */
-    boolean hears() {
-      boolean isSilent = firewallResets.getAsInt() != earlierResets;
-      heardNanos = isSilent ? heardNanos : now();
-      return !isSilent;
+    boolean staysOpen() {
+      return isShared && (outlastsDeliveries || !deliveries().isEmpty());
+    }
+
+    /** Carries bytes from the orderer to the node. A forgotten connection never does. */
+    void transmit(Runnable onArrival) {
+      inFlight.add(onArrival);
+      if (inFlight.size() == 1) {
+        attempt(FIRST_RETRANSMISSION);
+      }
+    }
+
+    private void attempt(Duration timeout) {
+      if (orderers.isLosingPackets()) {
+        simulation.plan(timeout, () -> attempt(timeout.multipliedBy(2)));
+      } else if (chain.firewallResets() == earlierResets) {
+        chain.hungOrderer().answer(orderer, this::arrive);
+      }
+    }
+
+    private void arrive() {
+      heardNanos = now();
+      while (!inFlight.isEmpty()) {
+        inFlight.remove().run();
+      }
     }
 
     @Override
@@ -199,12 +299,12 @@ final class SimulatedConnections implements OrdererClient {
 
     @Override
     public void probe() {
-      simulation.plan(ROUND_TRIP, this::hears);
+      simulation.plan(ROUND_TRIP, () -> transmit(() -> {}));
     }
 
     @Override
     public void tryNewConnection(Consumer<Boolean> result) {
-      boolean opens = isReachable.test(orderer);
+      boolean opens = orderers.isReachable(orderer);
       simulation.plan(
           opens ? ROUND_TRIP.multipliedBy(3) : CONNECT_TIMEOUT, () -> result.accept(opens));
     }
@@ -212,13 +312,9 @@ final class SimulatedConnections implements OrdererClient {
     @Override
     public void drop() {
       open.remove(this);
-      for (long delivery : List.copyOf(deliveries.keySet())) {
-        if (deliveries.remove(delivery, this)) {
-          questions.remove(delivery);
-          client.cancel(delivery);
-          Objects.requireNonNull(listener)
-              .ended(delivery, DeliveryEnd.CONNECTION_LOST, "the connection went silent");
-        }
+      for (Delivery delivery : deliveries()) {
+        client.cancel(delivery.number);
+        delivery.end(DeliveryEnd.CONNECTION_LOST, "the connection went silent");
       }
     }
   }

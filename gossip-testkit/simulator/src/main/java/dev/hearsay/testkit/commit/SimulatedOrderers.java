@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.commit;
 
+import java.util.Optional;
+import java.util.HashMap;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.id.Bytes;
@@ -33,7 +35,12 @@ final class SimulatedOrderers {
   private final OrgId org;
   private final MemoryOrderers service;
   private final Map<Endpoint, MemoryOrderer> orderers = new LinkedHashMap<>();
+
+  /** The height at which each lagging orderer has stopped. */
+  private final Map<Endpoint, Integer> lagging = new HashMap<>();
+
   private long height;
+  private int packetLosses;
   private int outages;
   private int silences;
   private int silentFrom;
@@ -82,6 +89,31 @@ final class SimulatedOrderers {
     };
   }
 
+  /** Keeps one orderer from getting new blocks until the returned action runs. It still answers. */
+  Runnable lag(Endpoint orderer) {
+    lagging.putIfAbsent(orderer, (int) height);
+    restrictAccess();
+    return () -> {
+      lagging.remove(orderer);
+      restrictAccess();
+    };
+  }
+
+  /** Drops all packets between the node and the orderers until the returned action runs. */
+  Runnable losePackets() {
+    packetLosses++;
+    return () -> packetLosses--;
+  }
+
+  boolean isLosingPackets() {
+    return packetLosses > 0;
+  }
+
+  /** Returns whether an orderer would accept a new connection. */
+  boolean isReachable(Endpoint orderer) {
+    return outages == 0 && !isLosingPackets() && !chain.hungOrderer().isAt(orderer);
+  }
+
   /** Limits the rate at which each delivery receives large blocks. */
   void limitRate(long limit) {
     bytesPerSecond = limit;
@@ -92,30 +124,19 @@ final class SimulatedOrderers {
     return sentBytes;
   }
 
-  /** Carries a block to the node in steps, for as long as {@code onProgress} returns true. */
-  void transfer(int bytes, BooleanSupplier onProgress, Runnable onEnd) {
-    if (bytesPerSecond == 0 || bytes <= Progress.STEP_BYTES) {
-      sentBytes += bytes;
-      onEnd.run();
-      return;
-    }
-
-    simulation.plan(
-        Duration.ofSeconds(Progress.STEP_BYTES).dividedBy(bytesPerSecond),
-        () -> {
-          if (onProgress.getAsBoolean()) {
-            sentBytes += Progress.STEP_BYTES;
-            transfer(bytes - Progress.STEP_BYTES, onProgress, onEnd);
-          }
-        });
+  void countSent(int bytes) {
+    sentBytes += bytes;
   }
 
-  HungOrderer hung() {
-    return chain.hungOrderer();
+  /** Returns how long a step of a large block takes, or zero if the rate is unlimited. */
+  Duration timePerStep() {
+    return bytesPerSecond == 0
+        ? Duration.ZERO
+        : Duration.ofSeconds(Progress.STEP_BYTES).dividedBy(bytesPerSecond);
   }
 
   boolean areServing() {
-    return outages == 0 && silences == 0 && chain.hasMember(org);
+    return outages + silences + packetLosses == 0 && lagging.isEmpty() && chain.hasMember(org);
   }
 
   private void restrictAccess() {
@@ -125,7 +146,9 @@ final class SimulatedOrderers {
       } else if (silences > 0) {
         orderer.stopAt(silentFrom);
       } else if (chain.hasMember(org)) {
-        orderer.recover();
+        // Recovering would let a lagging orderer send the blocks that it lacks.
+        Optional.ofNullable(lagging.get(orderer.endpoint()))
+            .ifPresentOrElse(orderer::stopAt, orderer::recover);
       } else {
         orderer.fail(DeliveryEnd.FORBIDDEN);
       }
@@ -133,10 +156,6 @@ final class SimulatedOrderers {
   }
 
   OrdererClient newClient() {
-    return new SimulatedConnections(
-        simulation,
-        service.newClient(),
-        orderer -> outages == 0 && !hung().isAt(orderer),
-        chain::firewallResets);
+    return new SimulatedConnections(simulation, service.newClient(), this, chain);
   }
 }

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 
 /** Records what the open deliveries of an orderer client have handed to a channel. */
 final class WatchedOrdererClient implements OrdererClient {
-  private final SimulatedOrderers orderers;
   private final OrdererClient client;
   private final SimulatedLoop loop;
   private final Runnable onBlock;
@@ -25,24 +24,19 @@ final class WatchedOrdererClient implements OrdererClient {
 
   private static final class Open {
     private final HandedBlocks blocks = new HandedBlocks();
-    private final Endpoint orderer;
 
     /** Whether the receiver only waits for a block to exist, and does not keep it. */
     private final boolean isWatch;
 
     private long next;
-    private boolean isTransferring;
-    private Runnable afterTransfer = () -> {};
 
-    Open(Endpoint orderer, DeliverRequest request) {
-      this.orderer = orderer;
+    Open(DeliverRequest request) {
       this.next = request.first();
       this.isWatch = request.content() == Content.HEADERS && next != BlockNumbers.HIGHEST;
     }
   }
 
   WatchedOrdererClient(SimulatedOrderers orderers, SimulatedLoop loop, Runnable onBlock) {
-    this.orderers = orderers;
     this.client = orderers.newClient();
     this.loop = loop;
     this.onBlock = onBlock;
@@ -58,60 +52,30 @@ final class WatchedOrdererClient implements OrdererClient {
         new OrdererListener() {
           @Override
           public void received(long delivery, Bytes block) {
-            Optional.ofNullable(deliveries.get(delivery))
-                .ifPresent(open -> open.isTransferring = true);
-            answer(
-                delivery,
-                () ->
-                    orderers.transfer(
-                        block.length(),
-                        () -> progressed(delivery),
-                        () -> arrived(delivery, block)));
-          }
-
-          private boolean progressed(long delivery) {
-            listener.receiving(delivery, Progress.STEP_BYTES);
-            return deliveries.containsKey(delivery);
-          }
-
-          private void arrived(long delivery, Bytes block) {
             Open open = deliveries.get(delivery);
             if (open != null && !open.isWatch) {
               open.blocks.add(open.next++, block);
               onBlock.run();
             }
             listener.received(delivery, block);
-            if (open != null) {
-              open.isTransferring = false;
-              open.afterTransfer.run();
-            }
+          }
+
+          @Override
+          public void receiving(long delivery, int bytes) {
+            listener.receiving(delivery, bytes);
           }
 
           @Override
           public void ended(long delivery, DeliveryEnd cause, String detail) {
-            Open open = deliveries.get(delivery);
-            if (open != null && open.isTransferring && cause == DeliveryEnd.SUCCESS) {
-              open.afterTransfer = () -> ended(delivery, cause, detail);
-              return;
-            }
-            answer(
-                delivery,
-                () -> {
-                  deliveries.remove(delivery);
-                  listener.ended(delivery, cause, detail);
-                });
+            deliveries.remove(delivery);
+            listener.ended(delivery, cause, detail);
           }
         });
   }
 
-  private void answer(long delivery, Runnable answer) {
-    Open open = deliveries.get(delivery);
-    orderers.hung().answer(open == null ? Endpoint.NONE : open.orderer, answer);
-  }
-
   @Override
   public void deliver(long delivery, Orderer orderer, DeliverRequest request) {
-    deliveries.put(delivery, new Open(orderer.endpoint(), request));
+    deliveries.put(delivery, new Open(request));
     client.deliver(delivery, orderer, request);
   }
 
