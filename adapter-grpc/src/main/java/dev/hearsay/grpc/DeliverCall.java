@@ -228,12 +228,17 @@ final class DeliverCall implements DeliverStream.Reader {
   }
 
   @Override
+  public void onUnanswered() {
+    listener.report(target -> target.unanswered(delivery));
+  }
+
+  @Override
   public void onConnectTimeout(String reason) {
     end(DeliveryEnd.UNREACHABLE, reason);
   }
 
   @Override
-  public void onClose(Status status, boolean wasEstablished) {
+  public void onClose(Status status, boolean hasReachedOrderer) {
     stream = null;
     if (finish != null) {
       return;
@@ -245,9 +250,9 @@ final class DeliverCall implements DeliverStream.Reader {
     } else if (mayBeStale) {
       mayBeStale = false;
       start(); // Retry with a new connection.
-    } else if (wasEstablished && status.isOk()) {
+    } else if (hasReachedOrderer && status.isOk()) {
       endAfterBlocks(DeliveryEnd.CONNECTION_LOST, "the orderer closed the stream");
-    } else if (wasEstablished) {
+    } else if (hasReachedOrderer) {
       end(DeliveryEnd.CONNECTION_LOST, StatusText.of(status));
     } else if (connections.switchesTlsLibrary(status.getCause())) {
       start(); // Retry with the other TLS library.

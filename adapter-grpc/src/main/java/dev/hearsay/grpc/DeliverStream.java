@@ -51,9 +51,11 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
 
     void onProgress(int bytes);
 
+    void onUnanswered();
+
     void onConnectTimeout(String reason);
 
-    void onClose(Status status, boolean wasEstablished);
+    void onClose(Status status, boolean hasReachedOrderer);
   }
 
   /**
@@ -102,6 +104,7 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
   private boolean isEstablished;
 
   private boolean isClosed;
+  private volatile boolean hasPartialResponse;
 
   /** Whether the next response is the status that ends the previous range. */
   private boolean expectsSuccess;
@@ -124,6 +127,7 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
             .newCall(DELIVER, ProgressMeter.addTo(CallOptions.DEFAULT, this::onProgress));
     this.timeout =
         transports.schedule(channels.connectTimeout(), () -> context.execute(this::onTimeout));
+    connection.onStarted(this);
     call.start(this, new Metadata());
   }
 
@@ -176,17 +180,18 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
     pool.idle.remove(this);
     timeout.cancel(false);
     call.cancel("canceled by this node", null);
-    connection.release();
+    connection.release(this);
   }
 
   private void fail(Status status) {
     Reader last = reader;
-    if (last != null && !isEstablished) {
+    boolean hasReachedOrderer = isEstablished && !connection.hasMissedOrderer();
+    if (last != null && !hasReachedOrderer) {
       connection.retire();
     }
     close();
     if (last != null) {
-      last.onClose(status, isEstablished);
+      last.onClose(status, hasReachedOrderer);
     }
   }
 
@@ -202,7 +207,22 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
     }
   }
 
+  /** Returns whether a large response has begun to arrive, and is incomplete. Thread-safe. */
+  boolean hasPartialResponse() {
+    return hasPartialResponse;
+  }
+
+  /** Tells the reader that the orderer does not answer. Thread-safe. */
+  void onUnanswered() {
+    context.execute(() -> {
+      if (reader != null) {
+        reader.onUnanswered();
+      }
+    });
+  }
+
   private void onProgress(int bytes) {
+    hasPartialResponse = true;
     context.execute(() -> {
       if (reader != null) {
         reader.onProgress(bytes);
@@ -218,6 +238,7 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
 
   @Override
   public void onMessage(byte[] response) {
+    hasPartialResponse = false;
     context.execute(() -> {
       if (expectsSuccess) {
         expectsSuccess = false;

@@ -21,8 +21,9 @@ import java.util.function.UnaryOperator;
  * connections, so they do not delay each other. After a complete range, the connection stays open
  * for a few seconds, for the next delivery from that orderer. Deliveries of headers share a
  * connection to each orderer, which stays open for ten minutes after the last one. A connection
- * that goes silent while new ones work is closed within about three seconds. Like Fabric's client,
- * this client connects through the proxy set in the process's environment variables.
+ * that goes silent while new ones work is closed within about three seconds, or eleven in the
+ * middle of a block. Like Fabric's client, this client connects through the proxy set in the
+ * process's environment variables.
  *
  * <p>Blocks are passed to the listener on the threads of {@link GrpcTransports}. Until a block is
  * requested, it is either buffered within the bounded HTTP/2 flow control window or held back by

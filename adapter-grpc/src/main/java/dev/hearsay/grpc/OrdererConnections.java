@@ -7,7 +7,6 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
-import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
@@ -16,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
@@ -34,7 +34,12 @@ import org.jspecify.annotations.Nullable;
  * some.
  *
  * <p>A connection that has failed or closed is replaced, never reconnected: gRPC would wait for its
- * own backoff, and would keep the old addresses and TLS library. Thread-safe.
+ * own backoff, and would keep the old addresses and TLS library.
+ *
+ * <p>A proxy may refuse further calls on a connection whose streams it still serves, as nginx does
+ * after {@code keepalive_requests}. The probes then move to a companion connection of the same gRPC
+ * channel. A firewall that forgets the companion has forgotten the older connection too.
+ * Thread-safe.
  */
 final class OrdererConnections {
 
@@ -46,6 +51,9 @@ final class OrdererConnections {
    * recommends that they accept at least 100, and one of those is left for a probe.
    */
   static final int MAX_STREAMS = 99;
+
+  /** How long an orderer has to prove with a block that a new connection reaches it. */
+  private static final long PROOF_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
 
   private static final Status SILENT =
       Status.UNAVAILABLE.withDescription(
@@ -133,7 +141,9 @@ final class OrdererConnections {
   }
 
   private void checkForSilence() {
-    silence.check(open.stream().filter(Connection::isAwaited).toList(), System.nanoTime());
+    List<Connection> awaited = open.stream().filter(Connection::isAwaited).toList();
+    silence.check(awaited, System.nanoTime());
+    awaited.forEach(Connection::probeIfOnlyAProxyMayHaveAnswered);
     if (!isCheckScheduled && open.stream().anyMatch(Connection::hasStreams)) {
       try {
         var ignored =
@@ -172,7 +182,12 @@ final class OrdererConnections {
     private final EndpointResolver resolver;
     private final boolean isShared;
 
+    /** The streams that have started on this connection. */
+    private final Set<DeliverStream> started = ConcurrentHashMap.newKeySet();
+
     private int streams = 1;
+    private volatile boolean wasProbed;
+    private volatile boolean hasOrdererAnswered;
     private volatile long heardNanos = System.nanoTime();
     private volatile long usedNanos = heardNanos;
     private volatile boolean isDropped;
@@ -204,7 +219,11 @@ final class OrdererConnections {
       return resolver.explainTimeout();
     }
 
-    /** Records that a stream has reached the orderer. */
+    void onStarted(DeliverStream stream) {
+      started.add(stream);
+    }
+
+    /** Records that a stream has reached the orderer, or a proxy in front of it. */
     void onEstablished() {
       wasEstablished = true;
     }
@@ -214,6 +233,7 @@ final class OrdererConnections {
      * will wait for the next one too, but it rarely asks for the newest block.
      */
     void onAnswer(DeliverRequest request) {
+      hasOrdererAnswered = true;
       if (!request.asksForNewest()) {
         outlastsStreams = true;
       }
@@ -245,9 +265,20 @@ final class OrdererConnections {
       }
     }
 
-    /** In any other state, a probe would make gRPC open a second connection. */
     private boolean isAwaited() {
-      return hasStreams() && channel.getState(false) == ConnectivityState.READY;
+      return hasStreams() && wasEstablished;
+    }
+
+    /** A proxy accepts a stream even if it cannot reach its orderer, so silence proves nothing. */
+    private void probeIfOnlyAProxyMayHaveAnswered() {
+      if (!hasOrdererAnswered && !wasProbed && System.nanoTime() - heardNanos > PROOF_DELAY_NANOS) {
+        probe();
+      }
+    }
+
+    /** Returns whether the orderer has answered neither a probe nor any delivery. */
+    boolean hasMissedOrderer() {
+      return wasProbed && !hasOrdererAnswered;
     }
 
     @Override
@@ -267,7 +298,24 @@ final class OrdererConnections {
 
     @Override
     public void probe() {
-      OrdererProbe.send(channel);
+      wasProbed = true;
+      OrdererProbe.send(
+          channel,
+          () -> {
+            hasOrdererAnswered = true;
+            // If this was the last call that a proxy accepts, open the companion right away.
+            var ignored = channel.getState(/* requestConnection= */ true);
+          });
+    }
+
+    @Override
+    public boolean holdsPartialBlock() {
+      return started.stream().anyMatch(DeliverStream::hasPartialResponse);
+    }
+
+    @Override
+    public void reportUnanswered() {
+      started.forEach(DeliverStream::onUnanswered);
     }
 
     @Override
@@ -316,6 +364,12 @@ final class OrdererConnections {
     }
 
     /** Records that a stream has ended. */
+    void release(DeliverStream stream) {
+      started.remove(stream);
+      release();
+    }
+
+    /** Records that the connection is not needed for the stream for which it was acquired. */
     void release() {
       update(() -> {
         boolean isWorthKeeping = outlastsStreams && wasEstablished && shared.contains(this);

@@ -27,15 +27,26 @@ final class OrdererProbe extends ClientCall.Listener<byte[]> {
   /** After this time, keepalive ends the deliveries from a paused orderer anyway. */
   private static final Duration LINGER = Duration.ofSeconds(80);
 
-  private final Runnable onEnd;
+  private final Consumer<Status> onEnd;
 
-  private OrdererProbe(Runnable onEnd) {
+  private OrdererProbe(Consumer<Status> onEnd) {
     this.onEnd = onEnd;
   }
 
-  /** Sends the call on an open connection, whose owner notices the bytes of the answer. */
-  static void send(ManagedChannel channel) {
-    call(channel, CallOptions.DEFAULT, () -> {});
+  /**
+   * Sends the call on an open connection, whose owner notices the bytes of the answer.
+   *
+   * @param onAnswer runs unless the call fails as it does at a proxy that cannot reach its orderer
+   */
+  static void send(ManagedChannel channel, Runnable onAnswer) {
+    call(
+        channel,
+        CallOptions.DEFAULT,
+        status -> {
+          if (status.getCode() != Status.Code.UNAVAILABLE) {
+            onAnswer.run();
+          }
+        });
   }
 
   /**
@@ -48,11 +59,14 @@ final class OrdererProbe extends ClientCall.Listener<byte[]> {
     call(
         channel,
         CallOptions.DEFAULT.withDeadlineAfter(timeout),
-        () -> {
+        status -> {
           // A channel is ready only once the server's HTTP/2 settings have arrived.
           ConnectivityState state = channel.getState(false);
           if (state == ConnectivityState.CONNECTING) {
-            call(channel, CallOptions.DEFAULT.withDeadlineAfter(LINGER), channel::shutdownNow);
+            call(
+                channel,
+                CallOptions.DEFAULT.withDeadlineAfter(LINGER),
+                late -> channel.shutdownNow());
           } else {
             channel.shutdownNow();
           }
@@ -60,7 +74,7 @@ final class OrdererProbe extends ClientCall.Listener<byte[]> {
         });
   }
 
-  private static void call(ManagedChannel channel, CallOptions options, Runnable onEnd) {
+  private static void call(ManagedChannel channel, CallOptions options, Consumer<Status> onEnd) {
     ClientCall<byte[], byte[]> call = channel.newCall(PROBE, options);
     call.start(new OrdererProbe(onEnd), new Metadata());
     call.request(1);
@@ -70,6 +84,6 @@ final class OrdererProbe extends ClientCall.Listener<byte[]> {
 
   @Override
   public void onClose(Status status, Metadata trailers) {
-    onEnd.run();
+    onEnd.accept(status);
   }
 }

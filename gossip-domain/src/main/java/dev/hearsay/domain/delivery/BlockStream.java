@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Streams a channel's blocks from one orderer at a time, starting at the ledger height. The stream
- * switches to another orderer if the current one fails, sends an invalid block, or sends nothing
- * while other orderers or peers have more blocks. An orderer is not silent while a large block is
- * making {@link Progress}.
+ * switches to another orderer if the current one fails, sends an invalid block, or is proven to
+ * withhold a block, which {@link Suspicion} decides. An orderer is not suspected while a large
+ * block is making {@link Progress}.
  *
  * <p>The stream does not keep a position of its own. It uses the ledger height, which also advances
  * when blocks arrive from other peers.
@@ -62,10 +62,6 @@ public final class BlockStream {
   private static final int MAX_REDUNDANT_BLOCKS = 10;
 
   private static final int MAX_DOUBLINGS = 5;
-  private static final int SILENCES_PER_TIMEOUT = 3;
-
-  /** The consensus type of channels in which some orderers may be malicious. */
-  private static final String BYZANTINE_FAULT_TOLERANT = "BFT";
 
   private final ChannelId channel;
   private final DeliverySettings settings;
@@ -73,12 +69,12 @@ public final class BlockStream {
   private final DeliveryOwner owner;
   private final DeliveryPorts ports;
   private final OrdererSelector selector;
-  private final CensorshipMonitor headers;
+  private final Suspicion suspicion;
   private final Map<DeliveryEnd, Long> ends = new EnumMap<>(DeliveryEnd.class);
   private OrderingService orderers = OrderingService.NONE;
   private @Nullable Source source;
   private boolean stopped;
-  private long lastTimer;
+  private @Nullable DeliveryTimer lastTimer;
   private long blocks;
   private Instant lastBlock;
 
@@ -93,17 +89,8 @@ public final class BlockStream {
    */
   private String problem = "";
 
-  /**
-   * Whether to request the last stored block again, as proof that the orderer is reachable. An
-   * orderer sends that block immediately, whereas a proxy that cannot reach the orderer accepts the
-   * connection but does not send the block.
-   */
-  private boolean isProofNeeded;
-
-  /**
-   * The number of orderers that have been abandoned for lagging since the last block was received.
-   */
-  private int unsuccessfulSwitches;
+  /** The last time that the stream was receiving blocks, or that no peer had more blocks. */
+  private long levelNanos;
 
   /** The number of consecutive connections to a former orderer that have yielded no block. */
   private int silentFallbacks;
@@ -130,19 +117,11 @@ public final class BlockStream {
     /** Whether the orderer has been allowed to send its next block. */
     private boolean maySend;
 
-    /** The time when the last block arrived or, if none has, when the delivery started. */
-    private long receivedNanos;
-
-    /** The last time that the orderer was seen to be up to date. */
-    private long upToDateNanos;
-
     Source(Orderer orderer, long delivery, long next, Now now) {
       this.orderer = orderer;
       this.delivery = delivery;
       this.next = next;
       this.openedNanos = now.elapsedNanos();
-      this.receivedNanos = now.elapsedNanos();
-      this.upToDateNanos = now.elapsedNanos();
     }
 
     /**
@@ -156,14 +135,12 @@ public final class BlockStream {
     /**
      * Records a block, and determines whether it was newly created rather than part of a backlog.
      */
-    void received(Now arrival, Now now) {
+    void received(Now arrival) {
       next++;
       progress.complete(arrival);
       maySend = false;
       hasOldBlocks &= busyNanos == null || !arrival.hasPassed(IDLE_TIME, busyNanos);
       markBusy(arrival);
-      receivedNanos = now.elapsedNanos();
-      upToDateNanos = now.elapsedNanos();
     }
   }
 
@@ -185,9 +162,10 @@ public final class BlockStream {
     this.owner = owner;
     this.ports = ports;
     this.selector = ports.selector();
-    this.headers = new CensorshipMonitor(channel, owner, ports);
+    this.suspicion = new Suspicion(channel, settings.lagTimeout(), owner, ports, now);
     this.lastBlock = now.wall();
     this.servedNanos = now.elapsedNanos();
+    this.levelNanos = now.elapsedNanos();
     this.servedHeight = owner.height();
     proceed(now);
   }
@@ -200,7 +178,7 @@ public final class BlockStream {
   }
 
   private void disconnect() {
-    headers.stop();
+    suspicion.cancelRequests();
     if (source != null) {
       ports.client().cancel(source.delivery);
       source = null;
@@ -209,7 +187,8 @@ public final class BlockStream {
 
   /** Handles a timer. */
   public void wake(DeliveryTimer timer, Now now) {
-    if (timer.number() == lastTimer) {
+    suspicion.watch().ifPresent(watch -> watch.wake(timer, now));
+    if (timer.equals(lastTimer)) {
       proceed(now);
     }
   }
@@ -227,6 +206,7 @@ public final class BlockStream {
       check(source, now);
     }
     if (source == null) {
+      suspicion.clear(now);
       selector.next(now).ifPresent(orderer -> open(orderer, now));
     }
     if (!isStatic && now.hasPassed(giveUpTimeout(), servedNanos)) {
@@ -235,9 +215,8 @@ public final class BlockStream {
     } else {
       Duration pause = selector.shortestPause(now, List.of()).orElse(CHECK_INTERVAL);
       boolean isWaiting = source == null && pause.compareTo(CHECK_INTERVAL) < 0;
-      ports
-          .scheduler()
-          .schedule(isWaiting ? pause : CHECK_INTERVAL, new DeliveryTimer(++lastTimer));
+      lastTimer = new DeliveryTimer();
+      ports.scheduler().schedule(isWaiting ? pause : CHECK_INTERVAL, lastTimer);
     }
   }
 
@@ -251,7 +230,7 @@ public final class BlockStream {
     if (!newest.equals(orderers)) {
       orderers = newest;
       selector.replace(newest.orderers());
-      headers.stop();
+      suspicion.cancelRequests();
       if (source != null && !isListed(source)) {
         disconnect();
       }
@@ -286,8 +265,7 @@ public final class BlockStream {
 
   private void open(Orderer orderer, Now now) {
     long delivery = ports.deliveryNumbers().getAsLong();
-    long height = owner.height();
-    long first = isProofNeeded && height != 0 ? height - 1 : height;
+    long first = owner.height();
     Source opened = new Source(orderer, delivery, first, now);
     source = opened;
     ports.client().deliver(delivery, orderer, new DeliverRequest(channel, first, Content.BLOCKS));
@@ -298,7 +276,6 @@ public final class BlockStream {
   private void requestNext(Source from, long unstoredBytes, Now now) {
     if (!from.maySend && unstoredBytes < owner.maxFetchedBytes()) {
       from.maySend = true;
-      from.upToDateNanos = now.elapsedNanos();
       if (from.busyNanos != null) {
         from.markBusy(now);
       }
@@ -306,63 +283,49 @@ public final class BlockStream {
     }
   }
 
-  /**
-   * Abandons the orderer if it has been silent for too long even though more blocks are known to
-   * exist.
-   */
+  /** Records how well the orderer serves this node, and abandons it if it withholds a block. */
   private void check(Source current, Now now) {
     boolean isReached = now.hasPassed(selector.untilReached(), current.openedNanos);
     if (isReached) {
       problem = "";
       selector.reached(current.orderer);
     }
-    boolean wereAllTried = unsuccessfulSwitches >= orderers.orderers().size();
-    if (isReached && !wereAllTried) {
-      servedNanos = now.elapsedNanos();
-    }
     if (current.progress.isArriving(now) || !current.maySend) {
-      servedNanos = now.elapsedNanos();
-      current.upToDateNanos = now.elapsedNanos();
+      markServed(now);
       return;
     }
-    boolean isSilent = now.hasPassed(silence(), current.receivedNanos);
-    if (isSilent && orderers.consensusType().equals(BYZANTINE_FAULT_TOLERANT)) {
-      headers.watch(current.next, current.orderer, orderers.orderers(), silence(), now);
-    }
-    long others = heightOfOthers(current);
-    if (!isBelow(current.next, others)) {
-      current.upToDateNanos = now.elapsedNanos();
+    if (isLevel(current)) {
+      levelNanos = now.elapsedNanos();
       servedHeight = isReached ? current.next : servedHeight;
-      unsuccessfulSwitches = 0;
-    } else if (now.hasPassed(lagTimeout(), current.upToDateNanos)) {
-      unsuccessfulSwitches++;
-      disconnect();
-      String detail = "other orderers have block " + Long.toUnsignedString(others - 1);
-      failed(current, DeliveryEnd.LAGGING, detail, now);
     }
+    // If every orderer has had its time to send the blocks that peers have, none of them serves.
+    Duration forAllOrderers = settings.lagTimeout().multipliedBy(orderers.orderers().size());
+    if (isReached && !now.hasPassed(forAllOrderers, levelNanos)) {
+      servedNanos = now.elapsedNanos();
+    }
+    suspicion
+        .check(current.orderer, current.next, orderers, now)
+        .ifPresent(proof -> abandon(current, proof.witness(), now));
   }
 
-  private long heightOfOthers(Source current) {
-    long proved = headers.isProved() ? current.next + 1 : 0;
-    return higher(proved, higher(owner.height(), owner.statedHeight()));
+  private void markServed(Now now) {
+    servedNanos = now.elapsedNanos();
+    levelNanos = now.elapsedNanos();
+    suspicion.clear(now);
   }
 
-  /**
-   * Returns how long an orderer may be silent before this node queries the other orderers to find
-   * out whether the silent one is withholding blocks.
-   */
-  private Duration silence() {
-    return settings.lagTimeout().dividedBy(SILENCES_PER_TIMEOUT);
+  private boolean isLevel(Source current) {
+    return !suspicion.isProven()
+        && !isBelow(current.next, higher(owner.height(), owner.statedHeight()));
   }
 
-  /**
-   * Returns how long an orderer may lag before it is abandoned. The timeout grows once all orderers
-   * have been tried without success, because the heights that peers claim are then likely to be
-   * wrong.
-   */
-  private Duration lagTimeout() {
-    int doublings = Math.clamp(unsuccessfulSwitches - orderers.orderers().size(), 0, MAX_DOUBLINGS);
-    return settings.lagTimeout().multipliedBy(1L << doublings);
+  private void abandon(Source lagging, @Nullable Orderer witness, Now now) {
+    disconnect();
+    if (witness != null) {
+      selector.served(witness);
+    }
+    String detail = "other orderers have block " + Long.toUnsignedString(lagging.next);
+    failed(lagging, DeliveryEnd.LAGGING, detail, now);
   }
 
   private void failed(Source failed, DeliveryEnd cause, String detail, Now now) {
@@ -377,33 +340,45 @@ public final class BlockStream {
    * dev.hearsay.domain.port.OrdererListener}.
    */
   public void ended(long delivery, DeliveryEnd cause, String detail, Now now) {
-    headers.ended(delivery);
     Source ended = source;
-    if (ended != null && ended.delivery == delivery) {
-      boolean wasIdle =
-          cause == DeliveryEnd.CONNECTION_LOST && isListed(ended) && hasServed(ended, now);
-      headers.stop();
-      source = null;
-      if (wasIdle) {
-        isProofNeeded = true;
-        problem = "";
-        selector.served(ended.orderer);
-        open(ended.orderer, now);
-      } else {
-        failed(ended, cause, detail, now);
-      }
-      proceed(now);
+    if (ended == null || ended.delivery != delivery) {
+      suspicion.watch().ifPresent(watch -> watch.ended(delivery, cause, now));
+      return;
     }
+    source = null;
+    if (cause == DeliveryEnd.CONNECTION_LOST && isListed(ended) && hasServed(ended, now)) {
+      problem = "";
+      selector.served(ended.orderer);
+      open(ended.orderer, now);
+    } else {
+      suspicion.cancelRequests();
+      failed(ended, cause, detail, now);
+    }
+    proceed(now);
   }
 
   /**
    * Returns whether the orderer sent all available blocks and the connection stayed open for a
    * while. Losing such a connection is not a failure, because proxies close idle connections, often
-   * before the first keepalive is sent.
+   * before the first keepalive is sent. If a proxy cannot reach its orderer, the client reports
+   * {@link DeliveryEnd#UNREACHABLE} instead.
    */
   private boolean hasServed(Source ended, Now now) {
-    return now.hasPassed(MIN_CONNECTION_LIFETIME, ended.openedNanos)
-        && !isBelow(ended.next, heightOfOthers(ended));
+    return now.hasPassed(MIN_CONNECTION_LIFETIME, ended.openedNanos) && isLevel(ended);
+  }
+
+  /**
+   * Returns whether a delivery carries the stream's blocks, rather than another orderer's header.
+   */
+  public boolean carriesBlocks(long delivery) {
+    return source != null && source.delivery == delivery;
+  }
+
+  /** Handles a probe that went unanswered on the connection of a delivery. */
+  public void unanswered(long delivery, Now now) {
+    if (carriesBlocks(delivery)) {
+      suspicion.unanswered(now);
+    }
   }
 
   /**
@@ -413,10 +388,15 @@ public final class BlockStream {
    */
   public boolean receiving(long delivery, int bytes, Now now) {
     if (source == null || source.delivery != delivery) {
+      suspicion.watch().ifPresent(watch -> watch.receiving(delivery, bytes, now));
       return false;
     }
     source.progress.advance(bytes, now);
-    return source.progress.isArriving(now);
+    boolean isArriving = source.progress.isArriving(now);
+    if (isArriving) {
+      markServed(now);
+    }
+    return isArriving;
   }
 
   /**
@@ -428,16 +408,13 @@ public final class BlockStream {
   public void received(long delivery, Bytes block, Now arrival, Now now) {
     Source from = source;
     if (from == null || from.delivery != delivery) {
-      headers.received(delivery, block);
+      suspicion.watch().ifPresent(watch -> watch.received(delivery, block, now));
       return;
     }
-    headers.blockArrived();
-    isProofNeeded = false;
     long number = from.next;
-    from.received(arrival, now);
+    from.received(arrival);
     servedHeight = from.next;
-    servedNanos = now.elapsedNanos();
-    unsuccessfulSwitches = 0;
+    markServed(now);
     if (isBelow(from.next + MAX_REDUNDANT_BLOCKS, owner.height())
         && now.hasPassed(MIN_CONNECTION_LIFETIME, from.openedNanos)) {
       disconnect();

@@ -32,6 +32,9 @@ public interface DeliveryOwner {
    */
   long statedHeight();
 
+  /** Returns the unverified, unsigned height that an orderer has reported, or 0 if none has. */
+  long reportedHeight();
+
   /**
    * Verifies the next block and appends it to the ledger. If the block contains a configuration,
    * that configuration must be in effect before the stream receives its next event.

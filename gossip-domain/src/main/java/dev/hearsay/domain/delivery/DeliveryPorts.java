@@ -18,4 +18,10 @@ public record DeliveryPorts(
     OrdererClient client,
     LongSupplier deliveryNumbers,
     Scheduler<? super DeliveryTimer> scheduler,
-    OrdererSelector selector) {}
+    OrdererSelector selector) {
+
+  /** Returns the same ports with a selector of their own, whose backoffs delay nobody else. */
+  DeliveryPorts withNewSelector() {
+    return new DeliveryPorts(client, deliveryNumbers, scheduler, selector.withoutHistory());
+  }
+}

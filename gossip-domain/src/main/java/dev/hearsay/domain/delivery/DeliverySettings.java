@@ -16,8 +16,9 @@ import java.time.Duration;
  *     connTimeout})
  * @param giveUpAfter how long a dynamic leader keeps trying while no orderer is reachable (Fabric's
  *     {@code reconnectTotalTimeThreshold})
- * @param lagTimeout how long an orderer may remain silent while other orderers or peers have more
- *     blocks (Fabric's {@code blockCensorshipTimeoutKey})
+ * @param lagTimeout the longest time for which an orderer may withhold a block that the node knows
+ *     about (Fabric's {@code blockCensorshipTimeoutKey}). The node asks other orderers after a
+ *     third of this time, and switches another third after one of them has proven the block
  */
 public record DeliverySettings(
     Duration firstPause,

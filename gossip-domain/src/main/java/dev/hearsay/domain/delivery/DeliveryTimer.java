@@ -4,9 +4,10 @@ package dev.hearsay.domain.delivery;
 import dev.hearsay.domain.InternalApi;
 
 /**
- * A timer that wakes a {@link BlockStream} or an {@link OrdererWatch}.
- *
- * @param number the timer's sequence number; only the latest timer has any effect
+ * A timer that wakes a {@link BlockStream} or an {@link OrdererWatch}. Each of them recognizes the
+ * instance that it has scheduled last, and ignores all others.
  */
 @InternalApi
-public record DeliveryTimer(long number) {}
+public final class DeliveryTimer {
+  DeliveryTimer() {}
+}

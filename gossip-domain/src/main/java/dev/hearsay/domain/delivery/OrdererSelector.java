@@ -64,6 +64,10 @@ public final class OrdererSelector {
     this.randomness = randomness;
   }
 
+  OrdererSelector withoutHistory() {
+    return new OrdererSelector(settings, randomness);
+  }
+
   /** Replaces the list of orderers, keeping the failure history of those that remain. */
   public void replace(List<Orderer> orderers) {
     Map<Orderer, Failures> next = new LinkedHashMap<>();

@@ -3,11 +3,13 @@ package dev.hearsay.domain.delivery;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.time.Now;
+import dev.hearsay.domain.time.Progress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,15 +17,20 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out when a channel's next block exists, by waiting for its header at two orderers. An idle
- * orderer cannot be told from a hung one, so one orderer is not enough.
+ * Finds out when a channel's next block exists, by waiting for its header at several orderers. An
+ * idle orderer cannot be told from a hung one, so one orderer is not enough.
  *
- * <p>Fabric 2.5 sends the whole block instead of the header, so the first bytes count as the
- * answer. They are not verified: a false answer only starts a delivery, which verifies its blocks.
- * Failures are not logged, because a follower may have no route to the orderers.
+ * <p>Fabric 2.5 sends the whole block instead of the header. By default, the watch therefore asks
+ * only two orderers, and takes the first bytes as the answer: a false answer only starts a
+ * delivery, which verifies its blocks. A {@link #verifying} watch asks all orderers, and downloads
+ * one answer at a time. Failures are not logged, because a follower may have no route to the
+ * orderers.
  *
  * <p>A request stays open until it is answered, even if the watch has stopped, because orderers
  * count a canceled request as a failure. Confined to one thread.
@@ -37,24 +44,30 @@ public final class OrdererWatch {
   /** The component that waits for the block. */
   public interface Listener {
 
-    /**
-     * Called when an orderer has the block.
-     *
-     * @param waited how long the orderer took to answer
-     * @param followsOutage whether all orderers had been unreachable before this request
-     */
-    void exists(Duration waited, boolean followsOutage);
+    /** Called when an orderer has the block. The watch has stopped by then. */
+    void exists(Answer answer);
 
     /** Called when the watch has started or stopped waiting at a reachable orderer. */
-    void connected(boolean isConnected);
+    default void connected(boolean isConnected) {}
   }
 
-  private record Request(Orderer orderer, long askedNanos, boolean followsOutage) {}
+  /**
+   * An orderer's answer that the block exists.
+   *
+   * @param nanos when the answer arrived, on the monotonic clock
+   * @param waited how long the orderer took to answer
+   * @param followsOutage whether all orderers had been unreachable before this request
+   */
+  public record Answer(Orderer orderer, long nanos, Duration waited, boolean followsOutage) {}
+
+  private record Request(
+      Orderer orderer, long askedNanos, boolean followsOutage, Progress progress) {}
 
   private final ChannelId channel;
   private final DeliveryPorts ports;
   private final OrdererSelector selector;
   private final Listener listener;
+  private final @Nullable BiPredicate<Long, Bytes> verifier;
 
   /** The unanswered requests, keyed by delivery number. */
   private final Map<Long, Request> requests = new LinkedHashMap<>();
@@ -64,16 +77,34 @@ public final class OrdererWatch {
 
   private long number;
   private long startedNanos;
-  private long lastTimer;
+  private @Nullable DeliveryTimer lastTimer;
   private boolean isWatching;
   private boolean isConnected;
 
   /** Creates a watch, which does nothing until {@link #start} is called. */
   public OrdererWatch(ChannelId channel, DeliveryPorts ports, Listener listener) {
+    this(channel, ports, null, listener);
+  }
+
+  private OrdererWatch(
+      ChannelId channel,
+      DeliveryPorts ports,
+      @Nullable BiPredicate<Long, Bytes> verifier,
+      Listener listener) {
+    this.verifier = verifier;
     this.channel = channel;
     this.ports = ports;
     this.selector = ports.selector();
     this.listener = listener;
+  }
+
+  /** Creates a watch that reports only the answers that pass a check of the number and header. */
+  static OrdererWatch verifying(
+      ChannelId channel,
+      DeliveryPorts ports,
+      BiPredicate<Long, Bytes> verifier,
+      Listener listener) {
+    return new OrdererWatch(channel, ports, verifier, listener);
   }
 
   /**
@@ -104,23 +135,59 @@ public final class OrdererWatch {
     report(false);
   }
 
+  /** Stops the watch, and cancels its requests. */
+  void cancel() {
+    stop();
+    requests.keySet().forEach(ports.client()::cancel);
+    requests.clear();
+  }
+
+  boolean isWatching() {
+    return isWatching;
+  }
+
   /** Handles a timer. */
   public void wake(DeliveryTimer timer, Now now) {
-    if (timer.number() == lastTimer) {
+    if (timer.equals(lastTimer)) {
       proceed(now);
     }
   }
 
-  /** Handles a header, or the first bytes of a block. */
-  public void answered(long delivery, Now now) {
-    Request request = requests.remove(delivery);
-    if (request != null) {
+  /** Handles a part of a large answer. */
+  public void receiving(long delivery, int bytes, Now now) {
+    Request request = requests.get(delivery);
+    if (request == null) {
+      return;
+    }
+    if (verifier == null || !isWatching) {
+      received(delivery, Bytes.EMPTY, now);
+    } else if (request.progress().isArriving(now) || !isAnswerArriving(now)) {
+      request.progress().advance(bytes, now);
+    } else {
+      requests.remove(delivery);
       ports.client().cancel(delivery);
-      selector.served(request.orderer());
-      if (isWatching) {
-        stop();
-        listener.exists(now.since(request.askedNanos()), request.followsOutage());
-      }
+      proceed(now);
+    }
+  }
+
+  /** Handles a header, or a whole block. */
+  public void received(long delivery, Bytes header, Now now) {
+    Request request = requests.remove(delivery);
+    if (request == null) {
+      return;
+    }
+    ports.client().cancel(delivery);
+    if (isWatching && verifier != null && !verifier.test(number, header)) {
+      selector.failed(request.orderer(), DeliveryEnd.INVALID_BLOCK, now);
+      proceed(now);
+      return;
+    }
+    selector.served(request.orderer());
+    if (isWatching) {
+      stop();
+      Duration waited = now.since(request.askedNanos());
+      listener.exists(
+          new Answer(request.orderer(), now.elapsedNanos(), waited, request.followsOutage()));
     }
   }
 
@@ -159,14 +226,22 @@ public final class OrdererWatch {
   /** Sends the requests that are due, and sets a timer for the next change. */
   private void askMore(Now now) {
     boolean isEarly = !now.hasPassed(SECOND_REQUEST_DELAY, startedNanos);
-    int wanted = isEarly ? 1 : 2;
-    for (int i = requests.size(); i < wanted; i++) {
-      selector.next(now, asked()).ifPresent(orderer -> ask(orderer, now));
+    boolean isArriving = isAnswerArriving(now);
+    int wanted = isEarly || isArriving ? 1 : verifier == null ? 2 : Integer.MAX_VALUE;
+    while (requests.size() < wanted) {
+      Optional<Orderer> orderer = selector.next(now, asked());
+      if (orderer.isEmpty()) {
+        break;
+      }
+      ask(orderer.get(), now);
     }
 
     List<Duration> delays = new ArrayList<>();
     if (isEarly) {
       delays.add(SECOND_REQUEST_DELAY.minus(now.since(startedNanos)));
+    }
+    if (isArriving) {
+      delays.add(SECOND_REQUEST_DELAY);
     }
     if (requests.size() < wanted) {
       selector.shortestPause(now, asked()).ifPresent(delays::add);
@@ -176,13 +251,15 @@ public final class OrdererWatch {
         .forEach(
             request -> delays.add(selector.untilReached().minus(now.since(request.askedNanos()))));
     if (!delays.isEmpty()) {
-      ports.scheduler().schedule(Collections.min(delays), new DeliveryTimer(++lastTimer));
+      lastTimer = new DeliveryTimer();
+      ports.scheduler().schedule(Collections.min(delays), lastTimer);
     }
   }
 
   private void ask(Orderer orderer, Now now) {
     long delivery = ports.deliveryNumbers().getAsLong();
-    requests.put(delivery, new Request(orderer, now.elapsedNanos(), reachable.isEmpty()));
+    requests.put(
+        delivery, new Request(orderer, now.elapsedNanos(), reachable.isEmpty(), new Progress()));
     DeliverRequest header = new DeliverRequest(channel, number, Content.HEADERS);
     ports.client().deliverThrough(delivery, orderer, header, number);
     ports.client().request(delivery, 1);
@@ -190,6 +267,10 @@ public final class OrdererWatch {
 
   private List<Orderer> asked() {
     return requests.values().stream().map(Request::orderer).toList();
+  }
+
+  private boolean isAnswerArriving(Now now) {
+    return requests.values().stream().anyMatch(request -> request.progress().isArriving(now));
   }
 
   private boolean isReached(Request request, Now now) {

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the connections to orderers that have gone silent while new ones work, as they do when a
@@ -23,7 +24,11 @@ import java.util.function.Consumer;
  *
  * <p>A late answer proves nothing, because the link may be slow or the orderer may hang.
  * Connections are dropped only if a new connection to the same orderer opens while their probes are
- * unanswered.
+ * unanswered. If none opens, their deliveries are only told about the unanswered probes.
+ *
+ * <p>After packet loss, a working connection is silent until TCP retransmits. TCP doubles its
+ * timeout with each attempt, so that can take as long again as the outage. A connection that holds
+ * a partial block gets this time, because dropping it would restart the block.
  *
  * <p>Call {@link #check} every {@link #INTERVAL}, and after a delivery has reused a connection.
  * Confined to one thread.
@@ -62,16 +67,37 @@ public final class SilentConnections {
      */
     void tryNewConnection(Consumer<Boolean> result);
 
+    /** Returns whether a large block has begun to arrive, and is incomplete. */
+    boolean holdsPartialBlock();
+
+    /** Tells the listeners of the connection's deliveries that the orderer does not answer. */
+    void reportUnanswered();
+
     /** Closes the connection, and ends its deliveries with {@code CONNECTION_LOST}. */
     void drop();
   }
 
-  private final long minTimeoutNanos;
+  private final long connectTimeoutNanos;
 
-  /** When each unanswered probe was sent. */
-  private final Map<Connection, Long> probes = new HashMap<>();
+  /** The unanswered probes. */
+  private final Map<Connection, Probe> probes = new HashMap<>();
 
   private final Map<Endpoint, Route> routes = new HashMap<>();
+
+  private static final class Probe {
+    private final long sentNanos;
+
+    /** When TCP must have retransmitted, or null unless new connections work. */
+    private @Nullable Long retransmittedNanos;
+
+    Probe(long sentNanos) {
+      this.sentNanos = sentNanos;
+    }
+
+    boolean awaitsRetransmission(long nowNanos) {
+      return retransmittedNanos != null && nowNanos < retransmittedNanos;
+    }
+  }
 
   /** What is known about the path to one orderer. */
   private static final class Route {
@@ -81,7 +107,7 @@ public final class SilentConnections {
 
   /** Creates an instance for a client that waits {@code connectTimeout} for a new connection. */
   public SilentConnections(Duration connectTimeout) {
-    this.minTimeoutNanos = connectTimeout.toNanos() / PROBES_PER_CONNECT_TIMEOUT;
+    this.connectTimeoutNanos = connectTimeout.toNanos();
   }
 
   /**
@@ -103,14 +129,15 @@ public final class SilentConnections {
   private void check(Route route, List<Connection> connections, long nowNanos) {
     Connection overdue = null;
     for (Connection each : connections) {
-      Long sentNanos = probes.get(each);
-      if (sentNanos == null) {
+      Probe probe = probes.get(each);
+      if (probe == null) {
         continue;
       }
-      if (each.heardNanos() > sentNanos) {
+      if (each.heardNanos() > probe.sentNanos) {
         probes.remove(each);
-        route.roundTripNanos = each.heardNanos() - sentNanos;
-      } else if (nowNanos - sentNanos >= timeoutNanos(route)) {
+        route.roundTripNanos = each.heardNanos() - probe.sentNanos;
+      } else if (nowNanos - probe.sentNanos >= timeoutNanos(route)
+          && !probe.awaitsRetransmission(nowNanos)) {
         overdue = each;
       }
     }
@@ -136,24 +163,36 @@ public final class SilentConnections {
     overdue.tryNewConnection(hasOpened -> {
       route.isTrying = false;
       for (Connection each : suspects) {
-        Long sentNanos = probes.get(each);
-        if (hasOpened
-            && sentNanos != null
-            && sentNanos <= nowNanos
-            && each.heardNanos() <= sentNanos) {
-          each.drop();
+        Probe probe = probes.get(each);
+        if (probe != null && probe.sentNanos <= nowNanos && each.heardNanos() <= probe.sentNanos) {
+          judge(each, probe, hasOpened, nowNanos);
         }
       }
     });
   }
 
+  /** Handles a connection that has stayed silent during a race. */
+  private void judge(Connection silent, Probe probe, boolean hasNewOneOpened, long raceNanos) {
+    if (!hasNewOneOpened) {
+      probe.retransmittedNanos = null;
+      silent.reportUnanswered();
+    } else if (silent.holdsPartialBlock() && probe.retransmittedNanos == null) {
+      long latestEndOfOutage = raceNanos + connectTimeoutNanos;
+      probe.retransmittedNanos = latestEndOfOutage + (latestEndOfOutage - silent.heardNanos());
+    } else if (!probe.awaitsRetransmission(raceNanos)) {
+      silent.drop();
+    }
+  }
+
   /** Follows the last round trip, so that a slow link does not cause a new connection per probe. */
   private long timeoutNanos(Route route) {
-    return Math.max(minTimeoutNanos, Math.min(2 * route.roundTripNanos, MAX_TIMEOUT_NANOS));
+    return Math.max(
+        connectTimeoutNanos / PROBES_PER_CONNECT_TIMEOUT,
+        Math.min(2 * route.roundTripNanos, MAX_TIMEOUT_NANOS));
   }
 
   private void probe(Connection connection, long nowNanos) {
-    if (probes.putIfAbsent(connection, nowNanos) == null) {
+    if (probes.putIfAbsent(connection, new Probe(nowNanos)) == null) {
       connection.probe();
     }
   }

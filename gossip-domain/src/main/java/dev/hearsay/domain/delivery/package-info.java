@@ -5,8 +5,9 @@
  *
  * <p>{@link dev.hearsay.domain.delivery.BlockStream} is the entry point. It streams blocks from one
  * orderer at a time and passes them to its {@link dev.hearsay.domain.delivery.DeliveryOwner}, which
- * verifies and stores them. {@code OrdererWatch} only finds out when the next block exists. {@code
- * OrdererSelector} tracks how each orderer has responded.
+ * verifies and stores them. {@code Suspicion} decides when to leave an orderer that has not failed.
+ * {@code OrdererWatch} finds out whether the next block exists, and {@code OrdererSelector} tracks
+ * how each orderer has responded.
  */
 @NullMarked
 package dev.hearsay.domain.delivery;

@@ -8,8 +8,9 @@ package dev.hearsay.domain.port;
  */
 public enum DeliveryEnd {
   /**
-   * The request was never sent, because the orderer was unreachable, its TLS certificate was not
-   * trusted, or this node could not sign the request.
+   * The request never reached the orderer, because the orderer was unreachable, its TLS certificate
+   * was not trusted, or this node could not sign the request. This includes a connection on which
+   * only a proxy has answered.
    */
   UNREACHABLE,
   /** The connection closed without a status, or the orderer sent an unreadable response. */

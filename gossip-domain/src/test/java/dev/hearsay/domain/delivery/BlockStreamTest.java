@@ -258,8 +258,7 @@ class BlockStreamTest {
 
       assertThat(delivery.last().at()).isEqualTo(Duration.ofSeconds(50L * i));
       assertThat(delivery.stream.view().isConnected()).isTrue();
-      assertThat(delivery.last().first()).isZero();
-      delivery.receive(GOOD);
+      assertThat(delivery.last().first()).as("no block is fetched again").isOne();
     }
     assertThat(delivery.height).isEqualTo(1);
     assertThat(names(delivery)).hasSize(101).containsOnly(first);
@@ -280,15 +279,6 @@ class BlockStreamTest {
   }
 
   @Test
-  void proxyThatReachesNoOrdererHasFailed() {
-    DeliveryFixture delivery = DeliveryFixture.staticLeader("one");
-
-    endTen(delivery, Duration.ofSeconds(5));
-
-    assertThat(delivery.stream.view().ends()).isEqualTo(Map.of(DeliveryEnd.CONNECTION_LOST, 9L));
-  }
-
-  @Test
   void ordererThatEndsTheConnectionInsteadOfSendingABlockHasFailed() {
     DeliveryFixture delivery = DeliveryFixture.staticLeader("one", "two");
     delivery.time.advance(Duration.ofSeconds(20));
@@ -298,155 +288,6 @@ class BlockStreamTest {
 
     assertThat(names(delivery)).containsExactlyInAnyOrder("one", "two");
     assertThat(delivery.stream.view().ends()).isEqualTo(Map.of(DeliveryEnd.CONNECTION_LOST, 1L));
-  }
-
-  // ---- orderers that lag
-
-  @Test
-  void silentOrdererIsLeftIfOthersHaveMoreBlocks() {
-    DeliveryFixture delivery = DeliveryFixture.staticLeader("one", "two");
-    delivery.time.advance(Duration.ofHours(1));
-    assertThat(delivery.requests).hasSize(1);
-
-    delivery.statedHeight = 2;
-    delivery.time.advance(Duration.ofSeconds(29));
-    assertThat(delivery.requests).hasSize(1);
-    delivery.time.advance(Duration.ofSeconds(2));
-
-    assertThat(delivery.requests).hasSize(2);
-    assertThat(delivery.stream.view().suspicions()).isEqualTo(1);
-    assertThat(delivery.stream.view().problem()).endsWith("other orderers have block 1");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"100000, 1", "1000, 2"})
-  void ordererIsKeptWhileALargeBlockArrivesButNotIfItTrickles(int bytesPerSecond, int requests) {
-    DeliveryFixture delivery = DeliveryFixture.staticLeader("one", "two");
-    delivery.statedHeight = 2;
-
-    for (int second = 0; second < 60; second++) {
-      delivery.stream.receiving(1, bytesPerSecond, delivery.time.now());
-      delivery.time.advance(Duration.ofSeconds(1));
-    }
-
-    assertThat(delivery.requests).hasSize(requests);
-  }
-
-  @Test
-  void ordererIsLeftAlsoIfTheLedgerGetsTheBlocksFromPeers() {
-    DeliveryFixture delivery = DeliveryFixture.staticLeader("one", "two");
-    for (int i = 0; i < 32; i++) {
-      delivery.height++;
-      delivery.time.advance(Duration.ofSeconds(1));
-    }
-
-    assertThat(delivery.requests).hasSize(2);
-  }
-
-  @Test
-  void ordererWhoseBlocksWaitHereIsNotTakenForASilentOne() {
-    DeliveryFixture delivery = DeliveryFixture.staticLeader("one", "two");
-    delivery.statedHeight = 9;
-    Now arrival = delivery.time.now();
-    delivery.time.pause(Duration.ofMinutes(1));
-
-    delivery.stream.received(1, GOOD, arrival, delivery.time.now());
-    delivery.time.advance(Duration.ofSeconds(2));
-
-    assertThat(delivery.requests).hasSize(1);
-  }
-
-  @Test
-  void peerThatLiesAboutItsHeightCausesFewChanges() {
-    DeliveryFixture delivery = DeliveryFixture.staticLeader("one", "two");
-    delivery.statedHeight = -1;
-
-    delivery.time.advance(Duration.ofHours(1));
-
-    assertThat(delivery.requests).hasSizeLessThan(12);
-  }
-
-  // ---- orderers that withhold blocks
-
-  private static DeliveryFixture byzantine() {
-    DeliveryFixture delivery = DeliveryFixture.staticLeader("one", "two", "three");
-    delivery.orderers = new OrderingService("BFT", delivery.orderers.orderers());
-    delivery.time.advance(Duration.ofSeconds(12));
-    return delivery;
-  }
-
-  @Test
-  void othersAreAskedForTheNextHeaderWhileAnOrdererIsSilent() {
-    DeliveryFixture delivery = byzantine();
-
-    assertThat(delivery.headerRequests)
-        .hasSize(2)
-        .allMatch(request -> request.first() == 1)
-        .noneMatch(request -> request.orderer().equals(delivery.last().orderer()));
-  }
-
-  @Test
-  void headerRequestsMayFinishUntilTheNextSilence() {
-    DeliveryFixture delivery = byzantine();
-    List<Long> requested = delivery.headerRequests.stream().map(Request::delivery).toList();
-
-    delivery.receive(GOOD);
-    assertThat(delivery.cancelled).isEmpty();
-
-    delivery.header(0, GOOD);
-    delivery.time.advance(Duration.ofMinutes(5));
-    assertThat(delivery.cancelled).containsExactlyElementsOf(requested);
-    assertThat(delivery.headerRequests).extracting(Request::first).containsExactly(1L, 1L, 2L, 2L);
-    assertThat(delivery.requests).hasSize(1);
-  }
-
-  @Test
-  void stoppedStreamCancelsAllRequestsAndSendsNoMore() {
-    DeliveryFixture delivery = byzantine();
-
-    delivery.stream.stop();
-    delivery.time.advance(Duration.ofMinutes(1));
-
-    assertThat(delivery.cancelled).containsExactlyInAnyOrder(1L, 2L, 3L);
-    assertThat(delivery.requests).hasSize(1);
-  }
-
-  @Test
-  void ordererThatWithholdsABlockIsLeft() {
-    DeliveryFixture delivery = byzantine();
-    delivery.header(0, GOOD);
-
-    delivery.time.advance(Duration.ofSeconds(29));
-    assertThat(delivery.requests).hasSize(1);
-    delivery.time.advance(Duration.ofSeconds(3));
-
-    assertThat(delivery.requests).hasSize(2);
-    assertThat(delivery.stream.view().suspicions()).isEqualTo(1);
-  }
-
-  @Test
-  void wrongHeaderProvesNothing() {
-    DeliveryFixture delivery = byzantine();
-    delivery.header(0, BAD);
-    delivery.header(1, BAD);
-
-    delivery.time.advance(Duration.ofMinutes(10));
-
-    assertThat(delivery.requests).hasSize(1);
-  }
-
-  @Test
-  void ordererThatFailedIsAskedForTheHeaderAgain() {
-    DeliveryFixture delivery = byzantine();
-    for (Request request : List.copyOf(delivery.headerRequests)) {
-      delivery.stream.ended(
-          request.delivery(), DeliveryEnd.UNREACHABLE, "down", delivery.time.now());
-    }
-
-    delivery.time.advance(Duration.ofSeconds(11));
-
-    assertThat(delivery.headerRequests).hasSize(4);
-    assertThat(delivery.requests).hasSize(1);
   }
 
   // ---- configurations
@@ -558,19 +399,6 @@ class BlockStreamTest {
   }
 
   @Test
-  void removedOrderersAreNoLongerAskedForHeaders() {
-    DeliveryFixture delivery = byzantine();
-
-    delivery.orderers = DeliveryFixture.orderers(delivery.last().orderer());
-    delivery.time.advance(Duration.ofSeconds(1));
-
-    assertThat(delivery.cancelled)
-        .hasSize(2)
-        .containsExactlyElementsOf(
-            delivery.headerRequests.stream().map(Request::delivery).toList());
-  }
-
-  @Test
   void ordererThatIsRemovedAndAddedAgainHasNoFailureHistory() {
     DeliveryFixture delivery = DeliveryFixture.staticLeader("one");
     delivery.end(DeliveryEnd.FORBIDDEN);
@@ -676,7 +504,7 @@ class BlockStreamTest {
     delivery.statedHeight = 2;
 
     delivery.time.advance(Duration.ofSeconds(61));
-    assertThat(delivery.stream.view().suspicions()).isEqualTo(2);
+    assertThat(delivery.headerRequests).hasSize(1);
     assertThat(delivery.gaveUp).isFalse();
     delivery.time.advance(Duration.ofSeconds(31));
 

@@ -36,6 +36,7 @@ final class DeliveryFixture implements DeliveryOwner, OrdererClient {
   OrderingService orderers;
   long height = 1;
   long statedHeight;
+  long reportedHeight;
   long maxFetchedBytes = Long.MAX_VALUE;
   int permitted;
   int newCauses;
@@ -98,6 +99,15 @@ final class DeliveryFixture implements DeliveryOwner, OrdererClient {
     stream.ended(last().delivery(), cause, "said so", time.now());
   }
 
+  /** The client reports that the current orderer does not answer a probe. */
+  void unanswered() {
+    stream.unanswered(last().delivery(), time.now());
+  }
+
+  void pass(int seconds) {
+    time.advance(Duration.ofSeconds(seconds));
+  }
+
   Request last() {
     return requests.getLast();
   }
@@ -133,6 +143,11 @@ final class DeliveryFixture implements DeliveryOwner, OrdererClient {
   @Override
   public long statedHeight() {
     return statedHeight;
+  }
+
+  @Override
+  public long reportedHeight() {
+    return reportedHeight;
   }
 
   @Override

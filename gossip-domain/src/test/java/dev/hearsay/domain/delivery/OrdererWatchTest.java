@@ -79,8 +79,8 @@ final class OrdererWatchTest {
     public void close() {}
 
     @Override
-    public void exists(Duration waited, boolean followsOutage) {
-      answers.add(new Answer(waited.toMillis(), followsOutage));
+    public void exists(OrdererWatch.Answer answer) {
+      answers.add(new Answer(answer.waited().toMillis(), answer.followsOutage()));
     }
 
     @Override
@@ -103,7 +103,7 @@ final class OrdererWatchTest {
 
   private void answer(Request request) {
     assertThat(permitted).contains(request.delivery());
-    watch.answered(request.delivery(), time.now());
+    watch.receiving(request.delivery(), 100_000, time.now());
   }
 
   private List<Request> requestsTo(String orderer) {

@@ -34,6 +34,8 @@ class SilentConnectionsTest {
     private long readMillis = millis;
     private long usedMillis = millis;
     private int probes;
+    private int reports;
+    private boolean holdsPartialBlock;
 
     Link(String host) {
       this.host = host;
@@ -66,6 +68,16 @@ class SilentConnectionsTest {
       newConnections++;
       boolean opens = newRoundTripMillis < 1_000;
       after(opens ? 3 * newRoundTripMillis : 3_000, () -> result.accept(opens));
+    }
+
+    @Override
+    public boolean holdsPartialBlock() {
+      return holdsPartialBlock;
+    }
+
+    @Override
+    public void reportUnanswered() {
+      reports++;
     }
 
     @Override
@@ -152,6 +164,40 @@ class SilentConnectionsTest {
     newRoundTripMillis = 20;
     run(4_000);
 
+    assertThat(links).isEmpty();
+  }
+
+  @Test
+  void everyDeliveryHearsOfAnOrdererThatAnswersOnNoConnection() {
+    List<Link> all = List.of(new Link("a"), new Link("a"));
+    run(10_000);
+    assertThat(all).allMatch(link -> link.reports == 0);
+
+    silenceAll();
+    newRoundTripMillis = NEVER;
+    run(6_000);
+    assertThat(all).allMatch(link -> link.reports == 1);
+    run(7_000);
+
+    assertThat(all).allMatch(link -> link.reports == 3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2_000, 5_000, 30_000})
+  void partialBlockIsAwaitedForAsLongAgainAsTheOutageButNotForever(int outageMillis) {
+    Link link = new Link("a");
+    link.holdsPartialBlock = true;
+    silenceAll();
+    newRoundTripMillis = NEVER;
+    run(outageMillis);
+
+    newRoundTripMillis = 20;
+    int before = newConnections;
+    run(outageMillis + 1_000);
+    assertThat(links).containsExactly(link);
+    assertThat(newConnections - before).isOne();
+
+    run(14_000);
     assertThat(links).isEmpty();
   }
 

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.commit;
 
-import java.util.ArrayDeque;
-import java.util.Optional;
-import java.util.Queue;
-import dev.hearsay.domain.time.Progress;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.delivery.SilentConnections;
@@ -15,18 +11,18 @@ import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.OrdererListener;
+import dev.hearsay.domain.time.Progress;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -307,6 +303,16 @@ final class SimulatedConnections implements OrdererClient {
       boolean opens = orderers.isReachable(orderer);
       simulation.plan(
           opens ? ROUND_TRIP.multipliedBy(3) : CONNECT_TIMEOUT, () -> result.accept(opens));
+    }
+
+    @Override
+    public boolean holdsPartialBlock() {
+      return deliveries().stream().anyMatch(delivery -> delivery.hasPartialBlock);
+    }
+
+    @Override
+    public void reportUnanswered() {
+      deliveries().forEach(delivery -> listener().unanswered(delivery.number));
     }
 
     @Override

@@ -4,15 +4,12 @@ package dev.hearsay.testkit.commit;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.OrdererListener;
-import dev.hearsay.domain.time.Progress;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Records what the open deliveries of an orderer client have handed to a channel. */
@@ -63,6 +60,11 @@ final class WatchedOrdererClient implements OrdererClient {
           @Override
           public void receiving(long delivery, int bytes) {
             listener.receiving(delivery, bytes);
+          }
+
+          @Override
+          public void unanswered(long delivery) {
+            listener.unanswered(delivery);
           }
 
           @Override

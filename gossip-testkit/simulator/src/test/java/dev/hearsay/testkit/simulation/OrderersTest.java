@@ -47,7 +47,7 @@ class OrderersTest {
     network.order(10);
 
     assertThat(network.untilComplete(Duration.ofMinutes(1)))
-        .isBetween(Duration.ofSeconds(30), Duration.ofSeconds(45));
+        .isBetween(Duration.ofSeconds(20), Duration.ofSeconds(25));
   }
 
   @ParameterizedTest

@@ -365,9 +365,17 @@ public final class ChannelLifecycle {
       started.start(
           isStatic,
           failed,
-          () -> {
-            delivery = null;
-            gaveUp.run();
+          new ChannelDelivery.Supervisor() {
+            @Override
+            public void ended() {
+              delivery = null;
+              gaveUp.run();
+            }
+
+            @Override
+            public long reportedHeight() {
+              return Optional.ofNullable(ordererHeight).map(OrdererHeight::reported).orElse(0L);
+            }
           });
     }
 

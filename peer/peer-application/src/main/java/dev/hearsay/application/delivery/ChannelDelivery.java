@@ -80,6 +80,11 @@ public final class ChannelDelivery {
 
     /** Called when a block has been verified, and no peer had delivered it before. */
     default void added() {}
+
+    /** Returns the unverified, unsigned height that an orderer has reported, or 0 if none has. */
+    default long reportedHeight() {
+      return 0;
+    }
   }
 
   private final Source source;
@@ -225,7 +230,18 @@ public final class ChannelDelivery {
     public void received(long delivery, Bytes block) {
       Now arrival = loop.now();
       Runnable handle = () -> enqueue(to -> to.received(delivery, block, arrival, loop.now()));
-      loop.execute(() -> supervisor.received(() -> loop.run(handle)));
+      loop.execute(() -> {
+        if (Objects.requireNonNull(stream).carriesBlocks(delivery)) {
+          supervisor.received(() -> loop.run(handle));
+        } else {
+          handle.run();
+        }
+      });
+    }
+
+    @Override
+    public void unanswered(long delivery) {
+      loop.execute(() -> Objects.requireNonNull(stream).unanswered(delivery, loop.now()));
     }
 
     @Override
@@ -307,6 +323,11 @@ public final class ChannelDelivery {
     @Override
     public long statedHeight() {
       return gossip.advertisedHeight();
+    }
+
+    @Override
+    public long reportedHeight() {
+      return supervisor.reportedHeight();
     }
 
     @Override

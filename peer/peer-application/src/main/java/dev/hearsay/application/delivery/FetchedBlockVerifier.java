@@ -47,10 +47,14 @@ public final class FetchedBlockVerifier {
     return Optional.empty();
   }
 
-  /** Returns whether the header is signed by the orderers and extends the ledger's hash chain. */
+  /**
+   * Returns whether the header is signed by the orderers and extends the ledger's hash chain. An
+   * orderer may send the whole block instead, which a crypto adapter need not accept as a header.
+   */
   boolean isHeaderOfNext(long number, Bytes header) {
     return continuesLedger(number, crypto.linkOf(header))
-        && crypto.verifyHeader(channel, number, header) instanceof BlockVerdict.Valid;
+        && (crypto.verifyHeader(channel, number, header) instanceof BlockVerdict.Valid
+            || crypto.verifyBlock(channel, number, header) instanceof BlockVerdict.Valid);
   }
 
   /** Falls back to {@code lastHash}, because not every ledger tracks the hash of its last block. */

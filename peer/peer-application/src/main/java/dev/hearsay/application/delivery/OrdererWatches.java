@@ -55,12 +55,12 @@ public final class OrdererWatches implements OrdererListener {
 
   @Override
   public void received(long delivery, Bytes header) {
-    receiving(delivery, header.length());
+    scope.execute(() -> watch.received(delivery, header, scope.now()));
   }
 
   @Override
   public void receiving(long delivery, int bytes) {
-    scope.execute(() -> watch.answered(delivery, scope.now()));
+    scope.execute(() -> watch.receiving(delivery, bytes, scope.now()));
   }
 
   @Override

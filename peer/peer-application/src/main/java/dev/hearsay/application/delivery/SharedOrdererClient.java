@@ -68,6 +68,14 @@ public final class SharedOrdererClient implements AutoCloseable {
     }
 
     @Override
+    public void unanswered(long number) {
+      Route route = routes.get(number);
+      if (route != null) {
+        route.view().report(listener -> listener.unanswered(route.delivery()));
+      }
+    }
+
+    @Override
     public void ended(long number, DeliveryEnd cause, String detail) {
       Route route = routes.remove(number);
       if (route != null) {

@@ -235,8 +235,8 @@ final class StandbyDriver implements StandbyOwner, ChannelDelivery.Supervisor {
 
   private final class WatchEvents implements OrdererWatch.Listener {
     @Override
-    public void exists(Duration waited, boolean followsOutage) {
-      standby.exists(waited, followsOutage, scope.now());
+    public void exists(OrdererWatch.Answer answer) {
+      standby.exists(answer.waited(), answer.followsOutage(), scope.now());
     }
 
     @Override

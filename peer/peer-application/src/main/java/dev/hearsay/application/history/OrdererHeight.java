@@ -202,7 +202,7 @@ public final class OrdererHeight {
   }
 
   /** Returns the unsigned height that an orderer has reported, or 0. */
-  long reported() {
+  public long reported() {
     return reported;
   }
 
@@ -367,9 +367,9 @@ public final class OrdererHeight {
   /** What the watch for the node's next block reports. */
   private final class NextBlock implements OrdererWatch.Listener {
     @Override
-    public void exists(Duration waited, boolean followsOutage) {
+    public void exists(OrdererWatch.Answer answer) {
       if (phase == Phase.WATCHING) {
-        watchSelector.next(ports.now()).ifPresent(selector::served); // The orderer that answered.
+        selector.served(answer.orderer());
         beginAsking(ports.now());
         proceed(ports.now());
       }
