@@ -12,6 +12,7 @@ import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.loop.SystemTime;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.service.HeapLimits;
+import dev.hearsay.application.startup.ReadinessMonitor;
 import dev.hearsay.application.startup.StallDetector;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
 import dev.hearsay.bootstrap.gossip.PrometheusModule;
@@ -62,7 +63,8 @@ final class NodeMonitor implements AutoCloseable {
   private final EventFeed events = new EventFeed(MAX_EVENTS);
   private final NodeObserver observer = new NodeObserver(events, Clock.systemUTC());
   private final SigningHealth signing = new SigningHealth(Duration.ofSeconds(1));
-  private final StallDetector stallDetector;
+  private final StallDetector stallDetector = new StallDetector();
+  private final ReadinessMonitor readiness;
   private final SystemTime time = new SystemTime();
   private final ProcessInfo process =
       new ProcessInfo(
@@ -72,8 +74,8 @@ final class NodeMonitor implements AutoCloseable {
   NodeMonitor(PeerSettings settings, NodeHolder current) {
     this.settings = settings;
     this.current = current;
-    this.stallDetector =
-        new StallDetector(
+    this.readiness =
+        new ReadinessMonitor(
             settings.delivery().patience().connectTimeout(), settings.endpoints().mayStartFirst());
   }
 
@@ -88,7 +90,7 @@ final class NodeMonitor implements AutoCloseable {
         // This initializes logging, which must not happen on two threads concurrently.
         new LogModule("hearsay.node"),
         new ListenerModule(options.tails()),
-        new ListenerModule(List.of(observer, signing, stallDetector)));
+        new ListenerModule(List.of(observer, signing, stallDetector, readiness)));
   }
 
   /** Observes a node that is about to start, until the result is closed. */
@@ -103,9 +105,10 @@ final class NodeMonitor implements AutoCloseable {
     metrics.onNodeEnded();
   }
 
-  /** Finds the channels that make no progress. */
-  void findStalls(List<String> unusableBlocks, List<ChannelLifecycle> channels, NodeView view) {
+  /** Finds the channels that make no progress, and decides whether the node is ready. */
+  void checkChannels(List<String> unusableBlocks, List<ChannelLifecycle> channels, NodeView view) {
     stallDetector.observe(unusableBlocks, channels, view, time.get());
+    readiness.observe(channels, stallDetector.stalls(), view, time.get());
     metrics.onStalls(stallDetector.stalls());
   }
 
@@ -120,7 +123,7 @@ final class NodeMonitor implements AutoCloseable {
         MetricsEndpoint.handler(metrics),
         () -> current.find().map(NodeGeneration::service),
         signing::problem,
-        stallDetector);
+        readiness::problems);
   }
 
   /**

@@ -83,7 +83,7 @@ final class ProcessChannels implements AutoCloseable {
   void check(FullNode node) {
     List<String> unusable = participation.joinAvailable(node);
     reportUnusedOrderers();
-    monitor.findStalls(unusable, manager.all(), node.service().view());
+    monitor.checkChannels(unusable, manager.all(), node.service().view());
   }
 
   /**

@@ -14,10 +14,15 @@ import dev.hearsay.application.delivery.SharedOrdererClient;
 import dev.hearsay.application.ledger.Follower;
 import dev.hearsay.application.ledger.RefusedBlockException;
 import dev.hearsay.application.node.ChannelMessage;
+import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Output;
+import dev.hearsay.application.startup.ReadinessMonitor;
+import dev.hearsay.application.startup.StallDetector;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.PeerAddress;
+import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -54,6 +59,7 @@ public final class SimulatedCommitter {
 
   private static final int MAX_STEP_MICROS = 2_000;
   private static final int MAX_HISTORY_STEP_MICROS = 100;
+  private static final Duration READINESS_INTERVAL = Duration.ofSeconds(1);
   private static final Duration SLOW_CONSUMER = Duration.ofSeconds(1);
 
   /** A point during the commit of a block. */
@@ -385,6 +391,12 @@ public final class SimulatedCommitter {
     return process == null || hasFailed() ? 0 : process.delivered.bytesFrom(disk.height());
   }
 
+  /** Returns why the running process is not ready, as {@code /readyz} would for this channel. */
+  @InternalApi
+  public List<String> readinessProblems() {
+    return process == null ? List.of("the node has stopped") : process.readiness.problems();
+  }
+
   /** Returns the chain that the node follows. */
   public OrderedChain chain() {
     return chain;
@@ -440,6 +452,9 @@ public final class SimulatedCommitter {
     private final CommitPorts ports =
         new CommitPorts(node.crypto(), new KeylessBlockFormat(), this);
     private final ChannelLifecycle lifecycle;
+    private final StallDetector stalls = new StallDetector();
+    private final ReadinessMonitor readiness =
+        new ReadinessMonitor(DeliverySettings.defaults().connectTimeout(), true);
     private HandedBlocks delivered = new HandedBlocks();
     private boolean hasStarted;
 
@@ -467,7 +482,16 @@ public final class SimulatedCommitter {
               clients::newView,
               host.backfillTurns(),
               host.batchMemory());
-      loop.when(lifecycle.attach(self), joined -> {});
+      loop.when(lifecycle.attach(self), joined -> checkReadiness());
+    }
+
+    /** Runs outside the channel's loop, as in a real node, so that it notices a hung disk. */
+    private void checkReadiness() {
+      NodeView view = node.view();
+      stalls.observe(List.of(), List.of(lifecycle), view, loop.now());
+      readiness.observe(List.of(lifecycle), stalls.stalls(), view, loop.now());
+      simulation.plan(
+          READINESS_INTERVAL, () -> loop.call(() -> node.whenAwake(this::checkReadiness)));
     }
 
     /** Ends the simulation, because such a failure would stop a real node. */

@@ -83,6 +83,9 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
   /** The goal that a member's ledger has every old block, undamaged, after the last fault. */
   public static final String COMPLETE_HISTORY = "every ledger is backfilled to block 0";
 
+  /** The goal that a member with a complete ledger reports that it is ready. */
+  public static final String READY = "every node that has caught up becomes ready";
+
   /** The interval between calls to {@link #checkProgress}. */
   public static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
@@ -439,7 +442,11 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
     return of(at.node()).damaged.stream()
         .filter(number -> isWrong(number, at.disk().read(number)))
         .findFirst()
-        .flatMap(number -> gap(COMPLETE_HISTORY, at, "has not replaced damaged block " + number));
+        .flatMap(number -> gap(COMPLETE_HISTORY, at, "has not replaced damaged block " + number))
+        .or(() ->
+            at.readinessProblems().stream()
+                .findFirst()
+                .flatMap(problem -> gap(READY, at, "is not ready: " + problem)));
   }
 
   private Optional<Liveness.Gap> gap(String goal, SimulatedCommitter at, String detail) {

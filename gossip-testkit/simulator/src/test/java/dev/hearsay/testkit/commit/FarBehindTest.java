@@ -4,7 +4,6 @@ package dev.hearsay.testkit.commit;
 import static dev.hearsay.testkit.commit.CommittingNetwork.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.history.OrdererHeight;
 import java.time.Duration;
@@ -22,18 +21,44 @@ final class FarBehindTest {
   private final CommittingNetwork network = new CommittingNetwork(false);
 
   @Test
-  void neitherAnElectedLeaderNorItsFollowerHasCaughtUpBeforeTheEndOfTheChain() {
+  void neitherAnElectedLeaderNorItsFollowerIsReadyBeforeTheEndOfTheChain() {
     network.order(BLOCKS, BYTES);
     List<SimulatedCommitter> nodes = List.of(startOnSlowLink("a"), startOnSlowLink("b"));
     network.await(() -> nodes.stream().allMatch(node -> node.disk().height() > 1));
 
-    network.await(() -> nodes.stream().anyMatch(FarBehindTest::hasCaughtUp));
+    network.await(() -> nodes.stream().anyMatch(FarBehindTest::isReady));
 
     assertThat(nodes)
-        .filteredOn(FarBehindTest::hasCaughtUp)
+        .filteredOn(FarBehindTest::isReady)
         .allMatch(node -> node.disk().height() >= BLOCKS - OrdererHeight.TOLERANCE);
-    assertThat(network.await(() -> nodes.stream().allMatch(FarBehindTest::hasCaughtUp)))
+    assertThat(network.await(() -> nodes.stream().allMatch(FarBehindTest::isReady)))
         .isLessThan(Duration.ofSeconds(10));
+  }
+
+  @Test
+  void readyNodesStayReadyDuringABurstThatTakesMinutes() {
+    List<SimulatedCommitter> nodes = List.of(startOnSlowLink("a"), startOnSlowLink("b"));
+    network.await(() -> nodes.stream().allMatch(FarBehindTest::isReady));
+
+    network.order(5 * BLOCKS, BYTES);
+
+    network.await(() -> {
+      assertThat(nodes).allMatch(FarBehindTest::isReady);
+      return nodes.stream().allMatch(node -> node.disk().height() > network.chain.newest());
+    });
+  }
+
+  @Test
+  void leaderIsUnreadyOnlyWhileItHasNoOrderer() {
+    SimulatedCommitter leader = network.startAtGenesis("leader1", ORG1);
+    network.await(() -> isReady(leader));
+
+    Runnable repair = leader.stopOrderers();
+    network.await(() -> !isReady(leader));
+    assertThat(leader.readinessProblems()).singleElement().asString().contains("NO_ORDERER");
+    repair.run();
+
+    assertThat(network.await(() -> isReady(leader))).isLessThan(Duration.ofSeconds(40));
   }
 
   private SimulatedCommitter startOnSlowLink(String name) {
@@ -42,7 +67,7 @@ final class FarBehindTest {
     return network.start(node);
   }
 
-  private static boolean hasCaughtUp(SimulatedCommitter node) {
-    return node.channel().flatMap(ChannelLifecycle::ordererLag).isEmpty();
+  private static boolean isReady(SimulatedCommitter node) {
+    return node.readinessProblems().isEmpty();
   }
 }

@@ -11,7 +11,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Checks whether the node is healthy. A healthy node meets two conditions. First, its node loop
@@ -19,11 +22,13 @@ import java.util.function.Supplier;
  * messages. Thread-safe.
  */
 final class NodeHealth {
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
   private static final GossipMessage NOTHING = GossipMessage.of(new Content.Empty());
 
   private final Supplier<Optional<GossipService>> node;
   private final Supplier<Optional<String>> signingProblem;
   private final Duration timeLimit;
+  private final AtomicBoolean isHung = new AtomicBoolean();
 
   /**
    * The most recent check. Other callers share it while it is pending, so that commands do not pile
@@ -55,8 +60,14 @@ final class NodeHealth {
     }
     try {
       check(current.get()).get(timeLimit.toMillis(), TimeUnit.MILLISECONDS);
+      if (isHung.getAndSet(false)) {
+        LOG.info("the node responds to health checks again");
+      }
       return signingProblem.get();
     } catch (TimeoutException hung) {
+      if (!isHung.getAndSet(true)) {
+        LOG.warn("not ready: the node has not responded within {} ms", timeLimit.toMillis());
+      }
       return Optional.of("the node has not responded within %s ms".formatted(timeLimit.toMillis()));
     } catch (ExecutionException stopped) {
       return Optional.of("the node has stopped");

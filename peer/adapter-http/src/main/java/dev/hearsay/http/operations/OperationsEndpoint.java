@@ -11,7 +11,6 @@ import dev.hearsay.application.admin.HttpAddress;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.application.startup.StallDetector;
 import dev.hearsay.net.http.OperationsServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -40,11 +39,9 @@ public final class OperationsEndpoint implements AutoCloseable {
   private static final Duration HEALTH_TIME_LIMIT = Duration.ofSeconds(5);
 
   private final OperationsServer server;
-  private final ReadinessMonitor readiness;
 
-  private OperationsEndpoint(OperationsServer server, ReadinessMonitor readiness) {
+  private OperationsEndpoint(OperationsServer server) {
     this.server = server;
-    this.readiness = readiness;
   }
 
   /**
@@ -55,7 +52,7 @@ public final class OperationsEndpoint implements AutoCloseable {
    * @param metrics the handler for {@code /metrics}, which is used only if metrics are enabled
    * @param node supplies the current node, or empty if no node is running
    * @param signingProblem supplies the reason why the node cannot sign, or empty if it can
-   * @param stalls finds the channels that make no progress
+   * @param readinessProblems supplies the reasons why a healthy node is not ready
    * @return the endpoint, or empty if none is configured or its address cannot be used
    * @throws SetupException if metrics cannot be served
    * @throws dev.hearsay.domain.port.CommException if the TLS files cannot be used
@@ -66,20 +63,19 @@ public final class OperationsEndpoint implements AutoCloseable {
       HttpHandler metrics,
       Supplier<Optional<GossipService>> node,
       Supplier<Optional<String>> signingProblem,
-      StallDetector stalls) {
+      Supplier<List<String>> readinessProblems) {
     if (!(settings.address() instanceof HttpAddress.On(ListenAddress listen, String key))) {
       return Optional.empty();
     }
     HttpsConfigurator tls = OperationsTls.configurator(settings.security());
     NodeHealth health = new NodeHealth(node, signingProblem, HEALTH_TIME_LIMIT);
-    ReadinessMonitor readiness = new ReadinessMonitor(node, stalls);
     Map<String, HttpHandler> handlers = new HashMap<>();
     handlers.put("/healthz", OperationsHandlers.check(() -> health.problem().stream().toList()));
     // Fabric has no readiness check. An unhealthy node is never ready.
     handlers.put(
         "/readyz",
         OperationsHandlers.check(
-            () -> health.problem().map(List::of).orElseGet(readiness::problems)));
+            () -> health.problem().map(List::of).orElseGet(readinessProblems)));
     handlers.put(
         "/version", exchange -> OperationsHandlers.sendVersion(exchange, process.version()));
     handlers.put("/logspec", withCertificate(new LogSpecHandler(process.logLevels())));
@@ -90,8 +86,7 @@ public final class OperationsEndpoint implements AutoCloseable {
       InetSocketAddress address = new InetSocketAddress(listen.host(), listen.port());
       OperationsServer server =
           OperationsServer.start(address, tls, TIME_LIMIT, handlers, LOG::warn);
-      readiness.start();
-      return Optional.of(new OperationsEndpoint(server, readiness));
+      return Optional.of(new OperationsEndpoint(server));
     } catch (IOException e) {
       if (settings.metrics()) {
         throw new SetupException(
@@ -134,6 +129,5 @@ public final class OperationsEndpoint implements AutoCloseable {
   @Override
   public void close() {
     server.close();
-    readiness.close();
   }
 }

@@ -10,7 +10,6 @@ import dev.hearsay.application.admin.HttpSecurity;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.application.startup.StallDetector;
 import dev.hearsay.fixtures.StubbedNode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,7 +20,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -58,7 +57,7 @@ class OperationsEndpointTest {
         exchange -> exchange.sendResponseHeaders(204, -1),
         () -> node,
         Optional::empty,
-        new StallDetector(Duration.ZERO, true));
+        List::of);
   }
 
   private HttpResponse<String> send(String method, String path, String body) throws Exception {

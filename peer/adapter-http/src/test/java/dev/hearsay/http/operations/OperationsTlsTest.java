@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import dev.hearsay.application.admin.HttpAddress;
 import dev.hearsay.application.admin.HttpSecurity;
 import dev.hearsay.application.base.ListenAddress;
-import dev.hearsay.application.startup.StallDetector;
 import dev.hearsay.domain.port.CommException;
 import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.wire.tls.FabricTrustManager;
@@ -23,7 +22,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -68,7 +66,7 @@ class OperationsTlsTest {
             exchange -> exchange.sendResponseHeaders(200, -1),
             Optional::empty,
             Optional::empty,
-            new StallDetector(Duration.ZERO, true))
+            List::of)
         .orElseThrow();
   }
 

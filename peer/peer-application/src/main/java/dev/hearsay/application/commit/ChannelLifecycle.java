@@ -533,13 +533,6 @@ public final class ChannelLifecycle {
         .flatMap(OrdererHeight::startupProblem);
   }
 
-  /** Returns the {@link #ordererLag} if it also keeps a node that was ready from being ready. */
-  public Optional<String> lastingOrdererLag() {
-    return Optional.ofNullable(run)
-        .map(current -> current.ordererHeight)
-        .flatMap(OrdererHeight::lastingProblem);
-  }
-
   /** Returns what the channel is waiting for and what to do about it, or an empty string. */
   public String waiting() {
     return catchUp().map(CatchUp::problem).orElse("");

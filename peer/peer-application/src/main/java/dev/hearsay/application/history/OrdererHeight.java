@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.history;
 
-import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
@@ -31,26 +30,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Learns whether a starting node is level with a channel's orderers. A stream of blocks does not
- * reveal where it ends, and all of a node's peers may be behind too.
+ * Learns a channel's {@link ReportedHeight} from its orderers. A stream of blocks does not reveal
+ * where it ends, and all of a node's peers may be behind too. The height tells a starting node how
+ * far it has to catch up, and gives a leader a reason to suspect its orderer.
  *
  * <p>The node first waits for the header of its next block. If the orderers have none, it is level,
  * and has downloaded nothing. Otherwise, it asks for the header of the newest block. A Fabric 2.5
  * orderer sends the whole block, so the node asks rarely:
  *
  * <ul>
- *   <li>Until it has reached a recent height, and a second orderer has reported no higher one.
+ *   <li>Until it has reached a recent height, and a second orderer has answered too.
  *   <li>At growing intervals while the ledger is behind, or while a leader receives many blocks.
  * </ul>
- *
- * <p>A failed question is not an answer. The node stops waiting after {@link #ANSWER_TIMEOUT}, but
- * asks again while its ledger grows. If it then learns that it is far behind, it reports a {@link
- * #lastingProblem}.
- *
- * <p>An answer is only a claim, because its signatures may depend on a configuration that the
- * ledger has not reached. The node therefore waits for no height indefinitely, and once it has
- * reached a confirmed height or has been level for {@link #TRUSTED_AFTER}, no claim affects its
- * readiness again.
  *
  * <p>Confined to the follower's loop, except where noted.
  */
@@ -64,15 +55,6 @@ public final class OrdererHeight {
 
   /** How long one orderer may be silent. This leaves time to ask another one. */
   private static final Duration REQUEST_TIMEOUT = ANSWER_TIMEOUT.dividedBy(2);
-
-  /** A starting node has caught up if it reaches a reported height within this time. */
-  static final Duration RECENT = Duration.ofSeconds(10);
-
-  /** How long a reported height is believed while the ledger does not grow. */
-  static final Duration STALL_TIMEOUT = Duration.ofMinutes(5);
-
-  /** A node that has been level for this long falls behind because of new traffic, if at all. */
-  private static final Duration TRUSTED_AFTER = Duration.ofMinutes(5);
 
   /** How long a starting node waits at most, even if its ledger keeps growing. */
   static final Duration MAX_WAIT = Duration.ofDays(1);
@@ -90,32 +72,9 @@ public final class OrdererHeight {
   private final Supplier<Optional<DeliveryView>> delivery;
   private final HistoryPorts ports;
   private final long firstHeight;
+  private final long startedNanos;
+  private final ReportedHeight reported;
   private final OrdererSelector selector;
-
-  /** Separate, so that the watch's backoff during an outage does not delay the first question. */
-  private final OrdererSelector watchSelector;
-
-  private enum Phase {
-    /** The node is waiting for the header of its next block. */
-    WATCHING,
-    /** A new block exists, so the node needs the orderers' height. */
-    ASKING,
-    /** The node seems to be level, but no two orderers have confirmed that. */
-    LEVEL,
-    /** The node no longer has to wait. This phase is final. */
-    SETTLED
-  }
-
-  private volatile Phase phase;
-
-  /** The height that the node believes, or 0. */
-  private volatile long reported;
-
-  /** Whether the node has waited for an answer for as long as it should. */
-  private volatile boolean hasWaitedEnough;
-
-  /** Whether the ledger has stayed below a reported height for {@link #RECENT}. */
-  private volatile boolean hasLagged;
 
   /** The last two orderers that have answered, with the latest at the end. */
   private final SequencedSet<Orderer> answerers = new LinkedHashSet<>();
@@ -126,31 +85,30 @@ public final class OrdererHeight {
    */
   private final LoopScope watchScope;
 
-  private @Nullable Request request;
-  private int answers;
-  private long startedNanos;
-  private long answeredNanos;
+  private enum Phase {
+    /** The node is waiting for the header of its next block. */
+    WATCHING,
+    /** A new block exists, so the node needs the orderers' height. */
+    ASKING,
+    /**
+     * The node has been level with the orderers, or their height has expired. This phase is final.
+     */
+    SETTLED
+  }
 
-  /** The last time that the node was not in {@link Phase#LEVEL}. */
-  private long unsureNanos;
+  private volatile Phase phase;
+
+  /** Whether a starting node has to wait, for an answer or for blocks. */
+  private volatile boolean isWaiting;
 
   /** When the node began to need an answer. */
   private long waitingNanos;
 
+  private @Nullable Request request;
+  private int answers;
+
   /** The ledger's height when the last question was asked. */
   private long askedAt;
-
-  /** The ledger's height at the last check. */
-  private long height;
-
-  /** The last time that the ledger grew. */
-  private long grownNanos;
-
-  /** The last time that the ledger lacked nothing. */
-  private long levelNanos;
-
-  /** The last time that the ledger grew, lacked nothing, or had no orderer to get blocks from. */
-  private long progressNanos;
 
   /**
    * Creates an instance that does nothing until {@link #start} is called.
@@ -170,159 +128,128 @@ public final class OrdererHeight {
     this.ports = ports;
     this.firstHeight = ledger.height();
     this.askedAt = firstHeight;
-    this.selector = new OrdererSelector(ports.delivery().patience(), ports.loop().randomness());
-    this.watchSelector =
-        new OrdererSelector(ports.delivery().patience(), ports.loop().randomness());
+    this.startedNanos = ports.now().elapsedNanos();
+    this.waitingNanos = startedNanos;
+    this.reported = new ReportedHeight(firstHeight, ports.now());
+    this.selector = newSelector(ports);
     this.watchScope = ports.loop().child();
-    this.phase = ports.delivery().leadership() == Leadership.NONE ? Phase.SETTLED : Phase.WATCHING;
+    this.isWaiting = ports.delivery().leadership() != Leadership.NONE;
+    this.phase = isWaiting ? Phase.WATCHING : Phase.SETTLED;
+  }
+
+  private static OrdererSelector newSelector(HistoryPorts ports) {
+    return new OrdererSelector(ports.delivery().patience(), ports.loop().randomness());
   }
 
   /** Starts watching the ledger, unless this node never contacts orderers. */
   public void start() {
-    if (phase == Phase.SETTLED) {
-      return;
+    if (phase == Phase.WATCHING) {
+      // The watch has its own selector, so that its backoff does not delay the first question.
+      OrdererWatches.connect(
+              ports.gossip().channel(),
+              ports.orderers().get(),
+              newSelector(ports),
+              watchScope,
+              new NextBlock())
+          .start(firstHeight, orderers(), ports.now());
+      check();
     }
-    Now now = ports.now();
-    startedNanos = now.elapsedNanos();
-    waitingNanos = startedNanos;
-    answeredNanos = startedNanos;
-    OrdererWatch watch =
-        OrdererWatches.connect(
-            ports.gossip().channel(),
-            ports.orderers().get(),
-            watchSelector,
-            watchScope,
-            new NextBlock());
-    watch.start(firstHeight, orderers(), now);
-    check();
   }
 
   private List<Orderer> orderers() {
     return ports.delivery().overridden(ledger.orderers()).orderers();
   }
 
-  /** Returns the unsigned height that an orderer has reported, or 0. */
+  /** Returns the unsigned height that an orderer has reported, or 0. Thread-safe. */
   public long reported() {
-    return reported;
+    return reported.value();
   }
 
   /** Returns why a starting node has to wait for this channel, if it has to. Thread-safe. */
   public Optional<String> startupProblem() {
     long current = ledger.height();
-    long target = reported;
-    Phase known = phase;
-    if (known != Phase.SETTLED && isBelow(current + TOLERANCE, target)) {
-      return Optional.of(
-          "is at height %s, but an orderer reports height %s"
-              .formatted(Long.toUnsignedString(current), Long.toUnsignedString(target)));
+    long target = reported.value();
+    // The first block counts at once, although the next check has not seen it yet.
+    if (!(phase == Phase.WATCHING && current != firstHeight) && !isWaiting) {
+      return Optional.empty();
     }
-    boolean isWaiting =
-        switch (known) {
-          case WATCHING -> !hasWaitedEnough || current != firstHeight;
-          case ASKING -> !hasWaitedEnough;
-          case LEVEL, SETTLED -> false;
-        };
-    return isWaiting ? Optional.of("is asking an orderer for its height") : Optional.empty();
-  }
-
-  /**
-   * Returns the {@link #startupProblem} of a node that is not merely a moment behind. It counts
-   * even if the node has become ready without an answer. Thread-safe.
-   */
-  public Optional<String> lastingProblem() {
-    return hasLagged ? startupProblem() : Optional.empty();
+    return Optional.of(
+        ReportedHeight.isFarBelow(current, target)
+            ? "is at height %s, but an orderer reports height %s"
+                .formatted(Long.toUnsignedString(current), Long.toUnsignedString(target))
+            : "is asking an orderer for its height");
   }
 
   private void check() {
     ports.loop().after(CHECK_INTERVAL, this::check);
-    Now now = ports.now();
-    trackProgress(now);
-    if (now.hasPassed(STALL_TIMEOUT, progressNanos)) {
-      reported = 0;
-      phase = Phase.SETTLED;
-    }
-    if (phase == Phase.ASKING && now.hasPassed(MAX_WAIT, startedNanos)) {
-      phase = Phase.SETTLED;
-    }
-    if (phase != Phase.LEVEL) {
-      unsureNanos = now.elapsedNanos();
-    } else if (now.hasPassed(TRUSTED_AFTER, unsureNanos)) {
-      phase = Phase.SETTLED;
-    }
-    if (phase == Phase.WATCHING && (height != firstHeight || follower.hasSeenLargeBlock())) {
-      beginAsking(now);
+    if (phase == Phase.WATCHING
+        && (ledger.height() != firstHeight || follower.hasSeenLargeBlock())) {
+      beginAsking();
     }
     if (request != null) {
-      request.check(now);
+      request.check(ports.now());
     }
-    proceed(now);
-  }
-
-  private void trackProgress(Now now) {
-    boolean hasGrown = height != ledger.height();
-    height = ledger.height();
-    grownNanos = hasGrown ? now.elapsedNanos() : grownNanos;
-    levelNanos = isBehind() ? levelNanos : now.elapsedNanos();
-    waitingNanos = isBehind() ? now.elapsedNanos() : waitingNanos;
-    hasLagged = hasLagged || now.hasPassed(RECENT, levelNanos);
-    if (hasGrown || !isBehind() || delivery.get().filter(view -> !view.isConnected()).isPresent()) {
-      progressNanos = now.elapsedNanos();
-    }
-  }
-
-  private boolean isBehind() {
-    return isBelow(ledger.height() + TOLERANCE, reported);
-  }
-
-  private boolean hasReachedRecentHeight(Now now) {
-    return reported != 0 && !isBehind() && !now.hasPassed(RECENT, answeredNanos);
+    proceed();
   }
 
   /** A leader begins with the orderer that it uses. */
-  private void beginAsking(Now now) {
+  private void beginAsking() {
     watchScope.close();
-    waitingNanos = now.elapsedNanos();
-    hasWaitedEnough = false;
+    waitingNanos = ports.now().elapsedNanos();
+    isWaiting = true;
     phase = Phase.ASKING;
     Endpoint own = delivery.get().map(DeliveryView::orderer).orElse(Endpoint.NONE);
     orderers().stream().filter(each -> each.endpoint().equals(own)).forEach(selector::served);
   }
 
   /** Settles if the answers allow it, and asks the next question if one is due. */
-  private void proceed(Now now) {
-    if (hasReachedRecentHeight(now) && answerers.size() >= Math.min(2, orderers().size())) {
+  private void proceed() {
+    Now now = ports.now();
+    boolean isCutOff = delivery.get().filter(view -> !view.isConnected()).isPresent();
+    if (reported.observe(ledger.height(), isCutOff, now)) {
       phase = Phase.SETTLED;
-    } else if (phase == Phase.LEVEL && isBehind()) {
-      phase = Phase.ASKING;
     }
-    hasWaitedEnough =
-        now.hasPassed(ANSWER_TIMEOUT, waitingNanos)
-            && (request == null || !request.isArriving(now));
-    if (request == null && isDue(now)) {
-      ask(now);
+    if (reported.isAhead()) {
+      waitingNanos = now.elapsedNanos();
+    }
+    if (answerers.size() > 1) {
+      settleIfLevel(now);
+    }
+    if (request == null) {
+      askIfDue(now);
+    }
+    isWaiting =
+        (reported.isAhead() || (phase != Phase.SETTLED && awaitsAnswer(now)))
+            && !now.hasPassed(MAX_WAIT, startedNanos);
+  }
+
+  private void settleIfLevel(Now now) {
+    if (reported.isReached(now)) {
+      phase = Phase.SETTLED;
     }
   }
 
-  private boolean isDue(Now now) {
-    if (phase == Phase.ASKING && !isBehind()) {
-      return !hasWaitedEnough || height != askedAt;
-    }
-    Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.clamp(answers - 1, 0, MAX_DOUBLINGS));
-    boolean isBusy = delivery.get().isPresent() && !isBelow(height, askedAt + BLOCKS_PER_REQUEST);
-    return (isBehind() || isBusy) && now.hasPassed(pause, answeredNanos);
+  private boolean awaitsAnswer(Now now) {
+    return !now.hasPassed(ANSWER_TIMEOUT, waitingNanos)
+        || (request != null && request.isArriving(now));
   }
 
   /** Prefers another orderer than the last one, which may be lagging or lying. */
-  private void ask(Now now) {
+  private void askIfDue(Now now) {
+    // A lagging orderer sends no block beyond its answer, so only another orderer can expose it.
+    boolean lacksSecondAnswer =
+        answerers.size() == 1 && !reported.isAhead() && !isBelow(reported.value(), ledger.height());
+    if (!isDue(now) && !lacksSecondAnswer) {
+      return;
+    }
     selector.replace(orderers());
     List<Orderer> last = answerers.isEmpty() ? List.of() : List.of(answerers.getLast());
     Optional<Orderer> other = selector.next(now, last);
-    if (other.isEmpty() && hasReachedRecentHeight(now)) {
-      doWithoutSecondAnswer();
-      return;
+    if (other.isEmpty()) {
+      settleIfLevel(now);
     }
     other
-        .or(() -> selector.next(now))
+        .or(() -> isDue(now) ? selector.next(now) : Optional.empty())
         .ifPresent(orderer -> {
           askedAt = ledger.height();
           request = new Request(orderer);
@@ -330,38 +257,35 @@ public final class OrdererHeight {
         });
   }
 
-  private void doWithoutSecondAnswer() {
-    if (phase == Phase.ASKING) {
-      hasLagged = false;
-      phase = Phase.LEVEL;
+  private boolean isDue(Now now) {
+    long height = ledger.height();
+    if (phase == Phase.ASKING && !reported.isAhead()) {
+      return awaitsAnswer(now) || height != askedAt;
     }
+    Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.clamp(answers - 1, 0, MAX_DOUBLINGS));
+    boolean isBusy = delivery.get().isPresent() && !isBelow(height, askedAt + BLOCKS_PER_REQUEST);
+    return (reported.isAhead() || isBusy) && reported.isOlderThan(pause, now);
   }
 
-  /**
-   * A lower answer replaces a height that the ledger has not reached only if it describes the
-   * growing ledger. Then the higher answer was false. Otherwise, the lower one may come from a
-   * lagging orderer.
-   */
-  private void answered(Orderer orderer, long answer, Now now) {
-    boolean overrules =
-        !isBelow(ledger.height() + TOLERANCE, answer) && !now.hasPassed(RECENT, grownNanos);
-    reported = isBehind() && !overrules ? higher(reported, answer) : answer;
-    answeredNanos = now.elapsedNanos();
+  private void answered(Orderer orderer, long height) {
+    reported.answer(height, ports.now());
     answers++;
     selector.served(orderer);
     answerers.addLast(orderer);
     if (answerers.size() > 2) {
       answerers.removeFirst();
     }
-    proceed(now);
+    proceed();
   }
 
-  private void failed(Orderer orderer, DeliveryEnd cause, Now now) {
-    selector.failed(orderer, cause, now);
-    if (hasReachedRecentHeight(now)) {
-      doWithoutSecondAnswer();
+  /** A node that has one answer does not wait for an orderer that is down. */
+  private void failed(Orderer orderer, DeliveryEnd cause) {
+    selector.failed(orderer, cause, ports.now());
+    settleIfLevel(ports.now());
+    if (phase == Phase.SETTLED && answerers.size() == 1 && cause != DeliveryEnd.UNREACHABLE) {
+      answerers.addFirst(orderer); // This orderer is up, so asking again would yield nothing new.
     }
-    proceed(now);
+    proceed();
   }
 
   /** What the watch for the node's next block reports. */
@@ -370,15 +294,16 @@ public final class OrdererHeight {
     public void exists(OrdererWatch.Answer answer) {
       if (phase == Phase.WATCHING) {
         selector.served(answer.orderer());
-        beginAsking(ports.now());
-        proceed(ports.now());
+        beginAsking();
+        proceed();
       }
     }
 
     @Override
     public void connected(boolean isConnected) {
       if (isConnected && phase == Phase.WATCHING && ledger.height() == firstHeight) {
-        phase = Phase.LEVEL;
+        phase = Phase.SETTLED;
+        isWaiting = false;
         ports.loop().execute(watchScope::close);
       }
     }
@@ -416,7 +341,7 @@ public final class OrdererHeight {
 
     private void fail(DeliveryEnd cause) {
       end();
-      failed(orderer, cause, ports.now());
+      failed(orderer, cause);
     }
 
     private void end() {
@@ -442,7 +367,7 @@ public final class OrdererHeight {
 
     private void accept(long answer) {
       end();
-      answered(orderer, answer, ports.now());
+      answered(orderer, answer);
     }
 
     @Override

@@ -19,10 +19,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides whether a node has caught up with its channels, so that a rolling restart can move on to
- * the next node. The caller reports the heights once per {@link #INTERVAL}. Not thread-safe.
+ * Decides whether a node is ready, so that a rolling restart can move on to the next node. This is
+ * a pure state machine, to which the caller reports about once a second. Not thread-safe.
  *
- * <p>A starting node becomes ready when each of its ledgers is close to two heights:
+ * <pre>
+ * STARTING → READY    {@link Transition#CAUGHT_UP}
+ * READY    → STALLED  {@link Transition#STALLED}
+ * STALLED  → READY    {@link Transition#RECOVERED}
+ * </pre>
+ *
+ * <p>A starting node has caught up when it has reached its sources of blocks, and each of its
+ * ledgers is close to two heights:
  *
  * <ul>
  *   <li>The <em>proven</em> height, which follows from the highest block that the node has
@@ -30,26 +37,19 @@ import java.util.Optional;
  *   <li>The height that peers <em>claim</em>. An idle channel offers no other evidence, but a claim
  *       may be false. A single peer is therefore believed only for {@link #TIMEOUT}. A majority of
  *       the peers is believed for as long as the ledger keeps growing, up to {@link
- *       #MAJORITY_TIMEOUT}.
+ *       #MAJORITY_TIMEOUT}. A node that finds no peers stops waiting for them after {@link
+ *       #TIMEOUT}.
  * </ul>
  *
- * <p>A node that finds no peers in a channel stops waiting for their heights after {@link
- * #TIMEOUT}. It must still {@linkplain StallDetector#awaitedSources hear from its source} and, if
- * it may contact orderers, reach the {@link OrdererHeight}.
- *
- * <p>Once the node has been ready, claims and the absence of peers no longer matter. The heights
- * make the node unready only while a ledger has been far below the proven height for {@link
- * #TIMEOUT} or longer. The {@link StallDetector} finds the other reasons, including {@linkplain
- * StallDetector#lags a late answer from an orderer}.
+ * <p>After that, being behind is not enough to make the node unready, because a burst of blocks or
+ * a newly joined channel is healthy work. The node is stalled only if the {@link StallDetector}
+ * says so, or if a ledger has stood still below the proven height for {@link #TIMEOUT}.
  *
  * <p>Only the end of a ledger counts. A node that lacks old blocks at the start of its ledger can
  * be ready.
  */
 @InternalApi
 public final class Readiness {
-
-  /** How often the caller should {@linkplain #observe report} the heights. */
-  public static final Duration INTERVAL = Duration.ofMillis(500);
 
   static final Duration TIMEOUT = Duration.ofSeconds(30);
   static final Duration MAJORITY_TIMEOUT = Duration.ofMinutes(5);
@@ -60,7 +60,24 @@ public final class Readiness {
   static final int TOLERANCE = OrdererHeight.TOLERANCE;
 
   private Map<ChannelId, Progress> channels = new LinkedHashMap<>();
-  private boolean hasBeenReady;
+  private State state = State.STARTING;
+  private List<String> problems = List.of("the node is starting");
+
+  private enum State {
+    STARTING,
+    READY,
+    STALLED
+  }
+
+  /** A change in readiness. */
+  public enum Transition {
+    /** A starting node has reached its sources of blocks and the best heights that it knows. */
+    CAUGHT_UP,
+    /** A channel of a ready node makes no progress. */
+    STALLED,
+    /** All channels of a stalled node make progress again. */
+    RECOVERED
+  }
 
   /**
    * The unsigned heights of one channel.
@@ -96,27 +113,43 @@ public final class Readiness {
   }
 
   /**
-   * Records the current heights.
+   * Records the node's situation, and returns the transition that it causes, if any.
    *
    * @param current the heights of all channels of the node
-   * @param obstacles other reasons that keep a starting node from becoming ready
-   * @return one reason for each channel that keeps the node from being ready, or an empty list if
-   *     the node is ready
+   * @param awaited one line for each source of blocks that a starting node still has to wait for
+   * @param stalls one line for each channel that makes no progress
    */
-  public List<String> observe(List<Heights> current, List<String> obstacles, Now now) {
+  public Optional<Transition> observe(
+      List<Heights> current, List<String> awaited, List<String> stalls, Now now) {
+    boolean isStarting = state == State.STARTING;
     Map<ChannelId, Progress> joined = new LinkedHashMap<>();
-    List<String> problems = new ArrayList<>(hasBeenReady ? List.of() : obstacles);
+    List<String> found = new ArrayList<>(stalls);
+    found.addAll(isStarting ? awaited : List.of());
     for (Heights heights : current) {
       Progress progress =
           channels.computeIfAbsent(heights.channel(), ignored -> new Progress(heights, now));
       joined.put(heights.channel(), progress);
       progress.update(heights, now);
-      (hasBeenReady ? progress.lastingLag(now) : progress.startupProblem(now))
-          .ifPresent(problem -> problems.add("channel '" + heights.channel() + "' " + problem));
+      (isStarting ? progress.startupProblem(now) : progress.standstill(now))
+          .ifPresent(problem -> found.add("channel '" + heights.channel() + "' " + problem));
     }
     channels = joined;
-    hasBeenReady |= problems.isEmpty();
-    return List.copyOf(problems);
+    problems = List.copyOf(found);
+    return switch (state) {
+      case STARTING -> moveIf(problems.isEmpty(), State.READY, Transition.CAUGHT_UP);
+      case READY -> moveIf(!problems.isEmpty(), State.STALLED, Transition.STALLED);
+      case STALLED -> moveIf(problems.isEmpty(), State.READY, Transition.RECOVERED);
+    };
+  }
+
+  private Optional<Transition> moveIf(boolean condition, State next, Transition transition) {
+    state = condition ? next : state;
+    return condition ? Optional.of(transition) : Optional.empty();
+  }
+
+  /** Returns the reasons why the node is not ready, or an empty list if it is. */
+  public List<String> problems() {
+    return problems;
   }
 
   /** The progress of one channel's ledger. */
@@ -180,8 +213,10 @@ public final class Readiness {
           : heights.majorityClaim();
     }
 
-    Optional<String> lastingLag(Now now) {
-      return now.hasPassed(TIMEOUT, closeToProvenNanos) ? behindProven() : Optional.empty();
+    Optional<String> standstill(Now now) {
+      return now.hasPassed(TIMEOUT, closeToProvenNanos) && now.hasPassed(TIMEOUT, grownNanos)
+          ? behindProven()
+          : Optional.empty();
     }
 
     /**

@@ -14,10 +14,7 @@ import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.delivery.Stall;
 import dev.hearsay.domain.delivery.Stall.Cause;
 import dev.hearsay.domain.event.GossipEvent;
-import dev.hearsay.domain.event.GossipEvent.SeedKind;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.DeliveryEnd;
@@ -30,11 +27,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,9 +53,6 @@ public final class StallDetector implements InlineListener {
    */
   static final Duration GRACE_PERIOD = Readiness.TIMEOUT.minusSeconds(5);
 
-  /** How much later than the previous observation a connection attempt may have begun. */
-  private static final Duration OBSERVATION_LAG = Duration.ofSeconds(1);
-
   private static final String PEER_SIZE_ADVICE =
       "; increase the heap or peer.maxRecvMsgSize, as 'hearsay doctor' recommends";
 
@@ -70,27 +62,7 @@ public final class StallDetector implements InlineListener {
 
   private final AtomicLong oversizedMessages = new AtomicLong();
   private final Map<ChannelLifecycle, Watch> watches = new HashMap<>();
-  private final Duration connectTimeout;
-
-  /** The nodes that have answered at bootstrap endpoints since the last observation. */
-  private final Queue<PkiId> bootstrapPeers = new ConcurrentLinkedQueue<>();
-
-  private boolean mayStartFirst;
   private volatile List<Stall> stalls = List.of();
-  private volatile List<String> lags = List.of();
-  private volatile List<String> awaitedSources = List.of("the node is starting");
-
-  /**
-   * Creates a detector that has not observed anything yet.
-   *
-   * @param connectTimeout the time after which a delivery fails unless its orderer has responded
-   * @param mayStartFirst whether other nodes may be waiting for this node to become ready. This
-   *     also becomes true when the node reaches itself at a bootstrap endpoint
-   */
-  public StallDetector(Duration connectTimeout, boolean mayStartFirst) {
-    this.connectTimeout = connectTimeout;
-    this.mayStartFirst = mayStartFirst;
-  }
 
   @Override
   public void on(GossipEvent event) {
@@ -100,33 +72,9 @@ public final class StallDetector implements InlineListener {
     }
   }
 
-  @Override
-  public void seedReached(Endpoint seed, SeedKind kind, PkiId peer) {
-    if (kind == SeedKind.BOOTSTRAP) {
-      bootstrapPeers.add(peer);
-    }
-  }
-
   /** Returns the result of the last observation, with at most one entry per channel. */
   public List<Stall> stalls() {
     return stalls;
-  }
-
-  /**
-   * Returns one line for each channel that has not heard from the source of its blocks, or has not
-   * caught up with its orderers since the node started.
-   */
-  public List<String> awaitedSources() {
-    return awaitedSources;
-  }
-
-  /**
-   * Returns one line for each channel that has turned out to be far behind its orderers. Unlike the
-   * {@link #awaitedSources}, these lines also count for a node that has become ready without an
-   * answer.
-   */
-  public List<String> lags() {
-    return lags;
   }
 
   /**
@@ -136,9 +84,6 @@ public final class StallDetector implements InlineListener {
    */
   public void observe(
       List<String> unusableBlocks, List<ChannelLifecycle> channels, NodeView node, Now now) {
-    while (!bootstrapPeers.isEmpty()) {
-      mayStartFirst |= bootstrapPeers.remove().equals(node.self().pkiId());
-    }
     Map<ChannelId, Heights> heights = new HashMap<>();
     node.channels().forEach(view -> heights.put(view.channel(), Heights.of(view)));
     watches.keySet().retainAll(Set.copyOf(channels));
@@ -158,19 +103,6 @@ public final class StallDetector implements InlineListener {
     current.sort(Comparator.comparing(Stall::channelName));
     logChanges(current);
     stalls = List.copyOf(current);
-    lags =
-        channels.stream()
-            .flatMap(channel ->
-                channel
-                    .lastingOrdererLag()
-                    .map(lag -> "channel '" + channel.joinBlock().channel() + "' " + lag)
-                    .stream())
-            .toList();
-    awaitedSources =
-        watches.values().stream()
-            .flatMap(watch -> watch.awaitedSource(node, now).stream())
-            .sorted()
-            .toList();
   }
 
   private void logChanges(List<Stall> current) {
@@ -190,11 +122,7 @@ public final class StallDetector implements InlineListener {
   private final class Watch {
     private final ChannelLifecycle channel;
     private CompletableFuture<Void> ping = CompletableFuture.completedFuture(null);
-    private final long firstHeight;
     private long height;
-
-    /** The last time that the node was not connected, or connecting, to an orderer. */
-    private long disconnectedNanos;
 
     /** The last time that the ledger grew or had no {@linkplain #obstacle obstacle}. */
     private long healthyNanos;
@@ -205,8 +133,6 @@ public final class StallDetector implements InlineListener {
     Watch(ChannelLifecycle channel, Now now) {
       this.channel = channel;
       this.healthyNanos = now.elapsedNanos();
-      this.disconnectedNanos = now.elapsedNanos();
-      this.firstHeight = channel.committer().height();
     }
 
     Optional<Stall> observe(Heights heights, NodeView node, Now now) {
@@ -220,48 +146,12 @@ public final class StallDetector implements InlineListener {
       if (height != before || obstacle.isEmpty()) {
         healthyNanos = now.elapsedNanos();
       }
-      if (channel.delivery().filter(DeliveryView::isConnected).isEmpty()) {
-        disconnectedNanos = now.elapsedNanos();
-      }
       if (ping.isDone()) {
         ping = channel.ping().toCompletableFuture();
       }
       return failure()
           .or(() -> missingBlock(heights))
           .or(() -> obstacle.filter(lasting -> now.hasPassed(GRACE_PERIOD, healthyNanos)));
-    }
-
-    /**
-     * A leader depends on an orderer, and a follower on a peer. A candidate does not know its
-     * source yet, but it wins if it hears from no peer, so it never waits for a node that has not
-     * started. An orderer sends nothing on an idle channel, so a connection that has outlasted the
-     * connect timeout is enough. Once blocks arrive, the orderers' height decides.
-     */
-    Optional<String> awaitedSource(NodeView node, Now now) {
-      ChannelId name = channel.joinBlock().channel();
-      if (channel.committer().orderers().orderers().isEmpty()) {
-        return Optional.empty();
-      }
-      // These are read before the lag, so that a first block cannot slip in between.
-      boolean hasGrown = channel.committer().height() != firstHeight;
-      DeliveryView delivery = channel.delivery().orElse(null);
-      Optional<String> lag = channel.ordererLag();
-      if (hasGrown || lag.isPresent()) {
-        return lag.map(problem -> "channel '" + name + "' " + problem);
-      }
-      if (delivery == null && channel.isCandidate()) {
-        return Optional.of("channel '" + name + "' has not elected a leader yet");
-      }
-      boolean hasHeard =
-          delivery == null
-              ? mayStartFirst
-                  || node.channel(name).filter(view -> !view.peers().isEmpty()).isPresent()
-              : delivery.blocks() > 0
-                  || now.hasPassed(connectTimeout.plus(OBSERVATION_LAG), disconnectedNanos);
-      String source = delivery == null ? "a peer" : "an orderer";
-      return hasHeard
-          ? Optional.empty()
-          : Optional.of("channel '" + name + "' has not heard from " + source + " yet");
     }
 
     /** Returns a condition that stops the channel at once. */

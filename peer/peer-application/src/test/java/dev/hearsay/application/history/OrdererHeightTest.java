@@ -3,7 +3,8 @@ package dev.hearsay.application.history;
 
 import static dev.hearsay.application.history.OrdererHeight.ANSWER_TIMEOUT;
 import static dev.hearsay.application.history.OrdererHeight.MAX_WAIT;
-import static dev.hearsay.application.history.OrdererHeight.STALL_TIMEOUT;
+import static dev.hearsay.application.history.ReportedHeight.STALL_TIMEOUT;
+import static dev.hearsay.application.testing.NewestBlocks.DOWN;
 import static dev.hearsay.application.testing.NewestBlocks.HUNG;
 import static dev.hearsay.application.testing.NewestBlocks.REFUSES;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -271,50 +272,17 @@ class OrdererHeightTest extends ChannelFixture {
   }
 
   @Test
-  void leaderThatLearnsLateThatItIsFarBehindStopsBeingReadyUntilItHasCaughtUp() {
+  void lateAnswerCountsUntilTheLeaderHasCaughtUp() {
     ChannelLifecycle channel = start(Leadership.STATIC);
     receive(20, 1);
     assertThat(channel.ordererLag()).isEmpty();
 
     newest.heights = host -> 601L;
     receive(45, 1);
-    assertThat(channel.lastingOrdererLag())
-        .contains("is at height 66, but an orderer reports height 601");
+    assertThat(channel.ordererLag()).contains("is at height 66, but an orderer reports height 601");
 
     receive(535, 1);
-    assertThat(channel.lastingOrdererLag()).isEmpty();
-  }
-
-  @Test
-  void burstOfBlocksDoesNotMakeAHealthyLeaderUnready() {
-    newest.heights = host -> 1L;
-    ChannelLifecycle channel = start(Leadership.STATIC);
-    loop.advance(60);
-
-    newest.heights = host -> 401L;
-    for (int second = 0; second < 60; second++) {
-      receive(second < 8 ? 50 : 0, 0);
-      loop.advance(1);
-      assertThat(channel.lastingOrdererLag()).isEmpty();
-    }
-
-    assertThat(newest.asked).isNotEmpty();
-  }
-
-  @Test
-  void leaderThatHasLongBeenLevelStaysReadyDuringASlowBurst() {
-    newest.heights = host -> 1L;
-    ChannelLifecycle channel = start(Leadership.STATIC);
-    loop.advance(600);
-
-    newest.heights = host -> 601L;
-    for (int second = 0; second < 120; second++) {
-      receive(5, 0);
-      loop.advance(1);
-      assertThat(channel.lastingOrdererLag()).isEmpty();
-    }
-
-    assertThat(newest.asked).isNotEmpty();
+    assertThat(channel.ordererLag()).isEmpty();
   }
 
   @Test
@@ -360,6 +328,34 @@ class OrdererHeightTest extends ChannelFixture {
     assertThat(channel.ordererLag()).isEmpty();
 
     receive(50, 1);
+    assertThat(newest.asked).hasSize(2);
+  }
+
+  @Test
+  void ordererThatWasDownStillExposesALaggingOne() {
+    format = new Orderers(2);
+    newest.heights = host -> newest.asked.size() <= 1 ? 2L : DOWN;
+    ChannelLifecycle channel = start(Leadership.STATIC);
+    receive(1, 0);
+    loop.advance(600);
+    assertThat(channel.ordererLag()).isEmpty();
+
+    newest.heights = host -> 601L;
+    loop.advance(31);
+
+    assertThat(channel.ordererLag()).contains("is at height 2, but an orderer reports height 601");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {HUNG, REFUSES, 1})
+  void ordererThatIsUpIsAskedOnlyOnceForASecondAnswer(long answer) {
+    format = new Orderers(2);
+    newest.heights = host -> newest.asked.size() <= 1 ? 2L : answer;
+    start(Leadership.STATIC);
+    receive(1, 0);
+
+    loop.advance(600);
+
     assertThat(newest.asked).hasSize(2);
   }
 

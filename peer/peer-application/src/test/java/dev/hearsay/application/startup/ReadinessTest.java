@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.startup;
 
-import static dev.hearsay.application.startup.Readiness.INTERVAL;
 import static dev.hearsay.application.startup.Readiness.MAJORITY_TIMEOUT;
 import static dev.hearsay.application.startup.Readiness.SETTLING_TIME;
 import static dev.hearsay.application.startup.Readiness.TIMEOUT;
@@ -9,10 +8,12 @@ import static dev.hearsay.domain.id.BlockNumbers.HIGHEST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.startup.Readiness.Heights;
+import dev.hearsay.application.startup.Readiness.Transition;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.LongFunction;
@@ -23,10 +24,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ReadinessTest {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration NEVER = Duration.ofHours(1);
 
   private final Readiness readiness = new Readiness();
+  private final List<Transition> transitions = new ArrayList<>();
   private List<String> obstacles = List.of();
+  private List<String> stalls = List.of();
   private long elapsedNanos = -INTERVAL.toNanos();
 
   @Test
@@ -56,8 +60,8 @@ class ReadinessTest {
 
   @Test
   void nodeIsNotReadyUntilItHasCaughtUpWithAnIdleChannel() {
-    assertThat(timeUntilReady(tick -> heights(tick, tick, 400, 400)))
-        .isEqualTo(INTERVAL.multipliedBy(400 - Readiness.TOLERANCE));
+    assertThat(timeUntilReady(tick -> heights(tick, tick, 200, 200)))
+        .isEqualTo(INTERVAL.multipliedBy(200 - Readiness.TOLERANCE));
   }
 
   @Test
@@ -77,8 +81,8 @@ class ReadinessTest {
 
   @Test
   void peerThatUnderstatesItsHeightDoesNotMakeTheNodeReady() {
-    assertThat(timeUntilReady(tick -> heights(tick, tick, 0, 400, 400)))
-        .isEqualTo(INTERVAL.multipliedBy(400 - Readiness.TOLERANCE));
+    assertThat(timeUntilReady(tick -> heights(tick, tick, 0, 200, 200)))
+        .isEqualTo(INTERVAL.multipliedBy(200 - Readiness.TOLERANCE));
   }
 
   @ParameterizedTest
@@ -128,7 +132,7 @@ class ReadinessTest {
   }
 
   @Test
-  void readyNodeThatStaysBehindProvenBlocksIsUnreadyUntilItCatchesUp() {
+  void readyNodeThatStandsStillBehindProvenBlocksIsUnreadyUntilItCatchesUp() {
     becomeReady();
 
     for (long tick = 1; tick < TIMEOUT.dividedBy(INTERVAL); tick++) {
@@ -136,6 +140,30 @@ class ReadinessTest {
     }
     assertThat(observe(heights(100, 700, 700))).hasSize(1);
     assertThat(observe(heights(700, 700, 700))).isEmpty();
+  }
+
+  @Test
+  void slowBurstNeverMakesAReadyNodeUnready() {
+    becomeReady();
+
+    assertThat(LongStream.range(0, 1_000).mapToObj(tick -> observe(heights(100 + tick / 20, 700))))
+        .allMatch(List::isEmpty);
+  }
+
+  @Test
+  void eachChangeIsReportedOnce() {
+    stalls = List.of("no orderer");
+    assertThat(timeUntilReady(ignored -> heights(100, 100, 100))).isEqualTo(NEVER);
+    assertThat(transitions).isEmpty();
+
+    for (List<String> next : List.of(List.<String>of(), List.of("disk full"), List.<String>of())) {
+      stalls = next;
+      observe(heights(100, 100, 100));
+      assertThat(observe(heights(100, 100, 100))).isEqualTo(next);
+    }
+
+    assertThat(transitions)
+        .containsExactly(Transition.CAUGHT_UP, Transition.STALLED, Transition.RECOVERED);
   }
 
   @Test
@@ -182,7 +210,10 @@ class ReadinessTest {
 
   private List<String> observe(Heights... channels) {
     elapsedNanos += INTERVAL.toNanos();
-    return readiness.observe(List.of(channels), obstacles, new Now(elapsedNanos, Instant.EPOCH));
+    readiness
+        .observe(List.of(channels), obstacles, stalls, new Now(elapsedNanos, Instant.EPOCH))
+        .ifPresent(transitions::add);
+    return readiness.problems();
   }
 
   private static Heights heights(long ledger, long proven, long... claims) {

@@ -7,19 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.commit.LedgerStore;
 import dev.hearsay.application.commit.NoLedger;
-import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.testing.Chain;
 import dev.hearsay.application.testing.ChannelFixture;
 import dev.hearsay.domain.delivery.Stall;
 import dev.hearsay.domain.delivery.Stall.Cause;
 import dev.hearsay.domain.event.GossipEvent;
-import dev.hearsay.domain.event.GossipEvent.SeedKind;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.message.Content.LeadershipMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.time.Now;
@@ -34,7 +29,7 @@ class StallDetectorTest extends ChannelFixture {
   private static final PkiId PEER = new PkiId(Bytes.utf8("peer"));
   private static final long GRACE = StallDetector.GRACE_PERIOD.toSeconds();
 
-  private StallDetector detector = new StallDetector(Duration.ofSeconds(3), true);
+  private final StallDetector detector = new StallDetector();
 
   private List<Cause> observe(ChannelLifecycle channel) {
     detector.observe(List.of(), List.of(channel), gossip.view(), loop.now());
@@ -76,7 +71,6 @@ class StallDetectorTest extends ChannelFixture {
   @Test
   void firstNodeOfANetworkIsNotStalled() {
     assertThat(after(600, join(CHAIN, 0))).isEmpty();
-    assertThat(detector.awaitedSources()).isEmpty();
   }
 
   @Test
@@ -208,140 +202,6 @@ class StallDetectorTest extends ChannelFixture {
     detector.observe(List.of(), List.of(), gossip.view(), loop.now());
 
     assertThat(detector.stalls()).isEmpty();
-  }
-
-  @Test
-  void leaderAwaitsAnOrdererEvenIfItIsLevelWithItsPeers() {
-    leadership = Leadership.STATIC;
-    claim("peer", 1);
-    ChannelLifecycle channel = join(CHAIN, 0);
-    after(3, channel);
-    assertThat(detector.awaitedSources()).singleElement().asString().contains("an orderer");
-
-    orderer.isUnreachable = true;
-    orderer.end(DeliveryEnd.UNREACHABLE);
-    after(10, channel);
-    assertThat(detector.awaitedSources()).hasSize(1);
-
-    orderer.isUnreachable = false;
-    after(30, channel);
-    assertThat(detector.awaitedSources()).isEmpty();
-  }
-
-  @Test
-  void candidateThatWinsNeverHasASourceWithoutAnOrderer() {
-    leadership = Leadership.ELECTED;
-    orderer.isUnreachable = true;
-    claim("peer", 1);
-    ChannelLifecycle channel = join(CHAIN, 0);
-    Duration term = DeliveryClientSettings.defaults(leadership).patience().giveUpAfter();
-
-    for (long second = 0; second < term.toSeconds() + GRACE; second++) {
-      after(1, channel);
-      assertThat(detector.awaitedSources()).as("second %s", second).hasSize(1);
-    }
-    assertThat(orderer.requests).isNotEmpty();
-    assertThat(channel.delivery()).as("the node has given up leadership").isEmpty();
-  }
-
-  @Test
-  void onlyCandidateNeedsNoPeer() {
-    detector = new StallDetector(Duration.ofSeconds(3), false);
-    leadership = Leadership.ELECTED;
-
-    after(GRACE, join(CHAIN, 0));
-
-    assertThat(detector.awaitedSources()).isEmpty();
-  }
-
-  @Test
-  void candidateHasASourceAsSoonAsItHearsFromALeader() {
-    leadership = Leadership.ELECTED;
-    orderer.isUnreachable = true;
-    claim("peer", 1);
-    newest.heights = host -> 1L;
-    ChannelLifecycle channel = join(CHAIN, 0);
-    after(4, channel);
-    assertThat(detector.awaitedSources()).singleElement().asString().contains("elected a leader");
-
-    gossip.candidate.accept(new LeadershipMessage(PEER, new PeerTime(1, 1), true));
-    observe(channel);
-
-    assertThat(detector.awaitedSources()).isEmpty();
-  }
-
-  @Test
-  void lateAnswerOfAnOrdererIsALagEvenIfTheNodeHadStoppedWaiting() {
-    leadership = Leadership.STATIC;
-    ChannelLifecycle channel = join(CHAIN, 0);
-    deliver(CHAIN, 1);
-    after(20, channel);
-    assertThat(detector.awaitedSources()).isEmpty();
-
-    newest.heights = host -> 601L;
-    deliver(CHAIN, 2);
-    after(25, channel);
-
-    assertThat(detector.lags())
-        .containsExactly("channel 'trade' is at height 3, but an orderer reports height 601");
-  }
-
-  @Test
-  void candidateThatReceivesABlockDoesNotAwaitTheElection() {
-    leadership = Leadership.ELECTED;
-    ChannelLifecycle channel = join(CHAIN, 0);
-    observe(channel);
-
-    newest.heights = host -> 2L;
-    deliver(CHAIN, 1);
-    after(1, channel);
-
-    assertThat(channel.isCandidate()).isTrue();
-    assertThat(detector.awaitedSources()).isEmpty();
-  }
-
-  @Test
-  void leaderThatReceivesBlocksAwaitsTheOrderersHeight() {
-    leadership = Leadership.STATIC;
-    newest.heights = host -> 601L;
-    ChannelLifecycle channel = join(CHAIN, 0);
-    observe(channel);
-
-    deliver(CHAIN, 1);
-    after(60, channel);
-
-    assertThat(detector.awaitedSources())
-        .containsExactly("channel 'trade' is at height 2, but an orderer reports height 601");
-  }
-
-  @Test
-  void followerThatIsNotTheFirstNodeAwaitsAPeer() {
-    detector = new StallDetector(Duration.ZERO, false);
-    ChannelLifecycle channel = join(CHAIN, 0);
-    after(600, channel);
-    assertThat(detector.awaitedSources()).singleElement().asString().contains("a peer");
-
-    claim("peer", 1);
-    observe(channel);
-
-    assertThat(detector.awaitedSources()).isEmpty();
-  }
-
-  @Test
-  void followerNeedsNoPeerOnceItHasReachedItselfAtABootstrapEndpoint() {
-    detector = new StallDetector(Duration.ZERO, false);
-    ChannelLifecycle channel = join(CHAIN, 0);
-    PkiId self = gossip.view().self().pkiId();
-    detector.seedReached(Endpoint.of("anchor", 7051), SeedKind.ANCHOR, self);
-    detector.seedReached(Endpoint.of("peer", 7051), SeedKind.BOOTSTRAP, PEER);
-    observe(channel);
-    assertThat(detector.awaitedSources()).singleElement().asString().contains("a peer");
-
-    detector.seedReached(Endpoint.of("alias", 443), SeedKind.BOOTSTRAP, self);
-    detector.seedReached(Endpoint.of("alias", 443), SeedKind.BOOTSTRAP, PEER);
-    observe(channel);
-
-    assertThat(detector.awaitedSources()).isEmpty();
   }
 
   @Test

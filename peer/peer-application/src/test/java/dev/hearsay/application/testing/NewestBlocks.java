@@ -26,6 +26,9 @@ public final class NewestBlocks {
   /** The height of an orderer that refuses the request. */
   public static final long REFUSES = Long.MIN_VALUE;
 
+  /** The height of an orderer that cannot be reached. */
+  public static final long DOWN = Long.MIN_VALUE + 1;
+
   /** The hosts that have been asked, in order. */
   public final List<String> asked = new ArrayList<>();
 
@@ -124,7 +127,9 @@ public final class NewestBlocks {
     asked.add(host);
     sendPart = () -> to.receiving(delivery, 100_000);
     long height = heights.apply(host);
-    if (height == REFUSES) {
+    if (height == DOWN) {
+      to.ended(delivery, DeliveryEnd.UNREACHABLE, "connection refused");
+    } else if (height == REFUSES) {
       to.ended(delivery, DeliveryEnd.NOT_FOUND, "no such block");
     } else if (height != HUNG) {
       to.received(delivery, Bytes.utf8("main " + (height - 1) + " . 0 0 0"));
