@@ -5,6 +5,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.wire.tls.TestAuthority;
 import dev.hearsay.wire.tls.TestAuthority.Issued;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -58,6 +59,12 @@ final class TestOrderers implements AutoCloseable {
         new TestOrderer(CHANNEL, TlsContexts.load(tls).server(), tlsRoots(), port);
     started.add(orderer);
     return orderer;
+  }
+
+  /** The TLS setup of an orderer, for a server that stands in for one. */
+  SslContext serverTls() {
+    Issued files = authority.issue("proxy", TestNodes.HOST);
+    return TlsContexts.load(TestNodes.verifyingClients(files, authority.root())).server();
   }
 
   /** Settings for a client with a certificate of the authority. */
