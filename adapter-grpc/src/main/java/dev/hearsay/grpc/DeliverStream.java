@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DeliverStream extends ClientCall.Listener<byte[]> {
 
-  private static final MethodDescriptor<byte[], byte[]> DELIVER =
+  static final MethodDescriptor<byte[], byte[]> DELIVER =
       RawMethods.of("orderer.AtomicBroadcast/Deliver", MethodType.BIDI_STREAMING);
 
   /** Short, because an idle stream keeps its share of the memory for receive windows. */

@@ -7,6 +7,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
@@ -37,9 +38,8 @@ import org.jspecify.annotations.Nullable;
  * own backoff, and would keep the old addresses and TLS library.
  *
  * <p>A proxy may refuse further calls on a connection whose streams it still serves, as nginx does
- * after {@code keepalive_requests}. The probes then move to a companion connection of the same gRPC
- * channel. A firewall that forgets the companion has forgotten the older connection too.
- * Thread-safe.
+ * after {@code keepalive_requests}. Such a connection cannot be probed, so it counts as silent and
+ * is replaced when it is quiet. Thread-safe.
  */
 final class OrdererConnections {
 
@@ -143,7 +143,7 @@ final class OrdererConnections {
   private void checkForSilence() {
     List<Connection> awaited = open.stream().filter(Connection::isAwaited).toList();
     silence.check(awaited, System.nanoTime());
-    awaited.forEach(Connection::probeIfOnlyAProxyMayHaveAnswered);
+    awaited.forEach(Connection::seekProof);
     if (!isCheckScheduled && open.stream().anyMatch(Connection::hasStreams)) {
       try {
         var ignored =
@@ -186,7 +186,7 @@ final class OrdererConnections {
     private final Set<DeliverStream> started = ConcurrentHashMap.newKeySet();
 
     private int streams = 1;
-    private volatile boolean wasProbed;
+    private volatile boolean hasSoughtProof;
     private volatile boolean hasOrdererAnswered;
     private volatile long heardNanos = System.nanoTime();
     private volatile long usedNanos = heardNanos;
@@ -269,16 +269,26 @@ final class OrdererConnections {
       return hasStreams() && wasEstablished;
     }
 
+    /** In any other state, a call would make gRPC open a second connection. */
+    private boolean acceptsCalls() {
+      return channel.getState(false) == ConnectivityState.READY;
+    }
+
     /** A proxy accepts a stream even if it cannot reach its orderer, so silence proves nothing. */
-    private void probeIfOnlyAProxyMayHaveAnswered() {
-      if (!hasOrdererAnswered && !wasProbed && System.nanoTime() - heardNanos > PROOF_DELAY_NANOS) {
-        probe();
+    private void seekProof() {
+      if (!isShared
+          && !hasOrdererAnswered
+          && !hasSoughtProof
+          && System.nanoTime() - usedNanos > PROOF_DELAY_NANOS
+          && acceptsCalls()) {
+        hasSoughtProof = true;
+        OrdererProbe.prove(channel, () -> hasOrdererAnswered = true);
       }
     }
 
-    /** Returns whether the orderer has answered neither a probe nor any delivery. */
+    /** Returns whether the orderer has answered nothing, although it was asked for proof. */
     boolean hasMissedOrderer() {
-      return wasProbed && !hasOrdererAnswered;
+      return hasSoughtProof && !hasOrdererAnswered;
     }
 
     @Override
@@ -298,14 +308,9 @@ final class OrdererConnections {
 
     @Override
     public void probe() {
-      wasProbed = true;
-      OrdererProbe.send(
-          channel,
-          () -> {
-            hasOrdererAnswered = true;
-            // If this was the last call that a proxy accepts, open the companion right away.
-            var ignored = channel.getState(/* requestConnection= */ true);
-          });
+      if (acceptsCalls()) {
+        OrdererProbe.send(channel);
+      }
     }
 
     @Override

@@ -33,20 +33,25 @@ final class OrdererProbe extends ClientCall.Listener<byte[]> {
     this.onEnd = onEnd;
   }
 
+  /** Sends the call on an open connection, whose owner notices the bytes of the answer. */
+  static void send(ManagedChannel channel) {
+    call(channel, CallOptions.DEFAULT, () -> {});
+  }
+
   /**
-   * Sends the call on an open connection, whose owner notices the bytes of the answer.
-   *
-   * @param onAnswer runs unless the call fails as it does at a proxy that cannot reach its orderer
+   * Finds out whether Deliver calls reach the orderer. A proxy may answer a probe itself, but only
+   * the orderer ends a Deliver call without requests successfully. It logs a line when it does.
    */
-  static void send(ManagedChannel channel, Runnable onAnswer) {
-    call(
-        channel,
-        CallOptions.DEFAULT,
-        status -> {
-          if (status.getCode() != Status.Code.UNAVAILABLE) {
-            onAnswer.run();
+  static void prove(ManagedChannel channel, Runnable onSuccess) {
+    ClientCall<byte[], byte[]> call = channel.newCall(DeliverStream.DELIVER, CallOptions.DEFAULT);
+    call.start(
+        new OrdererProbe(status -> {
+          if (status.isOk()) {
+            onSuccess.run();
           }
-        });
+        }),
+        new Metadata());
+    call.halfClose();
   }
 
   /**
@@ -59,14 +64,11 @@ final class OrdererProbe extends ClientCall.Listener<byte[]> {
     call(
         channel,
         CallOptions.DEFAULT.withDeadlineAfter(timeout),
-        status -> {
+        () -> {
           // A channel is ready only once the server's HTTP/2 settings have arrived.
           ConnectivityState state = channel.getState(false);
           if (state == ConnectivityState.CONNECTING) {
-            call(
-                channel,
-                CallOptions.DEFAULT.withDeadlineAfter(LINGER),
-                late -> channel.shutdownNow());
+            call(channel, CallOptions.DEFAULT.withDeadlineAfter(LINGER), channel::shutdownNow);
           } else {
             channel.shutdownNow();
           }
@@ -74,9 +76,9 @@ final class OrdererProbe extends ClientCall.Listener<byte[]> {
         });
   }
 
-  private static void call(ManagedChannel channel, CallOptions options, Consumer<Status> onEnd) {
+  private static void call(ManagedChannel channel, CallOptions options, Runnable onEnd) {
     ClientCall<byte[], byte[]> call = channel.newCall(PROBE, options);
-    call.start(new OrdererProbe(onEnd), new Metadata());
+    call.start(new OrdererProbe(status -> onEnd.run()), new Metadata());
     call.request(1);
     call.sendMessage(new byte[0]);
     call.halfClose();

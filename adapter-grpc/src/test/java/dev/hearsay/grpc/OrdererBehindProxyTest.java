@@ -58,7 +58,8 @@ class OrdererBehindProxyTest {
   }
 
   /** Starts a delivery through a new proxy, and returns its call. */
-  private ServerCall<byte[], byte[]> deliver(UnaryOperator<NettyServerBuilder> options)
+  private ServerCall<byte[], byte[]> deliver(
+      UnaryOperator<NettyServerBuilder> options, Status probeAnswer)
       throws IOException, InterruptedException {
     Server started =
         options
@@ -66,7 +67,7 @@ class OrdererBehindProxyTest {
                 NettyServerBuilder.forAddress(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
             .sslContext(orderers.serverTls())
-            .fallbackHandlerRegistry(new AnyMethod())
+            .fallbackHandlerRegistry(new AnyMethod(probeAnswer))
             .build()
             .start();
     proxy = started;
@@ -76,51 +77,53 @@ class OrdererBehindProxyTest {
         1,
         new Orderer(Endpoint.of("127.0.0.1", started.getPort()), orderers.tlsRoots()),
         new DeliverRequest(ChannelId.of(TestOrderers.CHANNEL), 5, Content.BLOCKS));
-    return nextCall("Deliver");
+    return nextCall();
   }
 
-  private ServerCall<byte[], byte[]> nextCall(String method) throws InterruptedException {
-    ServerCall<byte[], byte[]> call =
-        Objects.requireNonNull(calls.poll(20, TimeUnit.SECONDS), "no call of " + method);
-    assertThat(call.getMethodDescriptor().getBareMethodName()).isEqualTo(method);
-    return call;
+  private ServerCall<byte[], byte[]> nextCall() throws InterruptedException {
+    return Objects.requireNonNull(calls.poll(20, TimeUnit.SECONDS), "no Deliver call");
   }
 
+  /** A proxy that routes only Deliver calls answers the probes itself. */
   @ParameterizedTest
-  @CsvSource({"UNIMPLEMENTED, CONNECTION_LOST", "UNAVAILABLE, UNREACHABLE"})
-  void idleStreamThatClosesHasReachedItsOrdererOnlyIfAProbeHas(Status.Code answer, DeliveryEnd end)
+  @CsvSource({"OK, UNAVAILABLE, CONNECTION_LOST", "UNAVAILABLE, UNIMPLEMENTED, UNREACHABLE"})
+  void idleStreamThatClosesHasReachedItsOrdererOnlyIfAnEmptyCallHas(
+      Status.Code emptyCall, Status.Code probe, DeliveryEnd end)
       throws IOException, InterruptedException {
-    ServerCall<byte[], byte[]> delivery = deliver(options -> options);
-    nextCall("Probe").close(answer.toStatus(), new Metadata());
-    // The second probe shows that the client has read the first answer.
-    nextCall("Probe");
+    ServerCall<byte[], byte[]> delivery = deliver(options -> options, probe.toStatus());
 
+    nextCall().close(emptyCall.toStatus(), new Metadata());
     delivery.close(Status.UNAVAILABLE, new Metadata());
 
     assertThat(recorder.awaitEnd(1).cause()).isEqualTo(end);
   }
 
   @Test
-  void probesContinueAfterTheProxyHasRefusedFurtherCallsOnTheConnection()
+  void quietConnectionIsReplacedOnceTheProxyRefusesFurtherCallsOnIt()
       throws IOException, InterruptedException {
-    ServerCall<byte[], byte[]> delivery =
-        deliver(options -> options.maxConnectionAge(1, TimeUnit.SECONDS));
+    deliver(options -> options.maxConnectionAge(1, TimeUnit.SECONDS), Status.UNIMPLEMENTED);
 
-    for (int probe = 0; probe < 2; probe++) {
-      nextCall("Probe").close(Status.UNIMPLEMENTED, new Metadata());
-    }
-
-    assertThat(delivery.isCancelled()).isFalse();
+    assertThat(recorder.awaitEnd(1).detail()).contains("went silent");
   }
 
   private final class AnyMethod extends HandlerRegistry {
+    private final Status probeAnswer;
+
+    AnyMethod(Status probeAnswer) {
+      this.probeAnswer = probeAnswer;
+    }
+
     @Override
     public ServerMethodDefinition<byte[], byte[]> lookupMethod(
         String name, @Nullable String authority) {
       return ServerMethodDefinition.create(
           RawMethods.of(name, MethodType.BIDI_STREAMING),
           (call, headers) -> {
-            calls.add(call);
+            if (name.endsWith("/Deliver")) {
+              calls.add(call);
+            } else {
+              call.close(probeAnswer, new Metadata());
+            }
             return new ServerCall.Listener<>() {};
           });
     }
