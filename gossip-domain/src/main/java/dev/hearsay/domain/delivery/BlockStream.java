@@ -162,7 +162,7 @@ public final class BlockStream {
     this.owner = owner;
     this.ports = ports;
     this.selector = ports.selector();
-    this.suspicion = new Suspicion(channel, settings.lagTimeout(), owner, ports, now);
+    this.suspicion = new Suspicion(channel, settings, owner, ports, now);
     this.lastBlock = now.wall();
     this.servedNanos = now.elapsedNanos();
     this.levelNanos = now.elapsedNanos();

@@ -39,6 +39,9 @@ final class Suspicion {
   /** How long a lag or a silence lasts before it is suspicious, and the grace after a proof. */
   private final Duration patience;
 
+  /** How long an unanswered probe counts. The report is repeated after each attempt to connect. */
+  private final Duration reportLifetime;
+
   /** The last time that the orderer sent a block or a part of one, or was not allowed to. */
   private long busyNanos;
 
@@ -57,11 +60,16 @@ final class Suspicion {
   record Proof(@Nullable Orderer witness, long nanos) {}
 
   Suspicion(
-      ChannelId channel, Duration lagTimeout, DeliveryOwner owner, DeliveryPorts ports, Now now) {
+      ChannelId channel,
+      DeliverySettings settings,
+      DeliveryOwner owner,
+      DeliveryPorts ports,
+      Now now) {
     this.channel = channel;
     this.owner = owner;
     this.ports = ports;
-    this.patience = lagTimeout.dividedBy(WAITS_PER_LAG_TIMEOUT);
+    this.patience = settings.lagTimeout().dividedBy(WAITS_PER_LAG_TIMEOUT);
+    this.reportLifetime = settings.connectTimeout().multipliedBy(2);
     this.busyNanos = now.elapsedNanos();
     this.levelNanos = busyNanos;
   }
@@ -99,7 +107,8 @@ final class Suspicion {
             .filter(other -> !other.endpoint().equals(orderer.endpoint()))
             .toList();
     if (!isLagging && (others.isEmpty() || !isSilent(service, now))) {
-      watch().ifPresent(OrdererWatch::stop);
+      // If the suspicion has lapsed without a block, nobody should send a copy of the next one.
+      watch().filter(OrdererWatch::isWatching).ifPresent(OrdererWatch::cancel);
     } else if (isBelow(next, owner.height())) {
       proof = new Proof(null, now.elapsedNanos());
       watch().ifPresent(OrdererWatch::stop);
@@ -111,7 +120,7 @@ final class Suspicion {
   }
 
   private boolean isSilent(OrderingService service, Now now) {
-    return (unansweredNanos != null && !now.hasPassed(patience, unansweredNanos))
+    return (unansweredNanos != null && !now.hasPassed(reportLifetime, unansweredNanos))
         || (service.consensusType().equals(BYZANTINE_FAULT_TOLERANT)
             && now.hasPassed(patience, busyNanos));
   }

@@ -123,6 +123,15 @@ class SuspicionTest {
   }
 
   @Test
+  void requestsAreCanceledSoonAfterTheOrdererAnswersProbesAgain() {
+    suspect(Reason.UNANSWERED_PROBE, 2);
+
+    delivery.pass(6);
+
+    assertThat(delivery.cancelled).hasSize(2).containsExactlyElementsOf(headerDeliveries());
+  }
+
+  @Test
   void onlyOrdererIsAskedOnAnotherStreamIfOthersReportMoreBlocks() {
     delivery.orderers = DeliveryFixture.orderers(delivery.last().orderer());
     suspect(Reason.UNANSWERED_PROBE, 60);
