@@ -2,6 +2,7 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.delivery.ProbeListener;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.port.DeliveryEnd;
@@ -229,7 +230,7 @@ final class DeliverCall implements DeliverStream.Reader {
 
   @Override
   public void onUnanswered() {
-    listener.report(target -> target.unanswered(delivery));
+    listener.report(target -> ProbeListener.reportUnanswered(target, delivery));
   }
 
   @Override

@@ -24,14 +24,6 @@ public interface OrdererListener {
   default void receiving(long delivery, int bytes) {}
 
   /**
-   * Reports that the orderer answers neither on the connection of a delivery nor on a new one. The
-   * report is repeated every few seconds while that lasts. The delivery continues, because the
-   * outage may be short.
-   */
-  @InternalApi
-  default void unanswered(long delivery) {}
-
-  /**
    * Reports that a delivery is about to end because of TLS, like {@link CommListener#tlsFailed}.
    */
   @InternalApi

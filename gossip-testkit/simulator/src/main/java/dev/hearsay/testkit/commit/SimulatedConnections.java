@@ -3,6 +3,7 @@ package dev.hearsay.testkit.commit;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.delivery.DeliverySettings;
+import dev.hearsay.domain.delivery.ProbeListener;
 import dev.hearsay.domain.delivery.SilentConnections;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
@@ -312,7 +313,7 @@ final class SimulatedConnections implements OrdererClient {
 
     @Override
     public void reportUnanswered() {
-      deliveries().forEach(delivery -> listener().unanswered(delivery.number));
+      deliveries().forEach(delivery -> ProbeListener.reportUnanswered(listener(), delivery.number));
     }
 
     @Override

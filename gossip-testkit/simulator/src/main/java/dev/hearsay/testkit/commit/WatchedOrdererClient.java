@@ -2,6 +2,7 @@
 package dev.hearsay.testkit.commit;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.delivery.ProbeListener;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.DeliveryEnd;
@@ -46,7 +47,7 @@ final class WatchedOrdererClient implements OrdererClient {
   @Override
   public void start(OrdererListener listener) {
     client.start(
-        new OrdererListener() {
+        new ProbeListener() {
           @Override
           public void received(long delivery, Bytes block) {
             Open open = deliveries.get(delivery);
@@ -64,7 +65,7 @@ final class WatchedOrdererClient implements OrdererClient {
 
           @Override
           public void unanswered(long delivery) {
-            listener.unanswered(delivery);
+            ProbeListener.reportUnanswered(listener, delivery);
           }
 
           @Override

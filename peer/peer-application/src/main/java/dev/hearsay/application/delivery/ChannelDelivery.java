@@ -16,13 +16,13 @@ import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.delivery.DeliveryTimer;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.delivery.OrdererSelector;
+import dev.hearsay.domain.delivery.ProbeListener;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.OrdererClient;
-import dev.hearsay.domain.port.OrdererListener;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -179,7 +179,7 @@ public final class ChannelDelivery {
   }
 
   /** One stream, its client and its publisher. An unexpected exception ends all three. */
-  private final class Attempt implements OrdererListener, DeliveryOwner {
+  private final class Attempt implements ProbeListener, DeliveryOwner {
     private final LoopScope loop;
     private final Supervisor supervisor;
     private final LeaderPublisher publisher;

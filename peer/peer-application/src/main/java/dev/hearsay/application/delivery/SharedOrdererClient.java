@@ -3,6 +3,7 @@ package dev.hearsay.application.delivery;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.delivery.ProbeListener;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
@@ -50,7 +51,7 @@ public final class SharedOrdererClient implements AutoCloseable {
     client.close();
   }
 
-  private final class Router implements OrdererListener {
+  private final class Router implements ProbeListener {
     @Override
     public void received(long number, Bytes block) {
       Route route = routes.get(number);
@@ -71,7 +72,7 @@ public final class SharedOrdererClient implements AutoCloseable {
     public void unanswered(long number) {
       Route route = routes.get(number);
       if (route != null) {
-        route.view().report(listener -> listener.unanswered(route.delivery()));
+        route.view().report(listener -> ProbeListener.reportUnanswered(listener, route.delivery()));
       }
     }
 
