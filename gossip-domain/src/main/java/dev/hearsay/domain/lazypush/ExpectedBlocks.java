@@ -37,8 +37,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A block becomes expected when a peer advertises it, or when a later block is verified. If the
  * block is not pushed within the {@link PushTimeout}, it is requested from a peer. If that peer
- * does not answer within twice the timeout, the next peer is asked. After {@value #MAX_ATTEMPTS}
- * peers, the block is left to pull. Blocks that are in transit are not requested.
+ * does not answer within twice the timeout, the next peer is asked. If only one peer can be asked,
+ * it is asked once more. After {@value #MAX_ATTEMPTS} peers, the block is left to pull. Blocks that
+ * are in transit are not requested.
  *
  * <p>Peers can advertise arbitrary numbers, so at most {@value #MAX_AHEAD} numbers above the local
  * height are tracked.
@@ -75,6 +76,9 @@ final class ExpectedBlocks {
     private long dueNanos;
 
     private @Nullable PkiId pusher;
+
+    /** Whether a peer that has not answered may be asked again, because there is no other. */
+    private boolean mayRepeat = true;
 
     Expected(long sinceNanos) {
       this.sinceNanos = sinceNanos;
@@ -175,6 +179,7 @@ final class ExpectedBlocks {
     if (block != null) {
       block.pusher = from.equals(block.pusher) ? null : block.pusher;
       block.owners.remove(from);
+      block.mayRepeat = false;
       wait(block, Duration.ZERO, now);
     }
   }
@@ -235,9 +240,15 @@ final class ExpectedBlocks {
     }
     Predicate<PkiId> mayFit = peer -> !gate.oversized().contains(peer, number);
     Optional<PkiId> owner = block.owners.stream().filter(mayFit).findFirst();
-    return owner.isPresent() || !block.proven
-        ? owner
-        : fallbackPeer.apply(mayFit.and(peer -> !block.asked.contains(peer)));
+    if (owner.isPresent()) {
+      return owner;
+    }
+    Optional<PkiId> other = fallbackPeer.apply(mayFit.and(peer -> !block.asked.contains(peer)));
+    if (other.isEmpty() && block.mayRepeat && block.asked.size() == 1) {
+      block.mayRepeat = false;
+      return block.asked.stream().filter(mayFit).findFirst();
+    }
+    return block.proven ? other : Optional.empty();
   }
 
   /** Returns the time until {@link #ask} may have work to do, or empty if no block is expected. */

@@ -11,6 +11,7 @@ import dev.hearsay.domain.block.BlockName;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content.DataDigest;
+import dev.hearsay.domain.message.Content.DataMessage;
 import dev.hearsay.domain.message.Content.DataRequest;
 import dev.hearsay.domain.message.Content.DataUpdate;
 import dev.hearsay.domain.message.PullType;
@@ -173,6 +174,19 @@ class LazyPushTest {
 
     assertThat(askedPeers()).containsExactly("a", "b");
     assertThat(c.delivered).containsExactly(0L);
+  }
+
+  @Test
+  void onlyOwnerIsAskedTwiceAtMost() {
+    inOneTree(a, c);
+    fixture.lost =
+        message ->
+            message.content() instanceof DataUpdate || message.content() instanceof DataMessage;
+
+    a.publish(fixture.block(0));
+    fixture.advanceMillis(2_000);
+
+    assertThat(askedPeers()).containsExactly("a", "a");
   }
 
   @Test
