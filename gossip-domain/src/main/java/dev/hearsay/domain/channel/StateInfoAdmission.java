@@ -238,11 +238,29 @@ final class StateInfoAdmission {
       publisher.heightClaimed(entry.author(), height);
       blocks.heightClaimed(height);
     } else if (!node.isOwn(entry.org()) && !entry.properties().leftChannel()) {
-      blocks.heightClaimedByOtherOrg(entry.properties().ledgerHeight(), now);
+      onHeightOfOtherOrg(entry.author(), entry.properties().ledgerHeight(), now);
     }
     if (pushed) {
       messenger.gossip(entry.message(), from, now);
       node.listener().delivered(channel, message, from, now);
+    }
+  }
+
+  /**
+   * Nodes in the tree share the work of publishing a new height early across organizations, because
+   * a small organization cannot share it. Only the local height stands in for this node's own
+   * publication, so a false claim suppresses nothing. In turn, a greater height makes this node ask
+   * its own organization, but only for the next block.
+   */
+  private void onHeightOfOtherOrg(PkiId author, long height, Now now) {
+    blocks.heightClaimedByOtherOrg(height, now);
+    if (!node.inTree() || !BlockNumbers.isBelow(1, height)) {
+      return;
+    }
+    if (height == own.ledgerHeight()) {
+      publisher.heightClaimed(author, height);
+    } else if (BlockNumbers.isBelow(own.ledgerHeight(), height)) {
+      blocks.heightClaimed(own.ledgerHeight() + 1);
     }
   }
 

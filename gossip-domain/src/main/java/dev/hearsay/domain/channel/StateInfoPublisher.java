@@ -23,8 +23,8 @@ import java.util.Set;
  * publish interval, or earlier if the height has been stable for a short random time. Early
  * publishing matters because a node that missed the last block of a burst can detect the loss only
  * from the heights of its peers. However, this node waits until the end of the interval if enough
- * peers have published the same height in the meantime. Only peers in the local organization are
- * counted, because blocks are pulled only from them.
+ * peers have published the same height in the meantime. {@link StateInfoAdmission} decides which
+ * peers count.
  *
  * <p>A change stays unpublished while there are no live members or while the signing key is
  * unusable.
@@ -182,7 +182,7 @@ final class StateInfoPublisher {
     return min + Long.remainderUnsigned(randomness.nextLong(), range + 1);
   }
 
-  /** Records a height published by a peer in the local organization. */
+  /** Records a height published by a peer. */
   void heightClaimed(PkiId peer, long height) {
     if (heightPending
         && !BlockNumbers.isBelow(height, own.ledgerHeight())
