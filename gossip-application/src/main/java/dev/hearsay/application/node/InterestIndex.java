@@ -3,13 +3,14 @@ package dev.hearsay.application.node;
 
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -77,16 +78,21 @@ final class InterestIndex<S extends InterestIndex.Entry> {
   }
 
   private List<S> matching(ChannelId channel, Predicate<Interest> condition) {
-    Map<Long, S> found = new TreeMap<>();
-    for (ChannelId key : channel.isNone() ? List.of(channel) : List.of(channel, ChannelId.NONE)) {
-      groupsOf(key)
-          .forEach((interest, group) -> {
-            if (condition.test(interest)) {
-              found.putAll(group);
-            }
-          });
+    List<S> found = new ArrayList<>();
+    collect(channel, condition, found);
+    if (!channel.isNone()) {
+      collect(ChannelId.NONE, condition, found);
     }
-    return List.copyOf(found.values());
+    found.sort(Comparator.comparingLong(Entry::id));
+    return found;
+  }
+
+  private void collect(ChannelId key, Predicate<Interest> condition, List<S> found) {
+    for (Map.Entry<Interest, Map<Long, S>> group : groupsOf(key).entrySet()) {
+      if (condition.test(group.getKey())) {
+        found.addAll(group.getValue().values());
+      }
+    }
   }
 
   private Map<Interest, Map<Long, S>> groupsOf(ChannelId channel) {
