@@ -40,10 +40,13 @@ final class NegativeAnswers {
     static Exchange of(ReceivedMessage received) {
       PkiId peer = received.from().peer().pkiId();
       GossipMessage message = received.signed().message();
-      int hash = received.signed().envelope().payload().hashCode();
       return message.content() instanceof Content.RemoteStateRequest
           ? ofStateTransfer(peer, message)
-          : new Exchange(peer, message.channel(), message.nonce(), hash);
+          : new Exchange(
+              peer,
+              message.channel(),
+              message.nonce(),
+              received.signed().envelope().payload().hashCode());
     }
 
     static Exchange ofStateTransfer(PkiId peer, GossipMessage message) {
@@ -76,16 +79,16 @@ final class NegativeAnswers {
     if (!Input.Command.Decline.appliesTo(message.content())) {
       return;
     }
-    if (subscribers == 0) {
-      offers.remove(Exchange.of(message));
-    } else {
+    if (subscribers > 0) {
       offers.computeIfAbsent(Exchange.of(message), first -> new Offer()).undecided += subscribers;
+    } else if (!offers.isEmpty()) {
+      offers.remove(Exchange.of(message));
     }
   }
 
   /** Handles a message about private data, which only a subscriber can accept. */
   void receivePrivateData(ReceivedMessage message, Now now) {
-    if (!withhold(Exchange.of(message))) {
+    if (offers.isEmpty() || !withhold(Exchange.of(message))) {
       answer(message, now);
     }
   }
