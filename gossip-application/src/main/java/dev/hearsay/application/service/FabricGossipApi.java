@@ -81,7 +81,8 @@ public interface FabricGossipApi extends AutoCloseable {
   List<ChannelPeer> peersOfChannel(ChannelId channel);
 
   /**
-   * Changes the metadata in future heartbeats.
+   * Changes the metadata in future heartbeats. An isolated change is pushed within a fraction of
+   * the heartbeat interval.
    *
    * @throws IllegalArgumentException if the metadata is larger than the {@code maxMetadataBytes}
    *     setting

@@ -410,7 +410,8 @@ final class AliveHandler {
   }
 
   private MemberLifecycle.Outcome update(MemberEntry.Update update, Origin origin, Now now) {
-    MemberLifecycle.Outcome outcome = lifecycle.applyUpdate(update, now);
+    MemberLifecycle.Outcome outcome =
+        lifecycle.applyUpdate(update, origin instanceof Origin.ListedAlive, now);
     switch (outcome) {
       case BECAME_ALIVE -> {
         sync.onMemberAlive();

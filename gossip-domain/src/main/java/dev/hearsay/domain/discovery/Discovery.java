@@ -146,13 +146,13 @@ public final class Discovery implements MembershipView {
   }
 
   /**
-   * Sets the metadata for subsequent heartbeats. Nothing is sent immediately.
+   * Sets the metadata for subsequent heartbeats. An isolated change also causes extra heartbeats.
    *
    * @throws IllegalArgumentException if the metadata exceeds the size limit
    */
   public void updateMetadata(Bytes metadata, Now now) {
     requireMetadataWithinLimit(metadata, node.limits());
-    heartbeats.updateMetadata(metadata);
+    heartbeats.updateMetadata(metadata, now);
   }
 
   /** Sets a feature bit in the nonce of all subsequent heartbeats. */
@@ -188,6 +188,7 @@ public final class Discovery implements MembershipView {
       case Content.MembershipResponse response -> {
         if (sync.accept(response, from, nonce, now)) {
           seeds.answered(from, nonce);
+          lifecycle.answered(from, now);
           aliveHandler.receive(response, from, now);
         }
       }
@@ -218,6 +219,7 @@ public final class Discovery implements MembershipView {
       case DiscoveryTimer.ExpirationCheckDue due -> {
         scheduleExpirationCheck();
         lifecycle.expireSilentMembers(now).forEach(reconnector::onDeclaredDead);
+        sync.askSilentMembers(now);
       }
       case DiscoveryTimer.SweepDue due -> {
         scheduleSweep();

@@ -40,9 +40,13 @@ final class HeartbeatPublisher {
 
   /**
    * The heartbeat interval is divided by this number to get the delay before each extra heartbeat.
-   * Extra heartbeats are sent after the first member is discovered.
+   * Two extra heartbeats are sent after the first member is discovered, and when the metadata
+   * changes.
    */
   private static final int EARLY_HEARTBEAT_FRACTION = 25;
+
+  /** Metadata may cause two extra heartbeats in this many intervals, which at most doubles them. */
+  private static final int INTERVALS_PER_METADATA_PUSH = 2;
 
   /**
    * How long a signing call may take before it is reported as a failure. The signature is still
@@ -74,6 +78,7 @@ final class HeartbeatPublisher {
   private boolean earlyHeartbeatScheduled;
   private boolean earlyHeartbeatRepeated;
   private boolean hasLivePeers;
+  private @Nullable Long metadataPushedNanos;
 
   HeartbeatPublisher(DiscoveryContext node, MembershipTable table, Now start) {
     this.node = node;
@@ -103,8 +108,17 @@ final class HeartbeatPublisher {
     return current;
   }
 
-  /** Sets the metadata for subsequent heartbeats. */
-  void updateMetadata(Bytes changed) {
+  /** Sets the metadata for subsequent heartbeats, and pushes it soon unless it changes often. */
+  void updateMetadata(Bytes changed, Now now) {
+    Duration pause = settings.aliveTimeInterval().multipliedBy(INTERVALS_PER_METADATA_PUSH);
+    boolean mayPush = metadataPushedNanos == null || now.hasPassed(pause, metadataPushedNanos);
+    if (hasLivePeers && mayPush && !changed.equals(metadata)) {
+      metadataPushedNanos = now.elapsedNanos();
+      earlyHeartbeatRepeated = false;
+      if (!earlyHeartbeatScheduled) {
+        scheduleEarlyHeartbeat();
+      }
+    }
     metadata = changed;
     member = null;
   }

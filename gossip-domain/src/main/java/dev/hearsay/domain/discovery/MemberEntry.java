@@ -16,8 +16,8 @@ import dev.hearsay.domain.trust.VerifiedMessage;
  *
  * @param member the view of the member that other packages see
  * @param time the timestamp of the member's newest heartbeat
- * @param heardNanos when that heartbeat arrived or, if later, when a large message from the member
- *     last made progress; on the monotonic clock
+ * @param receivedNanos when that heartbeat arrived, on the monotonic clock
+ * @param heardNanos the last time that the member is known to have been alive, on the same clock
  * @param relayed whether that heartbeat has already been forwarded to other peers
  * @param reported whether the member is known only from a peer's list of dead members, and has
  *     never been seen alive by this node
@@ -26,6 +26,7 @@ record MemberEntry(
     NetworkMember member,
     OrgId org,
     PeerTime time,
+    long receivedNanos,
     long heardNanos,
     boolean relayed,
     boolean reported) {
@@ -89,16 +90,30 @@ record MemberEntry(
    */
   static MemberEntry of(Update update, long nowNanos, boolean reported) {
     return new MemberEntry(
-        update.member(Endpoint.NONE), update.org(), update.time(), nowNanos, false, reported);
+        update.member(Endpoint.NONE),
+        update.org(),
+        update.time(),
+        nowNanos,
+        nowNanos,
+        false,
+        reported);
   }
 
   /**
    * Returns a copy of this entry that reflects a newer heartbeat. If that heartbeat has no secret,
    * the known internal endpoint is kept.
+   *
+   * @param aliveNanos the time at which the heartbeat shows the member to have been alive
    */
-  MemberEntry updatedBy(Update newer, long nowNanos) {
+  MemberEntry updatedBy(Update newer, long aliveNanos, long nowNanos) {
     return new MemberEntry(
-        newer.member(member.internalEndpoint()), org, newer.time(), nowNanos, false, false);
+        newer.member(member.internalEndpoint()),
+        org,
+        newer.time(),
+        nowNanos,
+        aliveNanos,
+        false,
+        false);
   }
 
   /**
@@ -108,17 +123,23 @@ record MemberEntry(
    */
   MemberEntry withSecretFrom(Update copy) {
     return new MemberEntry(
-        copy.member(member.internalEndpoint()), org, time, heardNanos, relayed, reported);
+        copy.member(member.internalEndpoint()),
+        org,
+        time,
+        receivedNanos,
+        heardNanos,
+        relayed,
+        reported);
   }
 
   /** Returns this entry with a later sign of life. */
   MemberEntry heardAt(long nanos) {
-    return new MemberEntry(member, org, time, nanos, relayed, reported);
+    return new MemberEntry(member, org, time, receivedNanos, nanos, relayed, reported);
   }
 
   /** Returns this entry with its newest heartbeat marked as forwarded. */
   MemberEntry afterRelay() {
-    return new MemberEntry(member, org, time, heardNanos, true, reported);
+    return new MemberEntry(member, org, time, receivedNanos, heardNanos, true, reported);
   }
 
   PkiId pkiId() {

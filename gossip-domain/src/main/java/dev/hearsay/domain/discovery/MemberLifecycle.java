@@ -106,8 +106,12 @@ final class MemberLifecycle {
     return addsSecret ? Freshness.ADDS_SECRET : Freshness.KNOWN;
   }
 
-  /** Applies a verified heartbeat. */
-  Outcome applyUpdate(MemberEntry.Update update, Now now) {
+  /**
+   * Applies a verified heartbeat.
+   *
+   * @param isOfUnknownAge whether the heartbeat comes from another peer's list of members
+   */
+  Outcome applyUpdate(MemberEntry.Update update, boolean isOfUnknownAge, Now now) {
     Optional<MemberEntry> known = table.find(update.author());
     return switch (freshness(update.author(), update.time(), update.envelope())) {
       case KNOWN, STALE -> Outcome.UNCHANGED;
@@ -119,16 +123,27 @@ final class MemberLifecycle {
         known.ifPresent(this::reportIfChanged);
         yield Outcome.UPDATED;
       }
-      case NEW -> known.isPresent() ? renew(known.get(), update, now) : add(update, now);
+      case NEW ->
+          known.isPresent() ? renew(known.get(), update, isOfUnknownAge, now) : add(update, now);
     };
   }
 
-  private Outcome renew(MemberEntry known, MemberEntry.Update update, Now now) {
+  /**
+   * A heartbeat of unknown age is only known to be newer than its predecessor, so it counts from
+   * when that one arrived. Otherwise, fetching a frozen member's last heartbeat would restart the
+   * timeout.
+   */
+  private Outcome renew(
+      MemberEntry known, MemberEntry.Update update, boolean isOfUnknownAge, Now now) {
     if (!table.hasRoomFor(update)) {
       return Outcome.FULL;
     }
     boolean wasAlive = table.isAlive(known.pkiId());
-    MemberEntry renewed = table.update(known, update, now.elapsedNanos());
+    long aliveNanos =
+        wasAlive && isOfUnknownAge
+            ? Math.max(known.heardNanos(), known.receivedNanos())
+            : now.elapsedNanos();
+    MemberEntry renewed = table.update(known, update, aliveNanos, now.elapsedNanos());
     if (wasAlive) {
       reportIfChanged(known);
       return Outcome.UPDATED;
@@ -207,6 +222,11 @@ final class MemberLifecycle {
         table.find(author).filter(entry -> !entry.relayed() && entry.envelope().isCopyOf(copy));
     known.ifPresent(table::markRelayed);
     return known.map(MemberEntry::envelope);
+  }
+
+  /** Records that a live member has answered a membership request, which is a sign of life. */
+  void answered(PkiId member, Now now) {
+    table.markHeard(member, now.elapsedNanos());
   }
 
   // ---- Declaring members dead ----

@@ -231,8 +231,8 @@ final class MembershipTable {
   }
 
   /** Applies a newer heartbeat from a known member and marks the member as alive. */
-  MemberEntry update(MemberEntry known, MemberEntry.Update newer, long nowNanos) {
-    MemberEntry updated = known.updatedBy(newer, nowNanos);
+  MemberEntry update(MemberEntry known, MemberEntry.Update newer, long aliveNanos, long nowNanos) {
+    MemberEntry updated = known.updatedBy(newer, aliveNanos, nowNanos);
     boolean wasDead = dead.remove(known.pkiId()) != null;
     replace(alive, known, updated);
     if (wasDead) {

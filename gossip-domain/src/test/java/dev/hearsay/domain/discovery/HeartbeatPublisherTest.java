@@ -14,6 +14,7 @@ import dev.hearsay.domain.message.Content.AliveMessage;
 import dev.hearsay.domain.message.Content.MembershipRequest;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Tag;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -152,6 +153,36 @@ class HeartbeatPublisherTest {
 
     assertThat(heartbeats().getLast().membership().metadata()).isEqualTo(Bytes.utf8("changed"));
     assertThat(node.discovery.self().metadata()).isEqualTo(Bytes.utf8("changed"));
+  }
+
+  @Test
+  void changedMetadataIsPushedTwiceWithinHalfASecond() {
+    keepAlive(peer, 1);
+    int sent = heartbeats().size();
+
+    node.discovery.updateMetadata(Bytes.EMPTY, node.now());
+    node.advance(Duration.ofMillis(500));
+    assertThat(heartbeats()).as("nothing has changed").hasSize(sent);
+    node.discovery.updateMetadata(Bytes.utf8("changed"), node.now());
+    node.advance(Duration.ofMillis(500));
+
+    assertThat(heartbeats().subList(sent, heartbeats().size()))
+        .extracting(heartbeat -> heartbeat.membership().metadata())
+        .containsExactly(Bytes.utf8("changed"), Bytes.utf8("changed"));
+  }
+
+  @Test
+  void updatesInALoopAtMostDoubleTheHeartbeats() {
+    keepAlive(peer, 1);
+    int sent = heartbeats().size();
+
+    for (int update = 0; update < 1_000; update++) {
+      node.push(node.alive(peer, 11, update + 1));
+      node.discovery.updateMetadata(Bytes.utf8("update " + update), node.now());
+      node.advance(Duration.ofMillis(100));
+    }
+
+    assertThat(heartbeats().size() - sent).as("in 20 intervals").isBetween(20, 40);
   }
 
   @Test

@@ -38,6 +38,52 @@ class MemberExpirationTest {
         .containsExactly(new MemberDead(peer.pkiId(), peer.internal(), DeathCause.SILENT));
   }
 
+  /** Lets another member answer the next request with a heartbeat of {@link #peer}. */
+  private void listAfter(int seconds, long sequence) {
+    SimplePeer other = SimplePeer.in(ORG1, "other");
+    node.pushAndWait(node.alive(other, 1, sequence), seconds);
+    node.respond(
+        other,
+        node.nonceOfLastRequestTo(other),
+        List.of(node.alive(peer, 1, sequence).envelope()),
+        List.of());
+  }
+
+  @Test
+  void lastHeartbeatThatArrivesLateInAListDoesNotRestartTheTimeout() {
+    node.push(node.alive(peer, 1, 1));
+
+    listAfter(15, 2);
+    node.advance(Duration.ofMillis(12_500).plus(TICK));
+
+    assertThat(node.dead()).containsExactly("peer");
+  }
+
+  @Test
+  void memberWhoseHeartbeatsArriveOnlyInListsStaysAlive() {
+    node.push(node.alive(peer, 1, 1));
+
+    for (long sequence = 2; sequence < 20; sequence++) {
+      listAfter(12, sequence);
+    }
+
+    assertThat(node.events(MemberDead.class)).isEmpty();
+  }
+
+  @Test
+  void silentMemberIsAskedAtEachOfTheLastChecksAndSavedByOneAnswer() {
+    AliveBuilder only = node.alive(peer, 1, 1);
+    node.pushAndWait(only, 17);
+    int requests = node.requestsTo(peer).size();
+
+    node.advanceSeconds(8);
+    assertThat(node.requestsTo(peer)).as("two rounds and four checks").hasSize(requests + 6);
+    node.respond(peer, node.nonceOfLastRequestTo(peer), List.of(only.envelope()), List.of());
+
+    node.advanceSeconds(25);
+    assertThat(node.alive()).containsExactly("peer");
+  }
+
   @Test
   void expirationIsSkippedOnceAfterAPauseOfThisNode() {
     SimplePeer silent = SimplePeer.in(ORG1, "silent");

@@ -33,7 +33,7 @@ final class MembershipTableTest {
 
   @Test
   void ordinaryHeartbeatChangesTheVersionButNotTheRoster() {
-    table.update(ann, heartbeat(2), 200);
+    table.update(ann, heartbeat(2), 200, 200);
 
     assertThat(table.version()).isEqualTo(2);
     assertThat(table.rosterVersion()).isOne();
