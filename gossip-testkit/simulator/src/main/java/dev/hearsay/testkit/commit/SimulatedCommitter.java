@@ -490,8 +490,9 @@ public final class SimulatedCommitter {
       NodeView view = node.view();
       stalls.observe(List.of(), List.of(lifecycle), view, loop.now());
       readiness.observe(List.of(lifecycle), stalls.stalls(), view, loop.now());
-      simulation.plan(
-          READINESS_INTERVAL, () -> loop.call(() -> node.whenAwake(this::checkReadiness)));
+      // The process may end before the check is due, or while the check waits for a pause to end.
+      Runnable next = () -> loop.call(this::checkReadiness);
+      simulation.plan(READINESS_INTERVAL, () -> loop.call(() -> node.whenAwake(next)));
     }
 
     /** Ends the simulation, because such a failure would stop a real node. */

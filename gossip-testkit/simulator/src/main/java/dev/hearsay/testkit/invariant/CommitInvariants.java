@@ -7,6 +7,7 @@ import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.delivery.Stall;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -83,7 +84,10 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
   /** The goal that a member's ledger has every old block, undamaged, after the last fault. */
   public static final String COMPLETE_HISTORY = "every ledger is backfilled to block 0";
 
-  /** The goal that a member with a complete ledger reports that it is ready. */
+  /**
+   * The goal that a member with a complete ledger reports that it is ready. It may still miss a
+   * block that a lying majority of its peers claims to have.
+   */
   public static final String READY = "every node that has caught up becomes ready";
 
   /** The interval between calls to {@link #checkProgress}. */
@@ -445,6 +449,7 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
         .flatMap(number -> gap(COMPLETE_HISTORY, at, "has not replaced damaged block " + number))
         .or(() ->
             at.readinessProblems().stream()
+                .filter(problem -> !problem.contains(Stall.Cause.BLOCK_MISSING.name()))
                 .findFirst()
                 .flatMap(problem -> gap(READY, at, "is not ready: " + problem)));
   }
