@@ -9,6 +9,7 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.delivery.Stall;
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.testkit.commit.CommitObserver;
@@ -85,8 +86,9 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
   public static final String COMPLETE_HISTORY = "every ledger is backfilled to block 0";
 
   /**
-   * The goal that a member with a complete ledger reports that it is ready. It may still miss a
-   * block that a lying majority of its peers claims to have.
+   * The goal that a member with a complete ledger reports that it is ready. It may still wait for a
+   * block that a lying majority of its peers claims, or for those before an adversary's signed
+   * block.
    */
   public static final String READY = "every node that has caught up becomes ready";
 
@@ -447,11 +449,19 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
         .filter(number -> isWrong(number, at.disk().read(number)))
         .findFirst()
         .flatMap(number -> gap(COMPLETE_HISTORY, at, "has not replaced damaged block " + number))
-        .or(() ->
-            at.readinessProblems().stream()
-                .filter(problem -> !problem.contains(Stall.Cause.BLOCK_MISSING.name()))
-                .findFirst()
-                .flatMap(problem -> gap(READY, at, "is not ready: " + problem)));
+        .or(() -> readinessGap(at));
+  }
+
+  private Optional<Liveness.Gap> readinessGap(SimulatedCommitter at) {
+    boolean lacksProvenBlock =
+        at.node().isRunning()
+            && at.node().view().channel(chain.channel()).stream()
+                .anyMatch(
+                    view -> BlockNumbers.isBelow(chain.completeHeight(), view.provenHeight()));
+    return at.readinessProblems().stream()
+        .filter(problem -> !lacksProvenBlock && !problem.contains(Stall.Cause.BLOCK_MISSING.name()))
+        .findFirst()
+        .flatMap(problem -> gap(READY, at, "is not ready: " + problem));
   }
 
   private Optional<Liveness.Gap> gap(String goal, SimulatedCommitter at, String detail) {
