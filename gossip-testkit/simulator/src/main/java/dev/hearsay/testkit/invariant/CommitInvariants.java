@@ -455,9 +455,8 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
   private Optional<Liveness.Gap> readinessGap(SimulatedCommitter at) {
     boolean lacksProvenBlock =
         at.node().isRunning()
-            && at.node().view().channel(chain.channel()).stream()
-                .anyMatch(
-                    view -> BlockNumbers.isBelow(chain.completeHeight(), view.provenHeight()));
+            && at.node().view().channels().stream()
+                .anyMatch(view -> BlockNumbers.isBelow(view.ledgerHeight(), view.provenHeight()));
     return at.readinessProblems().stream()
         .filter(problem -> !lacksProvenBlock && !problem.contains(Stall.Cause.BLOCK_MISSING.name()))
         .findFirst()
