@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A static leader has no peers, so it has to cope with its orderers' faults by itself. */
+/** A static leader has no peers, so no other node can make up for its orderers' faults. */
 final class OrdererFaultsTest {
 
   private static final int SMALL = 1_000;

@@ -58,7 +58,7 @@ final class ReportedHeight {
   }
 
   /**
-   * Records an answer. While the ledger stands still, a lower one may come from a lagging orderer.
+   * Records an answer. While the ledger is stalled, a lower one may come from a lagging orderer.
    */
   void answer(long height, Now now) {
     boolean overrules = !isFarBelow(ledger, height) && !now.hasPassed(RECENT, grownNanos);

@@ -43,7 +43,7 @@ import java.util.Optional;
  *
  * <p>After that, being behind is not enough to make the node unready, because a burst of blocks or
  * a newly joined channel is healthy work. The node is stalled only if the {@link StallDetector}
- * says so, or if a ledger has stood still below the proven height for {@link #TIMEOUT}.
+ * says so, or if a ledger has been stuck below the proven height for {@link #TIMEOUT}.
  *
  * <p>Only the end of a ledger counts. A node that lacks old blocks at the start of its ledger can
  * be ready.
