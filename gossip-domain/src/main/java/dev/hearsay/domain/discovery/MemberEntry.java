@@ -132,14 +132,22 @@ record MemberEntry(
         reported);
   }
 
+  /** Returns when the last heartbeat or other sign of life arrived, however old it was by then. */
+  long lastNewsNanos() {
+    return heardNanos - receivedNanos > 0 ? heardNanos : receivedNanos;
+  }
+
   /** Returns this entry with a later sign of life. */
   MemberEntry heardAt(long nanos) {
     return new MemberEntry(member, org, time, receivedNanos, nanos, relayed, reported);
   }
 
-  /** Returns this entry with its newest heartbeat marked as forwarded. */
+  /**
+   * Returns this entry with its newest heartbeat marked as forwarded. A heartbeat that is still
+   * being pushed is recent, even if it first arrived in a list.
+   */
   MemberEntry afterRelay() {
-    return new MemberEntry(member, org, time, receivedNanos, heardNanos, true, reported);
+    return new MemberEntry(member, org, time, receivedNanos, lastNewsNanos(), true, reported);
   }
 
   PkiId pkiId() {

@@ -139,10 +139,7 @@ final class MemberLifecycle {
       return Outcome.FULL;
     }
     boolean wasAlive = table.isAlive(known.pkiId());
-    long aliveNanos =
-        wasAlive && isOfUnknownAge
-            ? Math.max(known.heardNanos(), known.receivedNanos())
-            : now.elapsedNanos();
+    long aliveNanos = wasAlive && isOfUnknownAge ? known.lastNewsNanos() : now.elapsedNanos();
     MemberEntry renewed = table.update(known, update, aliveNanos, now.elapsedNanos());
     if (wasAlive) {
       reportIfChanged(known);

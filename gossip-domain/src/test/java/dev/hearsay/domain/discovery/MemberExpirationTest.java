@@ -60,6 +60,16 @@ class MemberExpirationTest {
   }
 
   @Test
+  void pushedHeartbeatRestartsTheTimeoutEvenIfAListOvertookIt() {
+    node.push(node.alive(peer, 1, 1));
+
+    listAfter(15, 2);
+    node.pushAndWait(node.alive(peer, 1, 2), 24);
+
+    assertThat(node.alive()).contains("peer");
+  }
+
+  @Test
   void memberWhoseHeartbeatsArriveOnlyInListsStaysAlive() {
     node.push(node.alive(peer, 1, 1));
 
