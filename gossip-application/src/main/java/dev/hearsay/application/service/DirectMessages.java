@@ -94,7 +94,9 @@ final class DirectMessages {
   }
 
   CompletionStage<Void> acknowledge(ReceivedMessage message, String error) {
-    var ignored = encode("error", GossipMessage.of(new Content.Acknowledgement(error)));
+    if (!error.isEmpty()) {
+      var ignored = encode("error", GossipMessage.of(new Content.Acknowledgement(error)));
+    }
     return commands.execute(new Command.Acknowledge(message, error));
   }
 

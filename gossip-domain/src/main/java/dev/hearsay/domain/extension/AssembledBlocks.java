@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.extension;
 
+import dev.hearsay.domain.block.BlockReports;
 import dev.hearsay.domain.block.accept.ChannelBlocks;
 import dev.hearsay.domain.block.fetch.BlockFetcher;
 import dev.hearsay.domain.block.state.BlockContext;
@@ -53,9 +54,7 @@ record AssembledBlocks(BlockContext context, ChannelBlocks.Entrance entrance, Bl
   }
 
   private void report(Rejection reason, PkiId source, long number) {
-    context
-        .services()
-        .rejections()
-        .add(reason, source, context.gate().detailOf(reason, source, number));
+    new BlockReports(context.channel(), context.services())
+        .rejected(reason, source, context.gate().detailOf(reason, source, number));
   }
 }

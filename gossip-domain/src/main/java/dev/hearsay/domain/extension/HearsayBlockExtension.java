@@ -121,7 +121,7 @@ public final class HearsayBlockExtension implements BlockExtension {
   @Override
   public void forwarding(SignedMessage block, long number, PkiId from, Now now) {
     List<Reachable> tree = peers.inTree();
-    if (tree.stream().noneMatch(member -> member.pkiId().equals(from))) {
+    if (from.isNone() || tree.stream().noneMatch(member -> member.pkiId().equals(from))) {
       parts.offer(block, number, from, tree.size(), now);
     }
   }
@@ -173,8 +173,9 @@ public final class HearsayBlockExtension implements BlockExtension {
   }
 
   @Override
-  public BlockEncoding encodingForPull(PkiId peer) {
-    return compressionIf(partPeers.acceptsCompression(peer));
+  public BlockEncoding encodingForPull(PkiId peer, int largestBlockBytes) {
+    return compressionIf(
+        compression.format().suits(largestBlockBytes) && partPeers.acceptsCompression(peer));
   }
 
   private BlockEncoding compressionIf(boolean isAccepted) {

@@ -34,15 +34,15 @@ public record BlockServer(BlockContext context, StateTransferResponder responder
   public boolean answerPull(ConnectionInfo from, long nonce, List<Long> numbers, Now now) {
     PkiId peer = from.peer().pkiId();
     BlockStore store = context.store();
-    BlockEncoding encoding = context.extension().encodingForPull(peer);
-    boolean encodes = numbers.stream().anyMatch(number -> encoding.suits(store.sizeOf(number)));
+    int largest = numbers.stream().mapToInt(store::sizeOf).max().orElse(0);
+    BlockEncoding encoding = context.extension().encodingForPull(peer, largest);
+    boolean encodes = !encoding.equals(BlockEncoding.NONE);
     // Blocks in memory do not wait for a reader, which may be stuck on a ledger.
     if (!(encodes && responder.hasReaderFor(peer, context.channel(), now))
         && numbers.stream().allMatch(number -> store.get(number).isPresent())) {
       return false;
     }
-    BlockEncoding used = encodes ? encoding : BlockEncoding.NONE;
-    answer(from, new RangeReader.Format(nonce, /* isPull= */ true, used), numbers, now);
+    answer(from, new RangeReader.Format(nonce, /* isPull= */ true, encoding), numbers, now);
     return true;
   }
 

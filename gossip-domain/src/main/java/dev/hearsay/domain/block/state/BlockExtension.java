@@ -94,8 +94,8 @@ public interface BlockExtension {
     return BlockEncoding.NONE;
   }
 
-  /** Returns the format for the blocks that a peer pulls. */
-  default BlockEncoding encodingForPull(PkiId peer) {
+  /** Returns the format for the blocks that a peer pulls, if the largest is worth encoding. */
+  default BlockEncoding encodingForPull(PkiId peer, int largestBlockBytes) {
     return BlockEncoding.NONE;
   }
 
