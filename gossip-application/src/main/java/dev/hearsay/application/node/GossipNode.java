@@ -262,6 +262,12 @@ public final class GossipNode implements DrivenNode {
     }
   }
 
+  /** Returns whether the node has stopped, without the cost of updating the view. */
+  @InternalApi
+  public boolean hasStopped() {
+    return stop.hasStopped();
+  }
+
   private NodeView snapshot() {
     return new NodeView(
         components.discovery.self(),

@@ -34,7 +34,7 @@ final class NoOutputAfterStop extends Invariant {
 
   @Override
   public void stepped(SimulatedNode node, Input input) {
-    if ((node.isRunning() && node.view().stopped())
+    if ((node.isRunning() && node.hasStopped())
         || (input instanceof Input.Commanded(long ignored, Input.Command.Stop(var timeout))
             && timeout.isZero())) {
       stopped.add(node.name());

@@ -277,6 +277,12 @@ public final class SimulatedNode {
     return running != null && !stopping;
   }
 
+  /** Returns whether the process is still running although the node has finished stopping. */
+  @InternalApi
+  public boolean hasStopped() {
+    return running != null && running.node().hasStopped();
+  }
+
   /** Returns the number of times that the node has been started. */
   public int starts() {
     return starts;
