@@ -20,8 +20,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(EndlessLoops.class)
 class FailureDetectorTest {
   private static final int NODES = 8;
-  private static final int FIRST_SEED = 11;
-  private static final int LAST_SEED = 15;
+  private static final int FIRST_SEED = 16;
+  private static final int LAST_SEED = 20;
   private static final int LOST_PER_MILLE = 300;
   private static final Duration SECOND = Duration.ofSeconds(1);
 

@@ -84,6 +84,7 @@ final class AliveHandler {
   private final OtherIncarnation other;
   private final MembershipSync sync;
   private final MembershipResponder responder;
+  private final Reconnector reconnector;
 
   AliveHandler(
       DiscoveryContext node,
@@ -91,7 +92,8 @@ final class AliveHandler {
       HeartbeatPublisher heartbeats,
       OtherIncarnation other,
       MembershipSync sync,
-      MembershipResponder responder) {
+      MembershipResponder responder,
+      Reconnector reconnector) {
     this.node = node;
     this.rejections = node.rejections();
     this.lifecycle = lifecycle;
@@ -100,6 +102,7 @@ final class AliveHandler {
     this.other = other;
     this.sync = sync;
     this.responder = responder;
+    this.reconnector = reconnector;
   }
 
   // ---- Arrival ----
@@ -189,6 +192,9 @@ final class AliveHandler {
   private void admitReportedDead(
       SignedMessage message, AliveMessage alive, Origin origin, Now now) {
     if (table.find(alive.author()).isPresent()) {
+      lifecycle
+          .expireIfOverdue(alive.author(), alive.time(), now)
+          .ifPresent(reconnector::onDeclaredDead);
       return;
     }
     if (lifecycle.ignoresReport(alive.author(), alive.time(), now)) {

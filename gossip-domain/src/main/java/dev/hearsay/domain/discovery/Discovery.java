@@ -68,9 +68,10 @@ public final class Discovery implements MembershipView {
     sync = new MembershipSync(node, table, heartbeats, fingerprints);
     MembershipResponder responder = new MembershipResponder(node, table, heartbeats, fingerprints);
     other = new OtherIncarnation(node, heartbeats);
-    aliveHandler = new AliveHandler(node, lifecycle, heartbeats, other, sync, responder);
     seeds = new SeedConnector(node, table, heartbeats, sync);
     reconnector = new Reconnector(node, table, heartbeats, sync, seeds::isSeed);
+    aliveHandler =
+        new AliveHandler(node, lifecycle, heartbeats, other, sync, responder, reconnector);
   }
 
   // ---- Start and stop ----
@@ -188,7 +189,6 @@ public final class Discovery implements MembershipView {
       case Content.MembershipResponse response -> {
         if (sync.accept(response, from, nonce, now)) {
           seeds.answered(from, nonce);
-          lifecycle.answered(from, now);
           aliveHandler.receive(response, from, now);
         }
       }
@@ -219,7 +219,7 @@ public final class Discovery implements MembershipView {
       case DiscoveryTimer.ExpirationCheckDue due -> {
         scheduleExpirationCheck();
         lifecycle.expireSilentMembers(now).forEach(reconnector::onDeclaredDead);
-        sync.askSilentMembers(now);
+        sync.askAboutOverdueMembers(now);
       }
       case DiscoveryTimer.SweepDue due -> {
         scheduleSweep();

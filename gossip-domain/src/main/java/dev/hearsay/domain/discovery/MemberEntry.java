@@ -9,15 +9,19 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content.AliveMessage;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Secret;
+import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.trust.VerifiedMessage;
+import java.time.Duration;
 
 /**
  * A row in the {@link MembershipTable}: a member, as described by its newest heartbeat.
  *
  * @param member the view of the member that other packages see
  * @param time the timestamp of the member's newest heartbeat
- * @param receivedNanos when that heartbeat arrived, on the monotonic clock
- * @param heardNanos the last time that the member is known to have been alive, on the same clock
+ * @param heardNanos when that heartbeat arrived or, if later, when a large message from the member
+ *     last made progress; on the monotonic clock
+ * @param earliestNanos equal to {@code heardNanos}, unless the heartbeat comes from another peer's
+ *     list. Its age is then unknown, and this is when the member had been heard before
  * @param relayed whether that heartbeat has already been forwarded to other peers
  * @param reported whether the member is known only from a peer's list of dead members, and has
  *     never been seen alive by this node
@@ -26,8 +30,8 @@ record MemberEntry(
     NetworkMember member,
     OrgId org,
     PeerTime time,
-    long receivedNanos,
     long heardNanos,
+    long earliestNanos,
     boolean relayed,
     boolean reported) {
 
@@ -102,16 +106,14 @@ record MemberEntry(
   /**
    * Returns a copy of this entry that reflects a newer heartbeat. If that heartbeat has no secret,
    * the known internal endpoint is kept.
-   *
-   * @param aliveNanos the time at which the heartbeat shows the member to have been alive
    */
-  MemberEntry updatedBy(Update newer, long aliveNanos, long nowNanos) {
+  MemberEntry updatedBy(Update newer, long earliestNanos, long nowNanos) {
     return new MemberEntry(
         newer.member(member.internalEndpoint()),
         org,
         newer.time(),
         nowNanos,
-        aliveNanos,
+        earliestNanos,
         false,
         false);
   }
@@ -126,28 +128,25 @@ record MemberEntry(
         copy.member(member.internalEndpoint()),
         org,
         time,
-        receivedNanos,
         heardNanos,
+        earliestNanos,
         relayed,
         reported);
   }
 
-  /** Returns when the last heartbeat or other sign of life arrived, however old it was by then. */
-  long lastNewsNanos() {
-    return heardNanos - receivedNanos > 0 ? heardNanos : receivedNanos;
+  /** Returns whether the newest heartbeat is of unknown age, and may be older than the timeout. */
+  boolean mayBeOverdue(Duration timeout, Now now) {
+    return earliestNanos != heardNanos && now.hasPassed(timeout, earliestNanos);
   }
 
   /** Returns this entry with a later sign of life. */
   MemberEntry heardAt(long nanos) {
-    return new MemberEntry(member, org, time, receivedNanos, nanos, relayed, reported);
+    return new MemberEntry(member, org, time, nanos, nanos, relayed, reported);
   }
 
-  /**
-   * Returns this entry with its newest heartbeat marked as forwarded. A heartbeat that is still
-   * being pushed is recent, even if it first arrived in a list.
-   */
+  /** Returns this entry with its newest heartbeat marked as forwarded. */
   MemberEntry afterRelay() {
-    return new MemberEntry(member, org, time, receivedNanos, lastNewsNanos(), true, reported);
+    return new MemberEntry(member, org, time, heardNanos, earliestNanos, true, reported);
   }
 
   PkiId pkiId() {

@@ -109,9 +109,9 @@ final class MemberLifecycle {
   /**
    * Applies a verified heartbeat.
    *
-   * @param isOfUnknownAge whether the heartbeat comes from another peer's list of members
+   * @param isListed whether the heartbeat comes from another peer's list, and may therefore be old
    */
-  Outcome applyUpdate(MemberEntry.Update update, boolean isOfUnknownAge, Now now) {
+  Outcome applyUpdate(MemberEntry.Update update, boolean isListed, Now now) {
     Optional<MemberEntry> known = table.find(update.author());
     return switch (freshness(update.author(), update.time(), update.envelope())) {
       case KNOWN, STALE -> Outcome.UNCHANGED;
@@ -123,24 +123,17 @@ final class MemberLifecycle {
         known.ifPresent(this::reportIfChanged);
         yield Outcome.UPDATED;
       }
-      case NEW ->
-          known.isPresent() ? renew(known.get(), update, isOfUnknownAge, now) : add(update, now);
+      case NEW -> known.isPresent() ? renew(known.get(), update, isListed, now) : add(update, now);
     };
   }
 
-  /**
-   * A heartbeat of unknown age is only known to be newer than its predecessor, so it counts from
-   * when that one arrived. Otherwise, fetching a frozen member's last heartbeat would restart the
-   * timeout.
-   */
-  private Outcome renew(
-      MemberEntry known, MemberEntry.Update update, boolean isOfUnknownAge, Now now) {
+  private Outcome renew(MemberEntry known, MemberEntry.Update update, boolean isListed, Now now) {
     if (!table.hasRoomFor(update)) {
       return Outcome.FULL;
     }
     boolean wasAlive = table.isAlive(known.pkiId());
-    long aliveNanos = wasAlive && isOfUnknownAge ? known.lastNewsNanos() : now.elapsedNanos();
-    MemberEntry renewed = table.update(known, update, aliveNanos, now.elapsedNanos());
+    long earliestNanos = isListed ? known.heardNanos() : now.elapsedNanos();
+    MemberEntry renewed = table.update(known, update, earliestNanos, now.elapsedNanos());
     if (wasAlive) {
       reportIfChanged(known);
       return Outcome.UPDATED;
@@ -221,11 +214,6 @@ final class MemberLifecycle {
     return known.map(MemberEntry::envelope);
   }
 
-  /** Records that a live member has answered a membership request, which is a sign of life. */
-  void answered(PkiId member, Now now) {
-    table.markHeard(member, now.elapsedNanos());
-  }
-
   // ---- Declaring members dead ----
 
   /**
@@ -246,6 +234,24 @@ final class MemberLifecycle {
         wasPaused ? List.of() : table.silentFor(settings.aliveExpirationTimeout(), now);
     silent.forEach(entry -> markDead(entry, DeathCause.SILENT, now));
     return silent;
+  }
+
+  /**
+   * Handles a peer's report that a member has died after the given heartbeat. If this node fetched
+   * that heartbeat late, its timeout started late too. The member is therefore declared dead if the
+   * timeout has passed since the previous heartbeat. Neither the report nor that silence would be
+   * enough alone, because either node may merely be cut off from the member.
+   *
+   * @return the member, if it was declared dead
+   */
+  Optional<MemberEntry> expireIfOverdue(PkiId member, PeerTime lastHeartbeat, Now now) {
+    Optional<MemberEntry> overdue =
+        table
+            .find(member)
+            .filter(entry -> table.isAlive(member) && !entry.time().isAfter(lastHeartbeat))
+            .filter(entry -> entry.mayBeOverdue(settings.aliveExpirationTimeout(), now));
+    overdue.ifPresent(entry -> markDead(entry, DeathCause.SILENT, now));
+    return overdue;
   }
 
   /**

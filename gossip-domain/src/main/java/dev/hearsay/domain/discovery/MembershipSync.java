@@ -48,7 +48,6 @@ final class MembershipSync {
   private final MembershipFingerprints fingerprints;
   private final OpenRequests<Request> requests;
   private final BiConsumer<SignedMessage, Now> sendRequests = this::sendRequests;
-  private final BiConsumer<SignedMessage, Now> askAlmostDead = this::askAlmostDead;
   private boolean earlyRoundScheduled;
 
   MembershipSync(
@@ -91,38 +90,21 @@ final class MembershipSync {
     beginRound(now);
   }
 
+  /** Starts an extra round if other peers may know that a member is dead. */
+  void askAboutOverdueMembers(Now now) {
+    Duration timeout = settings.aliveExpirationTimeout();
+    if (table.alive().stream().anyMatch(entry -> entry.mayBeOverdue(timeout, now))) {
+      beginRound(now);
+    }
+  }
+
   private void beginRound(Now now) {
     if (table.alive().stream().anyMatch(this::mayAsk)) {
-      withOwnHeartbeat(sendRequests, now);
+      heartbeats
+          .recent(now)
+          .ifPresentOrElse(
+              recent -> sendRequests(recent, now), () -> heartbeats.requestNew(sendRequests, now));
     }
-  }
-
-  /** Gives a few members that are about to be declared dead a chance to answer for themselves. */
-  void askSilentMembers(Now now) {
-    if (!almostDead(now).isEmpty()) {
-      withOwnHeartbeat(askAlmostDead, now);
-    }
-  }
-
-  private void askAlmostDead(SignedMessage ownAlive, Now now) {
-    for (MemberEntry member :
-        node.services()
-            .randomness()
-            .choose(almostDead(now), settings.pullPeerNum(), this::mayAsk)) {
-      send(
-          member.member().address(), ownAlive, List.of(fingerprints.sharedWith(member.org())), now);
-    }
-  }
-
-  private List<MemberEntry> almostDead(Now now) {
-    return table.silentFor(settings.aliveExpirationTimeout().multipliedBy(2).dividedBy(3), now);
-  }
-
-  private void withOwnHeartbeat(BiConsumer<SignedMessage, Now> action, Now now) {
-    heartbeats
-        .recent(now)
-        .ifPresentOrElse(
-            recent -> action.accept(recent, now), () -> heartbeats.requestNew(action, now));
   }
 
   private void sendRequests(SignedMessage ownAlive, Now now) {

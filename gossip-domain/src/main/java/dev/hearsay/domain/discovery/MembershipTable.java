@@ -231,8 +231,9 @@ final class MembershipTable {
   }
 
   /** Applies a newer heartbeat from a known member and marks the member as alive. */
-  MemberEntry update(MemberEntry known, MemberEntry.Update newer, long aliveNanos, long nowNanos) {
-    MemberEntry updated = known.updatedBy(newer, aliveNanos, nowNanos);
+  MemberEntry update(
+      MemberEntry known, MemberEntry.Update newer, long earliestNanos, long nowNanos) {
+    MemberEntry updated = known.updatedBy(newer, earliestNanos, nowNanos);
     boolean wasDead = dead.remove(known.pkiId()) != null;
     replace(alive, known, updated);
     if (wasDead) {

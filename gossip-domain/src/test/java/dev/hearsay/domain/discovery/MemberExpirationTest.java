@@ -23,6 +23,8 @@ class MemberExpirationTest {
 
   private final DiscoveryFixture node = DiscoveryFixture.running();
   private final SimplePeer peer = SimplePeer.in(ORG1, "peer");
+  private final SimplePeer other = SimplePeer.in(ORG1, "other");
+  private long heartbeatsOfOther;
 
   @Test
   void silentMemberIsMarkedDeadWithin27AndAHalfSeconds() {
@@ -38,60 +40,68 @@ class MemberExpirationTest {
         .containsExactly(new MemberDead(peer.pkiId(), peer.internal(), DeathCause.SILENT));
   }
 
-  /** Lets another member answer the next request with a heartbeat of {@link #peer}. */
-  private void listAfter(int seconds, long sequence) {
-    SimplePeer other = SimplePeer.in(ORG1, "other");
-    node.pushAndWait(node.alive(other, 1, sequence), seconds);
-    node.respond(
-        other,
-        node.nonceOfLastRequestTo(other),
-        List.of(node.alive(peer, 1, sequence).envelope()),
-        List.of());
+  /** Waits, and lets another member answer the last request with the given lists. */
+  private void listAfter(int seconds, List<Envelope> alive, List<Envelope> dead) {
+    node.pushAndWait(node.alive(other, 1, ++heartbeatsOfOther), seconds);
+    node.respond(other, node.nonceOfLastRequestTo(other), alive, dead);
+  }
+
+  private List<Envelope> heartbeat(long sequence) {
+    return List.of(node.alive(peer, 1, sequence).envelope());
+  }
+
+  /** The second heartbeat is missed, and fetched 15 s after the first. */
+  private void fetchSecondHeartbeatLate() {
+    node.push(node.alive(peer, 1, 1));
+    listAfter(15, heartbeat(2), List.of());
   }
 
   @Test
-  void lastHeartbeatThatArrivesLateInAListDoesNotRestartTheTimeout() {
-    node.push(node.alive(peer, 1, 1));
+  void memberWhoseLastHeartbeatWasFetchedLateExpiresWhenAPeerListsItAsDead() {
+    fetchSecondHeartbeatLate();
 
-    listAfter(15, 2);
-    node.advance(Duration.ofMillis(12_500).plus(TICK));
+    listAfter(11, List.of(), heartbeat(2));
 
-    assertThat(node.dead()).containsExactly("peer");
+    assertThat(node.events(MemberDead.class))
+        .containsExactly(new MemberDead(peer.pkiId(), peer.internal(), DeathCause.SILENT));
   }
 
   @Test
-  void pushedHeartbeatRestartsTheTimeoutEvenIfAListOvertookIt() {
-    node.push(node.alive(peer, 1, 1));
+  void fetchedHeartbeatRestartsTheTimeoutAsLongAsNoPeerListsTheMemberAsDead() {
+    fetchSecondHeartbeatLate();
 
-    listAfter(15, 2);
-    node.pushAndWait(node.alive(peer, 1, 2), 24);
+    listAfter(24, heartbeat(2), List.of());
 
     assertThat(node.alive()).contains("peer");
   }
 
   @Test
-  void memberWhoseHeartbeatsArriveOnlyInListsStaysAlive() {
-    node.push(node.alive(peer, 1, 1));
+  void deadListIsIgnoredUntilTheTimeoutHasPassedSinceThePreviousHeartbeat() {
+    fetchSecondHeartbeatLate();
 
-    for (long sequence = 2; sequence < 20; sequence++) {
-      listAfter(12, sequence);
-    }
+    listAfter(9, List.of(), heartbeat(2));
 
-    assertThat(node.events(MemberDead.class)).isEmpty();
+    assertThat(node.alive()).contains("peer");
   }
 
   @Test
-  void silentMemberIsAskedAtEachOfTheLastChecksAndSavedByOneAnswer() {
-    AliveBuilder only = node.alive(peer, 1, 1);
-    node.pushAndWait(only, 17);
-    int requests = node.requestsTo(peer).size();
+  void peersAreAskedAtEveryCheckWhileAFetchedHeartbeatMayBeOverdue() {
+    fetchSecondHeartbeatLate();
+    node.pushAndWait(node.alive(other, 1, ++heartbeatsOfOther), 10);
+    int requests = node.requestsTo(other).size();
 
     node.advanceSeconds(8);
-    assertThat(node.requestsTo(peer)).as("two rounds and four checks").hasSize(requests + 6);
-    node.respond(peer, node.nonceOfLastRequestTo(peer), List.of(only.envelope()), List.of());
 
-    node.advanceSeconds(25);
-    assertThat(node.alive()).containsExactly("peer");
+    assertThat(node.requestsTo(other)).as("two rounds and three checks").hasSize(requests + 5);
+  }
+
+  @Test
+  void deadListWithAnOlderHeartbeatIsIgnored() {
+    fetchSecondHeartbeatLate();
+
+    listAfter(11, List.of(), heartbeat(1));
+
+    assertThat(node.alive()).contains("peer");
   }
 
   @Test

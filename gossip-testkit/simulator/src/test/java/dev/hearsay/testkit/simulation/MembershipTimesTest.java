@@ -139,4 +139,24 @@ final class MembershipTimesTest {
 
     assertThat(percentile(95)).isLessThanOrEqualTo(Duration.ofSeconds(31));
   }
+
+  /** The trials run at once, because a network of this size is slow to simulate. */
+  @Test
+  @Tag("nightly")
+  void hundredNodesNoticeAFrozenNodeWithin31Seconds() {
+    formNetwork(100 + TRIALS);
+    List<SimulatedNode> frozen = List.copyOf(nodes.subList(100, nodes.size()));
+    nodes.removeAll(frozen);
+
+    frozen.forEach(subject -> {
+      var ignored = subject.pause();
+    });
+    simulation.run(Duration.ofSeconds(31));
+
+    assertThat(frozen)
+        .filteredOn(subject -> nodes.stream().anyMatch(sees(subject)))
+        .hasSizeLessThanOrEqualTo(TRIALS / 20);
+    assertThat(nodes)
+        .allMatch(node -> Networks.alive(node).size() >= 99, "lists the healthy nodes");
+  }
 }
