@@ -1,16 +1,20 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The keys, genesis block, and configuration files of a channel with one orderer and one peer organization."""
+"""The keys, genesis block, and configuration files of a channel with one orderer."""
 import json
 
 from network import address
 from processes import run
 
 NAME = "wan"
-MSP_ID = "OrgMSP"
 ORDERER_PORT = 7050
+PEER_PORT = 7051
 ORDERER_ADMIN = "127.0.0.1:7053"
 OPERATIONS = "127.0.0.1:9443"
 ROLES = ("Readers", "Writers", "Admins")
+
+
+def msp_id(org):
+    return f"Org{org or ''}MSP"
 
 
 def write_yaml(file, content):
@@ -30,25 +34,35 @@ def _organization(name, directory, **more):
 
 
 class Channel:
-    """All trials share one channel, so that they can replay the same signed transactions."""
+    """Trials share a channel, so that they can replay the same signed transactions.
 
-    def __init__(self, fabric, home, nodes, clients, orderer_host):
+    The nodes are dealt out to the organizations in turn, and the clients belong to the first organization.
+    """
+
+    def __init__(self, fabric, home, nodes, orgs, clients, orderer_host):
         self.fabric, self.home, self.orderer_address = fabric, home, address(orderer_host)
-        self.org = home / "keys/peerOrganizations/org"
-        self.peers = [self.org / f"peers/peer{node}.org" for node in range(nodes)]
-        self.clients = [self.org / f"users/User{client + 1}@org" for client in range(clients)]
-        self.admin = self.org / "users/Admin@org"
+        self.orgs = [home / f"keys/peerOrganizations/org{org or ''}" for org in range(orgs)]
+        self.peers = [self._org(node) / f"peers/peer{node // orgs}.{self._org(node).name}" for node in range(nodes)]
+        self.clients = [self.orgs[0] / f"users/User{client + 1}@org" for client in range(clients)]
         self.orderer_org = home / "keys/ordererOrganizations/ord"
         self.orderer = self.orderer_org / "orderers/orderer.ord"
         self.genesis = home / "genesis.block"
 
+    def _org(self, node):
+        return self.orgs[node % len(self.orgs)]
+
+    def admin(self, node):
+        return self._org(node) / f"users/Admin@{self._org(node).name}/msp"
+
     def generate_keys(self):
+        self.home.mkdir()
         hosts = ["127.0.0.1", *map(address, range(len(self.peers)))]
         plan = write_yaml(self.home / "keys.yaml", {
             "OrdererOrgs": [{"Name": "Ord", "Domain": "ord", "EnableNodeOUs": True,
                              "Specs": [{"Hostname": "orderer", "SANS": ["127.0.0.1", self.orderer_address]}]}],
-            "PeerOrgs": [{"Name": "Org", "Domain": "org", "EnableNodeOUs": True, "Users": {"Count": len(self.clients)},
-                          "Template": {"Count": len(self.peers), "SANS": hosts}}]})
+            "PeerOrgs": [{"Name": org.name, "Domain": org.name, "EnableNodeOUs": True,
+                          "Users": {"Count": len(self.clients)},
+                          "Template": {"Count": len(self.peers), "SANS": hosts}} for org in self.orgs]})
         run(self.fabric / "cryptogen", "generate", "--config", plan, "--output", self.home / "keys")
 
     def generate_genesis(self, transactions_per_block):
@@ -56,7 +70,7 @@ class Channel:
         write_yaml(self.home / "configtx.yaml", {"Profiles": {"Links": {
             "Policies": _policies(), "Capabilities": {"V2_0": True},
             "Application": {"Policies": _policies(), "Capabilities": {"V2_5": True},
-                            "Organizations": [_organization(MSP_ID, self.org)]},
+                            "Organizations": [self._peer_organization(org) for org in range(len(self.orgs))]},
             "Orderer": {
                 "Policies": _policies(BlockValidation="Writers"), "Capabilities": {"V2_0": True},
                 "Organizations": [_organization("OrdMSP", self.orderer_org,
@@ -71,6 +85,10 @@ class Channel:
                                 "MaxInflightBlocks": 50, "SnapshotIntervalSize": "1024 MB"}}}}}})
         run(self.fabric / "configtxgen", "-configPath", self.home, "-profile", "Links",
             "-channelID", NAME, "-outputBlock", self.genesis)
+
+    def _peer_organization(self, org):
+        anchors = [{"Host": address(org), "Port": PEER_PORT}] if len(self.orgs) > 1 else []
+        return _organization(msp_id(org), self.orgs[org], AnchorPeers=anchors)
 
     def orderer_yaml(self, directory):
         tls = self.orderer / "tls"
@@ -88,13 +106,14 @@ class Channel:
                       "TLS": {**server, "ClientAuthRequired": True, "ClientRootCAs": [tls / "ca.crt"]}}}
 
     def core_yaml(self, node, directory, contender, elects):
-        keys, endpoint = self.peers[node], f"{address(node)}:7051"
+        keys, endpoint = self.peers[node], f"{address(node)}:{PEER_PORT}"
+        org = node % len(self.orgs)
         peer = {
-            "id": directory.name, "localMspId": MSP_ID, "mspConfigPath": keys / "msp", "address": endpoint,
-            "listenAddress": "0.0.0.0:7051", "fileSystemPath": directory / "data",
+            "id": directory.name, "localMspId": msp_id(org), "mspConfigPath": keys / "msp", "address": endpoint,
+            "listenAddress": f"0.0.0.0:{PEER_PORT}", "fileSystemPath": directory / "data",
             "gossip": {"endpoint": endpoint, "externalEndpoint": endpoint,
-                       "bootstrap": f"{address(1 if node == 0 else 0)}:7051",
-                       "orgLeader": not elects and (contender.direct or node == 0), "useLeaderElection": elects},
+                       "bootstrap": f"{address(org + len(self.orgs) if node == org else org)}:{PEER_PORT}",
+                       "orgLeader": not elects and (contender.direct or node == org), "useLeaderElection": elects},
             "deliveryclient": {"blockGossipEnabled": contender.gossips(node)},
             "tls": {"enabled": True, "cert": {"file": keys / "tls/server.crt"},
                     "key": {"file": keys / "tls/server.key"}, "rootcert": {"file": keys / "tls/ca.crt"}}}

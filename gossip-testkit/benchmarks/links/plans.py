@@ -15,7 +15,9 @@ class Scenario:
     seconds: float = 20
     late: bool = False
     faults = ()
+    orgs = 1
     is_overload = False
+    is_membership = False
     orderer_host = 0  # The orderer shares the first node's namespace.
 
     def copy_seconds(self, size):
@@ -40,7 +42,25 @@ class OverloadScenario(Scenario):
     is_overload = True
 
 
-MEASURES = {"A": Scenario(), "B": Scenario(nodes=4, rate=1000, singles=1, load=(0.016,) * 3), "C": OverloadScenario()}
+@dataclass(frozen=True)
+class MembershipScenario(Scenario):
+    """Measures the traffic between nodes. With `late`, a node then joins and stops, and another node freezes."""
+    rate: float = 1000
+    seconds: float = 30
+    orgs: int = 1
+    block_interval: float = 0  # seconds; 0 for an idle channel
+    is_membership = True
+
+    @property
+    def orderer_host(self):
+        """The orderer has its own namespace, so that its traffic is not counted."""
+        return self.nodes + self.late
+
+
+MEASURES = {"A": Scenario(), "B": Scenario(nodes=4, rate=1000, singles=1, load=(0.016,) * 3), "C": OverloadScenario(),
+            "D": MembershipScenario(nodes=10, late=True), "E": MembershipScenario(nodes=12, orgs=6, block_interval=1)}
+DEFAULT_MEASURES = ("A", "B", "C")
+MEMBERSHIP_BLOCK_BYTES = 1000
 
 # The default duration of each fault, in seconds. Faults run in this order, because a killed leader does not return.
 FAULTS = {"none": 30, "loss": 30, "freeze": 30, "cut": 30, "offline": 30, "throttle": 30,

@@ -101,9 +101,12 @@ class Process:
     def peak_mb(self):
         return int(re.search(r"VmHWM:\s*(\d+)", self._proc("status"))[1]) // 1024
 
+    def freeze(self):
+        self.child.send_signal(signal.SIGSTOP)
+
     @contextlib.contextmanager
     def frozen(self):
-        self.child.send_signal(signal.SIGSTOP)
+        self.freeze()
         yield
         self.child.send_signal(signal.SIGCONT)
 

@@ -20,6 +20,16 @@ def _overload_rows(scenario, result):
     yield "Peak memory of a node under overload", "{:.0f} MB", (max(result["peakMB"]),)
 
 
+def _membership_rows(scenario, result):
+    interval = scenario.block_interval
+    load = f"{scenario.orgs} organizations, a block every {interval:g} s" if interval else "idle"
+    yield f"Traffic per node, {load}", "{:.1f} KB/s", (result["bytesPerSecond"] / 1e3,)
+    if scenario.late:
+        yield "Time until all nodes list a new node", "{:.1f} s", (result["joinSeconds"],)
+        yield "Time until all nodes drop a stopped node", "{:.1f} s", (result["stopSeconds"],)
+        yield "Time until all nodes drop a frozen node", "{:.1f} s", (result["freezeSeconds"],)
+
+
 def _leader_counts(fault, results):
     """Lists every round, because a median would hide a single failed election."""
     rounds = [result["faults"][fault]["leadersAfter"] for result in results]
@@ -30,6 +40,9 @@ def rows(measure, scenario, result):
     """Yields the label, format, and values of each row for one trial. Measures A and B omit some rows."""
     if scenario.faults:
         yield from _fault_rows(scenario, result["faults"])
+        return
+    if scenario.is_membership:
+        yield from _membership_rows(scenario, result)
         return
     if scenario.is_overload:
         yield from _overload_rows(scenario, result)

@@ -19,7 +19,7 @@ class Testbed:
         self.channel, self.scenario, self.contender, self.home, self.logs = channel, scenario, contender, home, logs
         self.deadline = now() + limit
         self.network = Network(max(scenario.nodes + scenario.late, scenario.orderer_host + 1), scenario.rate)
-        self.processes, self.nodes = [], []
+        self.processes, self.nodes, self.stopped = [], [], []
         self.orderer = self.sender = None
 
     def __enter__(self):
@@ -43,7 +43,10 @@ class Testbed:
     def wait_for_membership(self, nodes, poll_seconds):
         for node in nodes:
             self.wait(f"node {node} to discover the others",
-                      lambda: self.gauge(node, "gossip_membership_total_peers_known") >= len(nodes) - 1, poll_seconds)
+                      lambda: self.peers_known(node) >= len(nodes) - 1, poll_seconds)
+
+    def peers_known(self, node):
+        return self.gauge(node, "gossip_membership_total_peers_known")
 
     def _start_orderer(self, host):
         directory, tls = self.home / "orderer", self.channel.orderer / "tls"
@@ -56,11 +59,10 @@ class Testbed:
 
     def start_nodes(self, nodes):
         peer = self.channel.fabric / "peer"
-        elects = bool(self.scenario.faults) and not self.contender.direct
         for node in nodes:
             name = f"node{node}"
             directory = self.home / name
-            core = write_yaml(directory / "core.yaml", self.channel.core_yaml(node, directory, self.contender, elects))
+            core = write_yaml(directory / "core.yaml", self._core_yaml(node, directory))
             if self.contender.is_fabric(node):
                 process = self._spawn(name, node, FABRIC_BLOCK, peer, "node", "start")
             else:
@@ -69,7 +71,15 @@ class Testbed:
             self.nodes.append(process)
         for node in filter(self.contender.is_fabric, nodes):
             self._retry(node, peer, "channel", "join", "-b", self.channel.genesis,
-                        FABRIC_CFG_PATH=self.home / f"node{node}", CORE_PEER_MSPCONFIGPATH=self.channel.admin / "msp")
+                        FABRIC_CFG_PATH=self.home / f"node{node}", CORE_PEER_MSPCONFIGPATH=self.channel.admin(node))
+
+    def _core_yaml(self, node, directory):
+        elects = bool(self.scenario.faults) and not self.contender.direct
+        core = self.channel.core_yaml(node, directory, self.contender, elects)
+        if self.scenario.is_membership:
+            # This setting only determines how often the number of known peers is reported.
+            core["peer"]["gossip"]["membershipTrackerInterval"] = "100ms"
+        return core
 
     def _spawn(self, name, node, block_pattern, *words):
         env = {**ENVIRONMENT, "FABRIC_CFG_PATH": self.home / name}
@@ -77,6 +87,11 @@ class Testbed:
             process = Process([*self.network.inside(node), *words], env, self.logs / f"{name}.log", block_pattern)
             self.processes.append(process)
         return process
+
+    def stop(self, node):
+        """Asks a node to shut down. Returns immediately."""
+        self.stopped.append(self.nodes[node])
+        self.nodes[node].child.terminate()
 
     def kill(self, node):
         self.nodes[node].kill()
@@ -110,7 +125,8 @@ class Testbed:
 
     def _pause(self, what, seconds):
         for process in self.processes:
-            process.require_running()
+            if process not in self.stopped:
+                process.require_running()
         if now() > self.deadline:
             raise Failure(f"reached --limit while waiting for {what}")
         time.sleep(seconds)

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from pathlib import Path
 
-from channel import MSP_ID, NAME
+from channel import NAME, msp_id
 from processes import run
 from programs import java
 
@@ -22,9 +22,9 @@ class Workload:
 
 def prepare(channel, blocks, size, random):
     def sign(name, count, random_bytes):
-        members = [member / "msp" for member in channel.peers[:2] + channel.clients]
+        members = [member / "msp" for member in channel.peers[::len(channel.orgs)][:2] + channel.clients]
         run(*java(), "dev.hearsay.testkit.lab.load.TransactionFile",
-            channel.home / name, count, random_bytes, NAME, MSP_ID, *members, timeout=600)
+            channel.home / name, count, random_bytes, NAME, msp_id(0), *members, timeout=600)
         return channel.home / name
 
     if random:
