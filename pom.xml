@@ -148,9 +148,6 @@
     <!-- In a class tagged "slow", a test tagged "smoke" still runs, so that its feature has a test in the
          default build. -->
     <test.excluded>slow &amp; !smoke,nightly</test.excluded>
-    <!-- The tests of the modules that use this property, such as the peer's and the extensions'. The expression is
-         false if modules are selected with -pl. -->
-    <test.coreOnly>${session.request.selectedProjects.empty}</test.coreOnly>
     <!-- The formatter and the linters -->
     <source.checks.skip>true</source.checks.skip>
     <!-- The browser page and the archive -->
@@ -762,7 +759,6 @@
         <jdk.minimum>25</jdk.minimum>
         <jdk.launcher>java</jdk.launcher>
         <test.excluded>nightly</test.excluded>
-        <test.coreOnly>false</test.coreOnly>
         <test.slowTestsCompiler>${test.optimizingCompiler}</test.slowTestsCompiler>
         <source.checks.skip>false</source.checks.skip>
         <distribution.skip>false</distribution.skip>
@@ -804,7 +800,6 @@
       <properties>
         <distribution.skip>false</distribution.skip>
         <test.excluded>none</test.excluded>
-        <test.coreOnly>false</test.coreOnly>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
     </profile>
@@ -817,27 +812,13 @@
       </activation>
       <properties>
         <test.excluded>none</test.excluded>
-        <test.coreOnly>false</test.coreOnly>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Maven was started in a module's directory. -->
-      <id>single-module</id>
-      <activation>
-        <file>
-          <exists>${user.dir}/src</exists>
-        </file>
-      </activation>
-      <properties>
-        <test.coreOnly>false</test.coreOnly>
       </properties>
     </profile>
     <profile>
       <id>nightly</id>
       <properties>
         <test.excluded>none</test.excluded>
-        <test.coreOnly>false</test.coreOnly>
       </properties>
     </profile>
     <profile>

@@ -17,8 +17,6 @@
 
   <properties>
     <module.name>hearsay</module.name>
-    <!-- Other modules need the compiled test fixtures. -->
-    <skipTests>${test.coreOnly}</skipTests>
     <!-- Nodes in the same JVM share loggers, and many tests capture their output. -->
     <test.parallel>false</test.parallel>
   </properties>

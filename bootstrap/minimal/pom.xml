@@ -22,7 +22,6 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <module.name>hearsay.minimal</module.name>
-    <maven.test.skip>${test.coreOnly}</maven.test.skip>
   </properties>
 
   <dependencies>

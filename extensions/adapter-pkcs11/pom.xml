@@ -18,8 +18,6 @@
 
   <properties>
     <module.name>adapter.pkcs11</module.name>
-    <!-- Other modules need the compiled test fixtures. -->
-    <skipTests>${test.coreOnly}</skipTests>
   </properties>
 
   <dependencies>

@@ -18,7 +18,6 @@
 
   <properties>
     <module.name>adapter.recording</module.name>
-    <maven.test.skip>${test.coreOnly}</maven.test.skip>
   </properties>
 
   <dependencies>

@@ -18,7 +18,6 @@
 
   <properties>
     <module.name>adapter.socket</module.name>
-    <maven.test.skip>${test.coreOnly}</maven.test.skip>
     <!-- The JDK's TLS is faster with optimized code even in a short run. -->
     <test.compiler>${test.optimizingCompiler}</test.compiler>
   </properties>

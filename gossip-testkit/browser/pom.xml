@@ -17,7 +17,6 @@
 
   <properties>
     <module.name>gossip.testkit.browser</module.name>
-    <maven.test.skip>${test.coreOnly}</maven.test.skip>
     <!-- No other artifact depends on this module. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -17,7 +17,6 @@
 
   <properties>
     <module.name>gossip.testkit.contracts</module.name>
-    <maven.test.skip>${test.coreOnly}</maven.test.skip>
   </properties>
 
   <dependencies>

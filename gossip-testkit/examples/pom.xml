@@ -17,7 +17,6 @@
 
   <properties>
     <module.name>gossip.testkit.examples</module.name>
-    <maven.test.skip>${test.coreOnly}</maven.test.skip>
     <!-- The JDK's TLS is faster with optimized code even in a short run. -->
     <test.compiler>${test.optimizingCompiler}</test.compiler>
   </properties>

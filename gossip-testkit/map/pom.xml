@@ -18,8 +18,6 @@
 
   <properties>
     <module.name>hearsay.map</module.name>
-    <!-- Other modules need the compiled test fixtures. -->
-    <skipTests>${test.coreOnly}</skipTests>
     <!-- Each test class starts its own browser. -->
     <test.parallel>false</test.parallel>
   </properties>

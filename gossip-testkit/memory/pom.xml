@@ -17,8 +17,6 @@
 
   <properties>
     <module.name>gossip.testkit.memory</module.name>
-    <!-- Other modules need the compiled test fixtures. -->
-    <skipTests>${test.coreOnly}</skipTests>
   </properties>
 
   <dependencies>

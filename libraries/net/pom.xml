@@ -18,7 +18,6 @@
 
   <properties>
     <module.name>adapter.net</module.name>
-    <maven.test.skip>${test.coreOnly}</maven.test.skip>
   </properties>
 
   <dependencies>

@@ -18,8 +18,6 @@
 
   <properties>
     <module.name>gossip.pki</module.name>
-    <!-- Other modules need the compiled test fixtures. -->
-    <skipTests>${test.coreOnly}</skipTests>
   </properties>
 
   <dependencies>

@@ -18,7 +18,6 @@
 
   <properties>
     <module.name>gossip.platform</module.name>
-    <maven.test.skip>${test.coreOnly}</maven.test.skip>
   </properties>
 
   <dependencies>

@@ -18,7 +18,6 @@
 
   <properties>
     <module.name>hearsay.embed</module.name>
-    <maven.test.skip>${test.coreOnly}</maven.test.skip>
     <!-- Tests capture the output of shared loggers. -->
     <test.parallel>false</test.parallel>
     <test.options>-Dlogback.configurationFile=../adapter-ledger/src/test/logback.xml</test.options>

@@ -18,8 +18,6 @@
 
   <properties>
     <module.name>adapter.ledger</module.name>
-    <!-- Other modules need the compiled test fixtures. -->
-    <skipTests>${test.coreOnly}</skipTests>
     <!-- Tests capture the output of shared loggers. -->
     <test.parallel>false</test.parallel>
     <test.options>-Dlogback.configurationFile=src/test/logback.xml</test.options>

@@ -18,7 +18,6 @@
 
   <properties>
     <module.name>peer.application</module.name>
-    <maven.test.skip>${test.coreOnly}</maven.test.skip>
   </properties>
 
   <dependencies>
