@@ -152,7 +152,7 @@
     <source.checks.skip>true</source.checks.skip>
     <!-- The browser page and the archive -->
     <distribution.skip>true</distribution.skip>
-    <!-- The sample projects in dist -->
+    <!-- The examples, the course, and the sample host application -->
     <invoker.skip>true</invoker.skip>
 
     <!-- The output of each test class, such as node logs, goes to a file next to its report. -->

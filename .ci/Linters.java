@@ -40,7 +40,7 @@ public final class Linters {
             "-sourcepath",
             root.resolve("dist/course/src/main/java")
                 + File.pathSeparator
-                + root.resolve("dist/service/src/main/java"),
+                + root.resolve("docs/examples/gossip-service/src/main/java"),
             "-implicit:none",
             "-processorpath",
             System.getProperty("java.class.path"),

@@ -72,16 +72,16 @@
           <extraArtifacts>
             <extraArtifact>dev.hearsay:bootstrap:${project.version}:pom</extraArtifact>
           </extraArtifacts>
-          <projectsDirectory>..</projectsDirectory>
+          <projectsDirectory>../..</projectsDirectory>
           <pomIncludes>
-            <pomInclude>embedder/program/pom.xml</pomInclude>
-            <pomInclude>course/pom.xml</pomInclude>
-            <pomInclude>example/pom.xml</pomInclude>
-            <pomInclude>fabric-client/pom.xml</pomInclude>
-            <pomInclude>plugin/pom.xml</pomInclude>
-            <pomInclude>service/pom.xml</pomInclude>
-            <pomInclude>transport/pom.xml</pomInclude>
+            <pomInclude>dist/embedder/program/pom.xml</pomInclude>
+            <pomInclude>dist/course/pom.xml</pomInclude>
+            <pomInclude>docs/examples/*/pom.xml</pomInclude>
           </pomIncludes>
+          <pomExcludes>
+            <!-- .ci/packaged builds and runs this example. -->
+            <pomExclude>docs/examples/spring-boot/pom.xml</pomExclude>
+          </pomExcludes>
           <cloneProjectsTo>${project.build.directory}/programs</cloneProjectsTo>
           <cloneClean>true</cloneClean>
           <goals>

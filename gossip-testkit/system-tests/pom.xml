@@ -191,7 +191,7 @@
               <compileSourceRoots>
                 <root>${project.build.testSourceDirectory}</root>
                 <!-- The code that the service's manual quotes is tested with faults, and against Fabric. -->
-                <root>${project.basedir}/../../dist/service/src/main/java</root>
+                <root>${project.basedir}/../../docs/examples/gossip-service/src/main/java</root>
               </compileSourceRoots>
             </configuration>
           </execution>

@@ -39,6 +39,9 @@
     <fileSet>
       <directory>../../docs</directory>
       <outputDirectory>docs</outputDirectory>
+      <excludes>
+        <exclude>examples/*/target/**</exclude>
+      </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
@@ -48,10 +51,7 @@
       <outputDirectory>dist</outputDirectory>
       <includes>
         <include>course/**</include>
-        <include>example/**</include>
         <include>helm/**</include>
-        <include>plugin/**</include>
-        <include>transport/**</include>
       </includes>
       <excludes>
         <exclude>*/target/**</exclude>

@@ -124,7 +124,7 @@ class PluginsTest {
   void installedPluginWinsOverABundledProviderWithItsName() throws IOException {
     new PluginJar(temporary.resolve("build"))
         .withSources(
-            Repository.file("dist/transport/src/main/java"),
+            Repository.file("docs/examples/unix-socket-transport/src/main/java"),
             text -> text.replace("\"unix\"", "\"tcp\""))
         .providing(TransportProvider.class, "com.example.UnixTransport")
         .build(temporary.resolve("plugins/own.jar"));

@@ -16,10 +16,10 @@ import java.util.TreeMap;
 
 /**
  * The sources of a repository without what was generated or downloaded, and without the programs of
- * users below {@code dist}.
+ * users below {@code dist} and {@code docs/examples}.
  */
 public final class SourceTree {
-  private static final Set<String> SKIPPED = Set.of("target", "node_modules", ".git", "dist");
+  private static final Set<String> SKIPPED = Set.of("target", "node_modules", ".git", "dist", "docs/examples");
 
   private final TreeMap<Path, String> sources = new TreeMap<>();
 
@@ -73,7 +73,7 @@ public final class SourceTree {
 
     @Override
     public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-      return SKIPPED.contains(String.valueOf(folder.getFileName()))
+      return SKIPPED.stream().anyMatch(folder::endsWith)
           ? FileVisitResult.SKIP_SUBTREE
           : FileVisitResult.CONTINUE;
     }
