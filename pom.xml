@@ -49,7 +49,8 @@
 
     <module>gossip-testkit</module>
     <module>gossip-testkit/system-tests</module>
-    <module>.ci</module>
+    <module>.ci/formatter</module>
+    <module>.ci/linters</module>
     <module>dist/bom</module>
     <module>dist/application</module>
     <module>dist/relocations/proto</module>
@@ -115,7 +116,6 @@
     <!-- Quality -->
     <error-prone.version>2.53.0</error-prone.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <google-java-format.version>2.0.0</google-java-format.version>
     <pitest.version>1.30.2</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
 
@@ -139,9 +139,6 @@
     <maven-toolchains-plugin.version>3.3.0</maven-toolchains-plugin.version>
     <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
     <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
-
-    <!-- "check" fails the build on a badly formatted file. "fix" reformats the file (see the "format" profile). -->
-    <source.style>check</source.style>
 
     <!-- The default build skips these to stay fast. The "full" profile includes everything except the nightly
          tests. -->
@@ -658,50 +655,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <!-- Checks the formatting and license headers of all sources, once for the whole tree. Run .ci/format to
-             reformat. -->
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <inherited>false</inherited>
-        <executions>
-          <execution>
-            <id>source-style</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${source.checks.skip}</skip>
-              <executable>${jdk.launcher}</executable>
-              <includeProjectDependencies>false</includeProjectDependencies>
-              <includePluginDependencies>true</includePluginDependencies>
-              <arguments>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-XX:+UseSerialGC</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argument>
-                <argument>-classpath</argument>
-                <classpath/>
-                <argument>${project.basedir}/.ci/SourceStyle.java</argument>
-                <argument>${source.style}</argument>
-                <argument>${project.basedir}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-        <dependencies>
-          <dependency>
-            <groupId>com.google.googlejavaformat</groupId>
-            <artifactId>google-java-format</artifactId>
-            <version>${google-java-format.version}</version>
-          </dependency>
-        </dependencies>
-      </plugin>
     </plugins>
   </build>
 
@@ -819,13 +772,6 @@
       <id>nightly</id>
       <properties>
         <test.excluded>none</test.excluded>
-      </properties>
-    </profile>
-    <profile>
-      <id>format</id>
-      <properties>
-        <source.style>fix</source.style>
-        <source.checks.skip>false</source.checks.skip>
       </properties>
     </profile>
   </profiles>

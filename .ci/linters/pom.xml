@@ -9,6 +9,7 @@
     <groupId>dev.hearsay</groupId>
     <artifactId>hearsay-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>hearsay-linters</artifactId>
@@ -222,7 +223,7 @@
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>${project.basedir}/Linters.java</argument>
-                <argument>${project.basedir}/..</argument>
+                <argument>${project.basedir}/../..</argument>
                 <argument>${linters.classpath}</argument>
                 <!-- Findings are reported as warnings, because the first error would hide all later ones. Any
                      warning still fails the build. -->
