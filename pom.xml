@@ -30,6 +30,7 @@
     <module>bootstrap/gossip-guice</module>
     <module>bootstrap/minimal</module>
     <module>bootstrap</module>
+    <module>bootstrap/architecture-rules</module>
 
     <module>peer/peer-application</module>
     <module>peer/adapter-ledger</module>

@@ -23,10 +23,8 @@
     <!-- Nodes in the same JVM share loggers, and many tests capture their output. -->
     <test.parallel>false</test.parallel>
     <test.jvms>1C</test.jvms>
-    <!-- Jazzer attaches an agent to replay the seeds of fuzz targets, but need not instrument any class.
-         ArchUnit caches all imported classes through a soft reference. If the JVM kept that reference, every full
-         garbage collection would pause the nodes of later tests. -->
-    <test.options>-XX:+EnableDynamicAgentLoading -Djazzer.hooks=false -XX:SoftRefLRUPolicyMSPerMB=0</test.options>
+    <!-- Jazzer attaches an agent to replay the seeds of fuzz targets, but need not instrument any class. -->
+    <test.options>-XX:+EnableDynamicAgentLoading -Djazzer.hooks=false</test.options>
   </properties>
 
   <dependencies>
@@ -136,11 +134,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-suite</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
@@ -202,21 +195,6 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <skipIfEmpty>true</skipIfEmpty>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- ArchitectureTests takes longest, so it should start first. -->
-          <runOrder>alphabetical</runOrder>
-          <excludes>
-            <!-- ArchitectureTests runs these tests. -->
-            <exclude>dev/hearsay/architecture/*Test.java</exclude>
-            <exclude>**/RegexRulesTest.java</exclude>
-            <!-- Surefire's default -->
-            <exclude>**/*$*</exclude>
-          </excludes>
         </configuration>
       </plugin>
       <plugin>
