@@ -76,8 +76,6 @@
     <maven.test.skip>false</maven.test.skip>
 
     <!-- Wire format -->
-    <protobuf.version>4.36.2</protobuf.version>
-    <grpc.version>1.85.1</grpc.version>
     <fabric-protos.version>0.3.7</fabric-protos.version>
     <fabric-gateway.version>1.10.0</fabric-gateway.version>
 
@@ -92,16 +90,13 @@
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.8</logback.version>
-    <netty.version>4.2.21.Final</netty.version>
-    <prometheus.version>1.10.0</prometheus.version>
     <!-- H2 2.5 loses the last commit after a crash; CrashRecoveryTest fails with it. -->
     <h2.version>2.4.240</h2.version>
     <jspecify.version>1.0.1</jspecify.version>
-
-    <!-- Browser page -->
     <teavm.version>0.16.0</teavm.version>
 
-    <!-- Tests -->
+    <!-- Tests and linters -->
+    <surefire.version>3.6.1</surefire.version>
     <junit.version>5.14.5</junit.version>
     <asm.version>9.10.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
@@ -109,42 +104,13 @@
     <awaitility.version>4.4.0</awaitility.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
-    <micrometer.version>1.18.0</micrometer.version>
     <!-- The last release line that supports JUnit 5. -->
     <spring.version>6.2.19</spring.version>
     <testcontainers.version>2.0.5</testcontainers.version>
-
-    <!-- Quality -->
     <error-prone.version>2.53.0</error-prone.version>
-    <nullaway.version>0.14.4</nullaway.version>
-    <pitest.version>1.30.2</pitest.version>
-    <pitest-junit5.version>1.2.3</pitest-junit5.version>
 
-    <!-- Plugins -->
-    <git-commit-id-maven-plugin.version>9.2.0</git-commit-id-maven-plugin.version>
-    <maven-assembly-plugin.version>3.8.0</maven-assembly-plugin.version>
-    <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
-    <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
-    <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>
-    <maven-deploy-plugin.version>3.2.0</maven-deploy-plugin.version>
-    <maven-enforcer-plugin.version>3.7.0</maven-enforcer-plugin.version>
-    <maven-install-plugin.version>3.2.0</maven-install-plugin.version>
-    <maven-invoker-plugin.version>3.10.1</maven-invoker-plugin.version>
-    <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
-    <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
-    <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
-    <maven-shade-plugin.version>3.6.2</maven-shade-plugin.version>
-    <maven-site-plugin.version>3.22.0</maven-site-plugin.version>
-    <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
-    <maven-surefire.version>3.6.1</maven-surefire.version>
-    <maven-toolchains-plugin.version>3.3.0</maven-toolchains-plugin.version>
-    <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
-    <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
-
-    <!-- The default build skips these to stay fast. The "full" profile includes everything except the nightly
-         tests. -->
-    <!-- In a class tagged "slow", a test tagged "smoke" still runs, so that its feature has a test in the
-         default build. -->
+    <!-- The "full" profile adds what the default build skips, except for the nightly tests. A test tagged "smoke" runs
+         even if its class is tagged "slow". -->
     <test.excluded>slow &amp; !smoke,nightly</test.excluded>
     <!-- The formatter and the linters -->
     <source.checks.skip>true</source.checks.skip>
@@ -157,12 +123,9 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- With -am, a test that is selected by name exists in only one of the modules. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
 
-    <!-- Test classes run in parallel, either in a single JVM, which compiles the code only once, or spread across
-         several JVMs. -->
+    <!-- A module's test classes run in parallel in one JVM. -->
     <test.parallel>true</test.parallel>
-    <test.jvms>1</test.jvms>
 
     <!-- How long the contract tests wait for an adapter. Their default is too short for a busy CI machine. -->
     <hearsay.contracts.timeoutSeconds>120</hearsay.contracts.timeoutSeconds>
@@ -173,8 +136,6 @@
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <!-- For long computations, which are faster with optimized code but do not need all of its inlining. -->
     <test.optimizingCompiler>-XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=9</test.optimizingCompiler>
-    <!-- For modules whose slow tests are such computations. The full build replaces this value. -->
-    <test.slowTestsCompiler>-XX:TieredStopAtLevel=1</test.slowTestsCompiler>
     <!-- Java rejects a second garbage collector. This also applies to JVMs that tests start. -->
     <test.without>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</test.without>
     <!-- Additional JVM options for a specific module's tests. -->
@@ -257,24 +218,9 @@
         <version>${logback.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-codec-http</artifactId>
-        <version>${netty.version}</version>
-      </dependency>
-      <dependency>
         <groupId>com.h2database</groupId>
         <artifactId>h2-mvstore</artifactId>
         <version>${h2.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.prometheus</groupId>
-        <artifactId>prometheus-metrics-core</artifactId>
-        <version>${prometheus.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.prometheus</groupId>
-        <artifactId>prometheus-metrics-exporter-httpserver</artifactId>
-        <version>${prometheus.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>
@@ -288,28 +234,6 @@
         <version>${error-prone.version}</version>
       </dependency>
 
-      <!-- Browser page -->
-      <dependency>
-        <groupId>org.teavm</groupId>
-        <artifactId>teavm-tooling</artifactId>
-        <version>${teavm.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.teavm</groupId>
-        <artifactId>teavm-classlib</artifactId>
-        <version>${teavm.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.teavm</groupId>
-        <artifactId>teavm-extension-spi</artifactId>
-        <version>${teavm.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.teavm</groupId>
-        <artifactId>teavm-jso-impl</artifactId>
-        <version>${teavm.version}</version>
-      </dependency>
-
       <!-- Tests -->
       <dependency>
         <groupId>org.hyperledger.fabric</groupId>
@@ -317,18 +241,6 @@
         <version>${fabric-protos.version}</version>
         <exclusions>
           <!-- This artifact depends on older protobuf and gRPC versions than Hearsay does. -->
-          <exclusion>
-            <groupId>*</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>org.hyperledger.fabric</groupId>
-        <artifactId>fabric-gateway</artifactId>
-        <version>${fabric-gateway.version}</version>
-        <exclusions>
-          <!-- Hearsay's own versions of this artifact's libraries are used instead. -->
           <exclusion>
             <groupId>*</groupId>
             <artifactId>*</artifactId>
@@ -351,39 +263,9 @@
         <version>${awaitility.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.code-intelligence</groupId>
-        <artifactId>jazzer-junit</artifactId>
-        <version>${jazzer.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-core</artifactId>
-        <version>${jmh.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-generator-annprocess</artifactId>
-        <version>${jmh.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.testcontainers</groupId>
         <artifactId>testcontainers</artifactId>
         <version>${testcontainers.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.testcontainers</groupId>
-        <artifactId>testcontainers-junit-jupiter</artifactId>
-        <version>${testcontainers.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.springframework</groupId>
-        <artifactId>spring-context</artifactId>
-        <version>${spring.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.springframework</groupId>
-        <artifactId>spring-test</artifactId>
-        <version>${spring.version}</version>
       </dependency>
       <dependency>
         <groupId>org.ow2.asm</groupId>
@@ -416,43 +298,32 @@
     <pluginManagement>
       <plugins>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
-          <version>${maven-clean-plugin.version}</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>${maven-deploy-plugin.version}</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>${maven-install-plugin.version}</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>${maven-site-plugin.version}</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>${maven-resources-plugin.version}</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>${maven-dependency-plugin.version}</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>${maven-jar-plugin.version}</version>
-          <configuration>
-            <!-- Build a JAR even for modules that have no classes. -->
-            <skipIfEmpty>false</skipIfEmpty>
-          </configuration>
+          <version>3.5.1</version>
           <executions>
             <execution>
               <!-- Applies to the main JAR only, because two JARs must not have the same module name. -->
@@ -469,9 +340,8 @@
           </executions>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>${maven-compiler-plugin.version}</version>
+          <version>3.16.0</version>
           <configuration>
             <release>${java.release}</release>
             <parameters>true</parameters>
@@ -511,9 +381,8 @@
           </executions>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>${maven-surefire.version}</version>
+          <version>${surefire.version}</version>
           <configuration>
             <argLine>@{argLine} ${test.jvm}</argLine>
             <systemPropertyVariables>
@@ -521,8 +390,6 @@
             </systemPropertyVariables>
             <excludedEnvironmentVariables>${test.without}</excludedEnvironmentVariables>
             <excludedGroups>${test.excluded}</excludedGroups>
-            <trimStackTrace>false</trimStackTrace>
-            <forkCount>${test.jvms}</forkCount>
             <properties>
               <configurationParameters>
                 junit.jupiter.execution.parallel.enabled = ${test.parallel}
@@ -532,90 +399,29 @@
           </configuration>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-failsafe-plugin</artifactId>
-          <version>${maven-surefire.version}</version>
-          <configuration>
-            <argLine>@{argLine} ${test.jvm}</argLine>
-            <systemPropertyVariables>
-              <hearsay.contracts.timeoutSeconds>${hearsay.contracts.timeoutSeconds}</hearsay.contracts.timeoutSeconds>
-            </systemPropertyVariables>
-            <excludedEnvironmentVariables>${test.without}</excludedEnvironmentVariables>
-            <trimStackTrace>false</trimStackTrace>
-            <excludedGroups>${test.excluded}</excludedGroups>
-          </configuration>
-          <executions>
-            <execution>
-              <goals>
-                <goal>integration-test</goal>
-                <goal>verify</goal>
-              </goals>
-            </execution>
-          </executions>
-        </plugin>
-        <plugin>
-          <groupId>io.github.git-commit-id</groupId>
-          <artifactId>git-commit-id-maven-plugin</artifactId>
-          <version>${git-commit-id-maven-plugin.version}</version>
-        </plugin>
-        <plugin>
-          <groupId>io.github.ascopes</groupId>
-          <artifactId>protobuf-maven-plugin</artifactId>
-          <version>${protobuf-maven-plugin.version}</version>
-        </plugin>
-        <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>${exec-maven-plugin.version}</version>
+          <version>3.6.4</version>
         </plugin>
         <plugin>
           <groupId>org.pitest</groupId>
           <artifactId>pitest-maven</artifactId>
-          <version>${pitest.version}</version>
+          <version>1.30.2</version>
           <dependencies>
             <dependency>
               <groupId>org.pitest</groupId>
               <artifactId>pitest-junit5-plugin</artifactId>
-              <version>${pitest-junit5.version}</version>
+              <version>1.2.3</version>
             </dependency>
           </dependencies>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-enforcer-plugin</artifactId>
-          <version>${maven-enforcer-plugin.version}</version>
         </plugin>
       </plugins>
     </pluginManagement>
 
     <plugins>
       <plugin>
-        <!-- Looks for a suitable JDK, unless Maven runs on one. Another JDK costs a compiler process per module. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>${maven-toolchains-plugin.version}</version>
-        <configuration>
-          <version>[${jdk.minimum},)</version>
-        </configuration>
-        <executions>
-          <execution>
-            <!-- The plugin's own error only asks for a toolchains.xml file, but Maven adds this ID to it. -->
-            <id>if this fails, install JDK ${jdk.minimum} or newer and set JAVA_HOME</id>
-            <inherited>false</inherited>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-          </execution>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.7.0</version>
         <executions>
           <execution>
             <id>build-rules</id>
@@ -639,13 +445,44 @@
               </rules>
             </configuration>
           </execution>
+          <execution>
+            <!-- The next plugin's own error only asks for a toolchains.xml file. -->
+            <id>jdk-advice</id>
+            <inherited>false</inherited>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>[${jdk.minimum},)</version>
+                  <level>WARN</level>
+                  <message>Maven runs on JDK ${java.version}, so the build looks for a newer one. If that fails, install JDK ${jdk.minimum} or newer and set JAVA_HOME.</message>
+                </requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Looks for a suitable JDK, unless Maven runs on one. Another JDK costs a compiler process per module. -->
+        <artifactId>maven-toolchains-plugin</artifactId>
+        <version>3.3.0</version>
+        <configuration>
+          <version>[${jdk.minimum},)</version>
+        </configuration>
+        <executions>
+          <execution>
+            <goals>
+              <goal>select-jdk-toolchain</goal>
+            </goals>
+          </execution>
         </executions>
       </plugin>
       <plugin>
         <!-- Source JARs for users' IDEs. They are not built by `package`, which builds Hearsay itself. -->
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
-        <version>${maven-source-plugin.version}</version>
+        <version>3.4.0</version>
         <executions>
           <execution>
             <id>sources</id>
@@ -666,9 +503,8 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <version>${maven-javadoc-plugin.version}</version>
+            <version>3.12.0</version>
             <configuration>
               <release>${java.release}</release>
               <doclint>all,-missing</doclint>
@@ -713,7 +549,6 @@
         <jdk.minimum>25</jdk.minimum>
         <jdk.launcher>java</jdk.launcher>
         <test.excluded>nightly</test.excluded>
-        <test.slowTestsCompiler>${test.optimizingCompiler}</test.slowTestsCompiler>
         <source.checks.skip>false</source.checks.skip>
         <distribution.skip>false</distribution.skip>
         <invoker.skip>false</invoker.skip>
@@ -753,18 +588,6 @@
       </activation>
       <properties>
         <distribution.skip>false</distribution.skip>
-        <test.excluded>none</test.excluded>
-        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
-      </properties>
-    </profile>
-    <profile>
-      <id>selected-integration-tests</id>
-      <activation>
-        <property>
-          <name>it.test</name>
-        </property>
-      </activation>
-      <properties>
         <test.excluded>none</test.excluded>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>

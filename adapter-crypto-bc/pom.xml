@@ -17,7 +17,7 @@
 
   <properties>
     <module.name>adapter.crypto.bc</module.name>
-    <test.compiler>${test.slowTestsCompiler}</test.compiler>
+    <test.compiler>${test.optimizingCompiler}</test.compiler>
   </properties>
 
   <dependencies>

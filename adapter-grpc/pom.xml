@@ -17,7 +17,7 @@
 
   <properties>
     <module.name>adapter.grpc</module.name>
-    <test.compiler>${test.slowTestsCompiler}</test.compiler>
+    <test.compiler>${test.optimizingCompiler}</test.compiler>
   </properties>
 
   <dependencies>

@@ -16,6 +16,7 @@
   <description>Prometheus metrics for a node</description>
 
   <properties>
+    <prometheus.version>1.10.0</prometheus.version>
     <module.name>adapter.metrics</module.name>
   </properties>
 
@@ -31,10 +32,12 @@
     <dependency>
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-core</artifactId>
+      <version>${prometheus.version}</version>
     </dependency>
     <dependency>
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-exporter-httpserver</artifactId>
+      <version>${prometheus.version}</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

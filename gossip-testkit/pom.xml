@@ -17,7 +17,7 @@
   <packaging>pom</packaging>
 
   <properties>
-    <test.compiler>${test.slowTestsCompiler}</test.compiler>
+    <test.compiler>${test.optimizingCompiler}</test.compiler>
   </properties>
 
   <modules>

@@ -16,6 +16,9 @@
   <description>Fabric's wire format: schema, generated classes and codec</description>
 
   <properties>
+    <!-- The code generators. Their versions must match the libraries in dist/bom. -->
+    <protobuf.version>4.36.2</protobuf.version>
+    <grpc.version>1.85.1</grpc.version>
     <module.name>gossip.proto</module.name>
   </properties>
 
@@ -70,6 +73,7 @@
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
+        <version>3.10.3</version>
         <configuration>
           <protocVersion>${protobuf.version}</protocVersion>
           <fatalWarnings>true</fatalWarnings>

@@ -18,6 +18,7 @@
   <packaging>pom</packaging>
 
   <properties>
+    <nullaway.version>0.14.4</nullaway.version>
     <!-- No other artifact depends on this module. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -99,14 +100,17 @@
     <dependency>
       <groupId>org.teavm</groupId>
       <artifactId>teavm-tooling</artifactId>
+      <version>${teavm.version}</version>
     </dependency>
     <dependency>
       <groupId>org.teavm</groupId>
       <artifactId>teavm-extension-spi</artifactId>
+      <version>${teavm.version}</version>
     </dependency>
     <dependency>
       <groupId>org.teavm</groupId>
       <artifactId>teavm-jso-impl</artifactId>
+      <version>${teavm.version}</version>
     </dependency>
     <dependency>
       <groupId>software.amazon.cryptools</groupId>
@@ -120,6 +124,14 @@
     <dependency>
       <groupId>org.hyperledger.fabric</groupId>
       <artifactId>fabric-gateway</artifactId>
+      <version>${fabric-gateway.version}</version>
+      <exclusions>
+        <!-- Hearsay's own versions of this artifact's libraries are used instead. -->
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.junit.platform</groupId>
@@ -128,14 +140,17 @@
     <dependency>
       <groupId>org.testcontainers</groupId>
       <artifactId>testcontainers-junit-jupiter</artifactId>
+      <version>${testcontainers.version}</version>
     </dependency>
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-context</artifactId>
+      <version>${spring.version}</version>
     </dependency>
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-test</artifactId>
+      <version>${spring.version}</version>
     </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
@@ -148,10 +163,12 @@
     <dependency>
       <groupId>com.code-intelligence</groupId>
       <artifactId>jazzer-junit</artifactId>
+      <version>${jazzer.version}</version>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
+      <version>${jmh.version}</version>
     </dependency>
     <dependency>
       <!-- The fake orderer -->

@@ -87,7 +87,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
-        <version>${maven-assembly-plugin.version}</version>
+        <version>3.8.0</version>
         <configuration>
           <skipAssembly>${distribution.skip}</skipAssembly>
           <finalName>hearsay-${project.version}</finalName>

@@ -18,6 +18,7 @@
   <packaging>pom</packaging>
 
   <properties>
+    <micrometer.version>1.18.0</micrometer.version>
     <!-- No other artifact depends on the archive. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -62,7 +63,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-invoker-plugin</artifactId>
-        <version>${maven-invoker-plugin.version}</version>
+        <version>3.10.1</version>
         <configuration>
           <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
           <settingsFile>settings.xml</settingsFile>

@@ -17,6 +17,7 @@
   <description>Transport over WebSocket, for nodes behind an HTTP reverse proxy</description>
 
   <properties>
+    <netty.version>4.2.21.Final</netty.version>
     <module.name>adapter.websocket</module.name>
     <!-- The JDK's TLS is faster with optimized code even in a short run. -->
     <test.compiler>${test.optimizingCompiler}</test.compiler>
@@ -38,6 +39,7 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http</artifactId>
+      <version>${netty.version}</version>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>

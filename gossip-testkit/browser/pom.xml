@@ -42,18 +42,22 @@
     <dependency>
       <groupId>org.teavm</groupId>
       <artifactId>teavm-tooling</artifactId>
+      <version>${teavm.version}</version>
     </dependency>
     <dependency>
       <groupId>org.teavm</groupId>
       <artifactId>teavm-classlib</artifactId>
+      <version>${teavm.version}</version>
     </dependency>
     <dependency>
       <groupId>org.teavm</groupId>
       <artifactId>teavm-extension-spi</artifactId>
+      <version>${teavm.version}</version>
     </dependency>
     <dependency>
       <groupId>org.teavm</groupId>
       <artifactId>teavm-jso-impl</artifactId>
+      <version>${teavm.version}</version>
     </dependency>
     <dependency>
       <!-- Browser fixture for tests -->

@@ -22,7 +22,8 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Nodes in the same JVM share loggers, and many tests capture their output. -->
     <test.parallel>false</test.parallel>
-    <test.jvms>1C</test.jvms>
+    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+    <forkCount>1C</forkCount>
     <!-- Jazzer attaches an agent to replay the seeds of fuzz targets, but need not instrument any class. -->
     <test.options>-XX:+EnableDynamicAgentLoading -Djazzer.hooks=false</test.options>
   </properties>
@@ -93,17 +94,20 @@
       <!-- Starts networks that are declared as test fields. -->
       <groupId>org.testcontainers</groupId>
       <artifactId>testcontainers-junit-jupiter</artifactId>
+      <version>${testcontainers.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <!-- Used to test an application that is configured through properties. -->
       <groupId>org.springframework</groupId>
       <artifactId>spring-context</artifactId>
+      <version>${spring.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-test</artifactId>
+      <version>${spring.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -131,6 +135,14 @@
     <dependency>
       <groupId>org.hyperledger.fabric</groupId>
       <artifactId>fabric-gateway</artifactId>
+      <version>${fabric-gateway.version}</version>
+      <exclusions>
+        <!-- Hearsay's own versions of this artifact's libraries are used instead. -->
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -141,6 +153,7 @@
     <dependency>
       <groupId>com.code-intelligence</groupId>
       <artifactId>jazzer-junit</artifactId>
+      <version>${jazzer.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -201,7 +214,23 @@
         <!-- Runs the container tests, which need the packaged JAR. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <version>${surefire.version}</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+          </execution>
+        </executions>
         <configuration>
+          <forkCount>1</forkCount>
+          <argLine>@{argLine} ${test.jvm}</argLine>
+          <systemPropertyVariables>
+            <hearsay.contracts.timeoutSeconds>${hearsay.contracts.timeoutSeconds}</hearsay.contracts.timeoutSeconds>
+          </systemPropertyVariables>
+          <excludedEnvironmentVariables>${test.without}</excludedEnvironmentVariables>
+          <excludedGroups>${test.excluded}</excludedGroups>
           <environmentVariables>
             <!-- Ryuk would have to be pulled from a registry, and the tests clean up after themselves. -->
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
@@ -218,4 +247,20 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- A container test that is selected by name runs whatever its tags are, and prints its output. -->
+      <id>selected-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.excluded>none</test.excluded>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+      </properties>
+    </profile>
+  </profiles>
 </project>

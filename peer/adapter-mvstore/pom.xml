@@ -69,7 +69,7 @@
         <!-- The H2 database contains the same packages as h2-mvstore, and an application may use any version of it. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
-        <version>${maven-shade-plugin.version}</version>
+        <version>3.6.2</version>
         <executions>
           <execution>
             <goals>
