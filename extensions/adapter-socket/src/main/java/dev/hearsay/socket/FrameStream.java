@@ -39,8 +39,7 @@ final class FrameStream {
 
   /** Describes a node that starts with frame type 1 or 2, and disconnects on any other type. */
   static final String OBSOLETE_PEER =
-      "runs release ab95ce5e or older, whose tls-socket protocol version is obsolete:"
-          + " upgrade that node";
+      "uses an obsolete tls-socket protocol version: upgrade that node";
 
   /** Larger numbers are text, such as the start of an HTTP {@code POST} request. */
   private static final int MAX_VERSION_NUMBER = 255;

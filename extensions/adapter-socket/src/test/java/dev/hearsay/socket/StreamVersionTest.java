@@ -75,7 +75,7 @@ class StreamVersionTest {
     assertThat(TestNodes.awaitRefused(server).detail()).contains("a different transport");
   }
 
-  /** Release f99477bf refuses any other offer. */
+  /** Some older nodes refuse any other offer. */
   @Test
   void dialingNodeOffersVersion1() throws IOException {
     CommStation client = dial(nodes.start(values -> {}));
@@ -102,19 +102,18 @@ class StreamVersionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"0100000000", "0200000000"})
-  void obsoleteNodeThatDialsOrPingsIsReportedWithItsRelease(String frame) throws IOException {
+  void obsoleteNodeThatDialsOrPingsIsReported(String frame) throws IOException {
     CommStation server = nodes.start(values -> {});
 
     send(nodes.connect(server), frame);
 
     assertThat(TestNodes.awaitRefused(server).detail())
-        .contains("ab95ce5e", "protocol version", "upgrade that node");
+        .contains("obsolete tls-socket protocol version", "upgrade that node");
   }
 
-  /** Release ab95ce5e completes the TLS handshake, reads the offer, and closes the TCP socket. */
+  /** An obsolete node completes the TLS handshake, reads the offer, and closes the TCP socket. */
   @Test
-  void obsoleteNodeThatIsDialedIsReportedWithItsRelease(@TempDir Path directory)
-      throws IOException {
+  void obsoleteNodeThatIsDialedIsReported(@TempDir Path directory) throws IOException {
     TlsAuthority authority = new TlsAuthority(directory, "ca");
     TlsCredentials files = authority.issue(HOST, authority);
     CommStation client = dial(nodes.start(new TcpTransport(), files, values -> {}));
@@ -124,7 +123,7 @@ class StreamVersionTest {
     }
 
     assertThat(client.recorder().awaitDown(OUTBOUND).detail())
-        .contains("ab95ce5e", "protocol version", "upgrade that node")
+        .contains("obsolete tls-socket protocol version", "upgrade that node")
         .as("the log adds a prefix and truncates the text at 200 characters")
         .hasSizeLessThanOrEqualTo(200 - "dial failed: ".length());
   }
