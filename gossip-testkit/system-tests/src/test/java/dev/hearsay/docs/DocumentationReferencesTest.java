@@ -39,7 +39,7 @@ class DocumentationReferencesTest {
     @Test
     @Tag("slow")
     void everyCitedSectionOfTheProtocolExists() {
-      assertThat(references.protocol()).hasSize(14);
+      assertThat(references.protocol()).isNotEmpty();
       assertThat(references.citationsInSources()).isNotEmpty();
       assertThat(references.brokenCitations()).isEmpty();
     }

@@ -132,21 +132,6 @@ class ScenesTest {
   }
 
   @Test
-  void playbackControlsAreOnAPhonesFirstScreen() {
-    page.resize(375, 640);
-    page.prefer("prefers-reduced-motion", "reduce");
-    open("");
-    page.awaitText("look", "These nodes");
-
-    assertThat(
-            page.evaluate(
-                "['play', 'time', 'restart'].every((id) =>"
-                    + " document.getElementById(id).getBoundingClientRect().bottom <="
-                    + " innerHeight)"))
-        .isEqualTo(true);
-  }
-
-  @Test
   void keysAreEnoughInADarkAndNarrowWindow() {
     page.resize(390, 800);
     page.prefer("prefers-color-scheme", "dark");

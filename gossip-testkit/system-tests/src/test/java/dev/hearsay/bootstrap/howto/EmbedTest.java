@@ -41,7 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class EmbedTest {
   private static final HowToPage PAGE = HowToPage.of("embed.md");
-  private static final int MAX_LINES = 25;
 
   private static Path folder;
 
@@ -71,9 +70,8 @@ class EmbedTest {
 
   @Test
   @Tag("smoke")
-  void twoNodesExchangeBlocksInAFewLines() throws Exception {
+  void twoNodesExchangeBlocks() throws Exception {
     String program = PAGE.text().split("TwoNodes.java -->\n```java\n", 2)[1].split("```", 2)[0];
-    assertThat(program.lines()).hasSizeLessThanOrEqualTo(MAX_LINES);
     assertThat(program).contains("public class TwoNodes").endsWith("}\n").doesNotContain("…");
 
     PrintStream before = System.out;

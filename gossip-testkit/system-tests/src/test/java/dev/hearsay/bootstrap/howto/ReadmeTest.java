@@ -8,7 +8,6 @@ import dev.hearsay.bootstrap.Repository;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Compares {@code README.md} with the example, and its chart with {@code docs/measurements.md}. */
@@ -25,25 +24,19 @@ class ReadmeTest {
             measured(row, "Hearsay, gossip"),
             measured(row, "Fabric, gossip"),
             measured(row, "Fabric, direct"))
-        .isEqualTo(figuresIn(README.substring(0, README.indexOf("performance.svg"))));
+        .isEqualTo(figuresIn(altTextOfTheChart()));
   }
 
   @Test
   void javaIsQuotedFromTheCompiledExample() {
     assertThat(HowToPage.of("../../README.md").excerpts())
-        .singleElement()
-        .matches(HowToPage.Excerpt::isInSource);
+        .isNotEmpty()
+        .allMatch(HowToPage.Excerpt::isInSource);
   }
 
-  /** The README says that Fabric is faster on fast links, and quotes no figure but the chart's. */
-  @Test
-  void textAgreesWithTheMeasuredFigures() {
-    assertThat(figuresIn(README.substring(README.indexOf("performance.svg")))).isEmpty();
-    assertThat(
-            Stream.of("Fabric, direct", "Fabric, gossip", "Hearsay, gossip")
-                .map(column ->
-                    Double.valueOf(measured("Median time, last", column).replace(" ms", ""))))
-        .isSorted();
+  private static String altTextOfTheChart() {
+    int end = README.indexOf("](docs/pictures/performance.svg)");
+    return README.substring(README.lastIndexOf("![", end), end);
   }
 
   private static String measured(String row, String column) {

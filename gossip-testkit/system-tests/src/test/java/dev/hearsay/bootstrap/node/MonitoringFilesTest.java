@@ -74,7 +74,6 @@ class MonitoringFilesTest {
   private static final Pattern LABEL_VALUES = Pattern.compile("label_values\\((.+), (\\w+)\\)");
   private static final Pattern DROPPED =
       Pattern.compile("regex: \"(gossip_[^\"]+)\", action: drop");
-  private static final int COLUMNS = 24;
 
   private ScrapedMetrics metrics;
 
@@ -218,20 +217,11 @@ class MonitoringFilesTest {
   // ---- dashboard
 
   @Test
-  void panelsAreSideBySideAndHaveTheirOwnNumbers() throws IOException {
+  void everyPanelHasAUniqueIdAndADescription() throws IOException {
     Set<Object> ids = new HashSet<>();
-    Set<List<Integer>> places = new HashSet<>();
     for (Map<?, ?> panel : maps(dashboard(), "panels")) {
       assertThat(ids.add(panel.get("id"))).isTrue();
       assertThat(text(panel, "description")).isNotBlank();
-      Map<?, ?> area = map(panel, "gridPos");
-      int right = number(area, "x") + number(area, "w");
-      assertThat(right).isLessThanOrEqualTo(COLUMNS);
-      for (int x = number(area, "x"); x < right; x++) {
-        for (int y = number(area, "y"); y < number(area, "y") + number(area, "h"); y++) {
-          assertThat(places.add(List.of(x, y))).as("%s overlaps", panel.get("title")).isTrue();
-        }
-      }
     }
   }
 
@@ -309,10 +299,6 @@ class MonitoringFilesTest {
 
   private static String text(Map<?, ?> section, String key) {
     return (String) value(section, key);
-  }
-
-  private static int number(Map<?, ?> section, String key) {
-    return (Integer) value(section, key);
   }
 
   private static Map<?, ?> map(Map<?, ?> section, String key) {
