@@ -20,6 +20,7 @@ import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.SimulationListener;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -93,14 +94,14 @@ class AdversaryFaultsTest extends FaultFixture {
 
   @Test
   void contradictoryHeightsDoNotDelayBlocks() {
-    injectAndRun(FaultKind.EQUIVOCATING_HEIGHTS);
+    injectAndAssertNoDelay(FaultKind.EQUIVOCATING_HEIGHTS);
 
     assertNoDeaths();
   }
 
   @Test
   void offersOfMissingBlocksDoNotDelayBlocks() {
-    injectAndRun(FaultKind.DIGEST_LIES);
+    injectAndAssertNoDelay(FaultKind.DIGEST_LIES);
 
     assertThat(rejections(neighbor)).contains(Rejection.UNSOLICITED);
     assertNoDeaths();
@@ -135,6 +136,22 @@ class AdversaryFaultsTest extends FaultFixture {
     inject(kind, LENGTH);
     run(LENGTH);
     assertThat(count(kind)).isPositive();
+  }
+
+  /** Compares the latency of blocks during a fault with the latency before the fault. */
+  private void injectAndAssertNoDelay(FaultKind kind) {
+    List<Duration> before = latenciesOfTenBlocks();
+    Duration limit = Collections.max(before).multipliedBy(2);
+
+    inject(kind, LENGTH);
+
+    assertThat(latenciesOfTenBlocks())
+        .allSatisfy(latency -> assertThat(latency).isLessThanOrEqualTo(limit));
+    assertThat(count(kind)).isPositive();
+  }
+
+  private List<Duration> latenciesOfTenBlocks() {
+    return Stream.generate(this::publishAndMeasureLatency).limit(10).toList();
   }
 
   /** The members of a node's membership that are no nodes. */

@@ -89,6 +89,22 @@ public abstract class FaultFixture {
   }
 
   /**
+   * Publishes a block, runs the simulation for four seconds, and returns how long the block took to
+   * reach every node. Fails if a node does not get the block in that time.
+   */
+  protected final Duration publishAndMeasureLatency() {
+    Duration interval = Duration.ofSeconds(SECONDS_PER_BLOCK);
+    channel.createBlock(12);
+    long number = channel.newest();
+    Duration latency =
+        simulation
+            .runUntil(() -> nodes.stream().allMatch(node -> channel.has(node, number)), interval)
+            .orElseThrow(() -> new AssertionError("block " + number + " took over " + interval));
+    simulation.run(interval.minus(latency));
+    return latency;
+  }
+
+  /**
    * Checks that all nodes see each other, also in the channel, and have all but the newest blocks.
    */
   protected final void assertConnected() {
