@@ -6,9 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.hearsay.bootstrap.Repository;
+import dev.hearsay.bootstrap.lab.Lab;
+import dev.hearsay.cli.support.CommandFactory;
 import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** Parses the commands and options of the documentation. */
 class DocumentedCommandsTest {
@@ -27,8 +32,20 @@ class DocumentedCommandsTest {
         .map(found -> found.group(1))
         .hasSizeGreaterThanOrEqualTo(minimum)
         .allSatisfy(words ->
-            assertThatCode(() -> SimulateOptionsTest.parse(words.split(" ", -1)))
+            assertThatCode(() -> parse(words.split(" ", -1)))
                 .as(words)
                 .doesNotThrowAnyException());
+  }
+
+  private static void parse(String... words) {
+    Probe probe = new Probe();
+    new CommandLine(probe, new CommandFactory(new Lab())).parseArgs(words);
+    probe.options.check();
+  }
+
+  /** A command that only parses its options. */
+  @Command(name = "simulate")
+  private static final class Probe {
+    @Mixin private SimulateOptions options = new SimulateOptions(new Lab());
   }
 }

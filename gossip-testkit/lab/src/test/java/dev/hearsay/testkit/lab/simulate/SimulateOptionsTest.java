@@ -5,7 +5,6 @@ package dev.hearsay.testkit.lab.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hearsay.bootstrap.lab.Lab;
 import dev.hearsay.cli.support.CommandFactory;
 import dev.hearsay.cli.support.OutputTarget;
 import dev.hearsay.cli.support.UsageCheck;
@@ -39,13 +38,13 @@ class SimulateOptionsTest {
   /** A command that only parses its options. */
   @Command(name = "simulate")
   private static final class Probe {
-    @Mixin private SimulateOptions options = new SimulateOptions(new Lab());
+    @Mixin private SimulateOptions options = new SimulateOptions(new SimulatorHost());
   }
 
   /** The options that are typed like this, if they are valid. */
-  static SimulateOptions parse(String... words) {
+  private static SimulateOptions parse(String... words) {
     Probe probe = new Probe();
-    CommandLine command = new CommandLine(probe, new CommandFactory(new Lab()));
+    CommandLine command = new CommandLine(probe, new CommandFactory(new SimulatorHost()));
     command.parseArgs(words);
     UsageCheck.run(command, probe.options::check);
     return probe.options;
@@ -221,7 +220,6 @@ class SimulateOptionsTest {
           --publishers 0                       | --publishers 0 must be between 1 and 50
           --publishers 51                      | --publishers 51 must be between 1 and 50
           --warmup-blocks 51                   | --warmup-blocks 51 must be between 0 and 50
-          --strategy rumour                    | --strategy: 'rumour' is unknown; use prefix-tree,
           --invisible 50                       | --invisible 50 must be between 0 and 49
           --insiders 51                        | --insiders 51 must be between 0 and 50
           --faster 11                          | --faster 11 must be between 1 and 10

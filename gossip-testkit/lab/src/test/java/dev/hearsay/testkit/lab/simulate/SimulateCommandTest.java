@@ -5,9 +5,8 @@ package dev.hearsay.testkit.lab.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import dev.hearsay.bootstrap.Cli;
+import dev.hearsay.fixtures.process.ChildProcess;
 import dev.hearsay.fixtures.process.CommandResult;
-import dev.hearsay.testkit.lab.LabCommand;
 import dev.hearsay.testkit.scenario.InteractiveNetwork;
 import dev.hearsay.testkit.scenario.Script;
 import dev.hearsay.wire.ProtobufCodec;
@@ -17,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @Tag("slow")
 class SimulateCommandTest {
-  private final LabCommand simulate =
-      new LabCommand("simulate --nodes=6 --duration=2m --faster=4 --blocks=5");
+  private final SimulateCli simulate =
+      new SimulateCli("--nodes=6 --duration=2m --faster=4 --blocks=5");
 
   @TempDir private Path folder;
 
@@ -38,7 +38,7 @@ class SimulateCommandTest {
 
   @Test
   void writesAllJsonFields() throws IOException {
-    assertThat(simulate.result("--seed", "7", "--faults", "crash"))
+    assertThat(result("--seed", "7", "--faults", "crash"))
         .containsEntry("seed", 7)
         .containsEntry("nodes", 6)
         .containsEntry("simulatedSeconds", 120.0)
@@ -61,10 +61,10 @@ class SimulateCommandTest {
 
   @Test
   void printedCommandReproducesTheRun() throws IOException {
-    Map<String, Object> first = simulate.result("--seed", "3", "--faults", "all", "--loss", "0.5%");
+    Map<String, Object> first = result("--seed", "3", "--faults", "all", "--loss", "0.5%");
     String command = String.valueOf(first.get("command"));
 
-    CommandResult again = new LabCommand(command.split(" ", 2)[1]).run("--json", "-");
+    CommandResult again = new SimulateCli(command.split(" simulate ", 2)[1]).run("--json", "-");
 
     assertThat(json(again)).containsEntry("traceHash", first.get("traceHash"));
     assertThat(again.err()).contains("repeat with: " + command);
@@ -75,7 +75,7 @@ class SimulateCommandTest {
     String script = "seed=7&3s=publish:org1-peer3&3.5s=stop:org1-peer1";
 
     CommandResult run =
-        Cli.run("simulate", "--script", script, "--duration", "4s", "--map", "--json", "-");
+        SimulateCli.execute("--script", script, "--duration", "4s", "--map", "--json", "-");
 
     InteractiveNetwork page = new InteractiveNetwork(Script.parse(script), new ProtobufCodec());
     page.start();
@@ -92,11 +92,11 @@ class SimulateCommandTest {
 
   @Test
   void sameSeedGivesTheSameTraceInAnotherProcess() throws Exception {
-    List<String> arguments = simulate.with("--seed", "5", "--faults", "all", "--json", "-");
+    String[] arguments = simulate.with("--seed", "5", "--faults", "all", "--json", "-");
 
-    CommandResult other = Cli.process().arguments(arguments).separateErrors().run();
+    CommandResult other = ChildProcess.jvm(SimulateCli.class).arguments(arguments).separateErrors().run();
 
-    assertThat(json(other)).containsEntry("traceHash", json(Cli.run(arguments)).get("traceHash"));
+    assertThat(json(other)).containsEntry("traceHash", json(SimulateCli.execute(arguments)).get("traceHash"));
   }
 
   @Test
@@ -134,7 +134,7 @@ class SimulateCommandTest {
 
   @Test
   void seedsWithoutOptionsDetermineTheirNetworks() {
-    assertThat(Cli.run("simulate", "--seeds", "1..2").expectSuccess())
+    assertThat(SimulateCli.execute("--seeds", "1..2").expectSuccess())
         .startsWith("seeds 1 to 2, each with its own small network")
         .contains("2 seeds, 0 failed")
         .contains("  faults");
@@ -164,31 +164,49 @@ class SimulateCommandTest {
 
   @Test
   void wrongOptionsAreReportedInOneLineBeforeTheRun() {
-    assertThat(simulate.usageError("--faults", "FLOOD")).contains("--faults");
-    assertThat(simulate.usageError("--plot", folder.resolve("absent/a.svg").toString()))
+    assertThat(usageError("--faults", "FLOOD")).contains("--faults");
+    assertThat(usageError("--plot", folder.resolve("absent/a.svg").toString()))
         .contains("--plot");
-    assertThat(simulate.usageError("--json", folder.resolve("absent/a.json").toString()))
+    assertThat(usageError("--json", folder.resolve("absent/a.json").toString()))
         .contains("--json");
-    assertThat(simulate.usageError("--nodes", "some")).contains("--nodes");
-    assertThat(simulate.usageError("--script", "seed=1"))
+    assertThat(usageError("--nodes", "some")).contains("--nodes");
+    assertThat(usageError("--script", "seed=1"))
         .contains("--script determines the network");
-    assertThat(simulate.usageError("--plot", "run.png"))
+    assertThat(usageError("--plot", "run.png"))
         .contains("--plot run.png: plots are written as SVG");
-    assertThat(simulate.usageError("--plot", "a.svg", "--json", "./a.svg"))
+    assertThat(usageError("--plot", "a.svg", "--json", "./a.svg"))
         .contains("specify the same destination");
-    assertThat(simulate.usageError("--plot", "-", "--json", "-"))
+    assertThat(usageError("--plot", "-", "--json", "-"))
         .contains("specify the same destination");
   }
 
   @Test
   void tooShortDurationForFaultsIsWrongUsage() {
-    assertThat(LabCommand.error(2, simulate.run("--duration", "20s", "--faults", "all")))
+    assertThat(errorOf(simulate.run("--duration", "20s", "--faults", "all")))
         .contains("--duration is too short")
         .contains("seconds are left for 3 faults");
     assertThat(
-            LabCommand.error(
-                2, simulate.run("--duration", "20s", "--faults", "all", "--seeds", "1..2")))
+            errorOf(simulate.run("--duration", "20s", "--faults", "all", "--seeds", "1..2")))
         .contains("--duration is too short");
+  }
+
+  /** Runs the command, which must succeed, and returns its JSON result. */
+  private Map<String, Object> result(String... options) throws IOException {
+    String[] all = Stream.concat(Stream.of(options), Stream.of("--json=-")).toArray(String[]::new);
+    return JSON.std.mapFrom(simulate.run(all).expectSuccess());
+  }
+
+  /** Runs the command, which must fail before it starts, and returns its one-line error. */
+  private String usageError(String... options) {
+    CommandResult run = simulate.run(options);
+    assertThat(run.out()).isEmpty();
+    return errorOf(run);
+  }
+
+  private static String errorOf(CommandResult run) {
+    assertThat(run.exitCode()).as(run.text()).isEqualTo(2);
+    assertThat(run.err()).startsWith("hearsay: ").hasLineCount(1);
+    return run.err();
   }
 
   private static Map<String, Object> json(CommandResult run) throws IOException {

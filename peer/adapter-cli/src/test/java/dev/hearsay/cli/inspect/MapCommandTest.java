@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.inspect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.cli.support.OneLineErrors;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+class MapCommandTest {
+  private static void assertRejected(String message, String... args) {
+    MapHost host =
+        (port, title, networks) -> {
+          throw new AssertionError("the map must not be served");
+        };
+    OneLineErrors errors = new OneLineErrors(ignored -> false, ignored -> false);
+    StringWriter err = new StringWriter();
+
+    int exitCode =
+        new CommandLine(new MapCommand(host))
+            .setParameterExceptionHandler(errors)
+            .setExecutionExceptionHandler(errors)
+            .setErr(new PrintWriter(err, true))
+            .execute(args);
+
+    assertThat(err.toString()).startsWith("hearsay: " + message).hasLineCount(1);
+    assertThat(exitCode).isEqualTo(2);
+  }
+
+  @Test
+  void numbersThatAreNoPortsAreRejected() {
+    assertRejected("--web 70000 is not a port", "127.0.0.1:9444", "--web", "70000");
+  }
+
+  @Test
+  void malformedAddressesAreRejected() {
+    assertRejected("HOST:PORT: ", "nowhere");
+  }
+}
