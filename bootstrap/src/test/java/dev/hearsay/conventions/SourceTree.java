@@ -19,7 +19,8 @@ import java.util.TreeMap;
  * users below {@code dist} and {@code docs/examples}.
  */
 public final class SourceTree {
-  private static final Set<String> SKIPPED = Set.of("target", "node_modules", ".git", "dist", "docs/examples");
+  private static final Set<String> SKIPPED =
+      Set.of("target", "node_modules", ".git", "dist", "docs/examples");
 
   private final TreeMap<Path, String> sources = new TreeMap<>();
 

@@ -58,7 +58,9 @@ class OwnPluginsTest {
   void demoUsesATransportThatIsNotInTheProgram() throws Exception {
     Path jar =
         new PluginJar(temporary)
-            .withSources(Repository.file("docs/examples/unix-socket-transport/src/main/java"), UnaryOperator.identity())
+            .withSources(
+                Repository.file("docs/examples/unix-socket-transport/src/main/java"),
+                UnaryOperator.identity())
             .providing(TransportProvider.class, "com.example.UnixTransport")
             .build(temporary.resolve("unix.jar"));
 
@@ -148,7 +150,8 @@ class OwnPluginsTest {
   /** The metrics are those of the project that the page explains. */
   private Path jmx() throws IOException {
     return new PluginJar(temporary)
-        .withSources(Repository.file("docs/examples/metrics-plugin/src/main/java"), UnaryOperator.identity())
+        .withSources(
+            Repository.file("docs/examples/metrics-plugin/src/main/java"), UnaryOperator.identity())
         .providing(MetricsProvider.class, "com.example.JmxProvider")
         .build(temporary.resolve("hearsay-jmx.jar"));
   }

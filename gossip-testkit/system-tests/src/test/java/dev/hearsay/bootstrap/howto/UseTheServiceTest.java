@@ -40,7 +40,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The swaps in {@code docs/howto/use-the-service.md}. {@code docs/examples/gossip-service} is its main program. */
+/**
+ * The swaps in {@code docs/howto/use-the-service.md}. {@code docs/examples/gossip-service} is its
+ * main program.
+ */
 @Timeout(300)
 class UseTheServiceTest {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");

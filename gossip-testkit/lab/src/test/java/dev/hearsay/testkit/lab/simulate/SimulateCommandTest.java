@@ -94,9 +94,11 @@ class SimulateCommandTest {
   void sameSeedGivesTheSameTraceInAnotherProcess() throws Exception {
     String[] arguments = simulate.with("--seed", "5", "--faults", "all", "--json", "-");
 
-    CommandResult other = ChildProcess.jvm(SimulateCli.class).arguments(arguments).separateErrors().run();
+    CommandResult other =
+        ChildProcess.jvm(SimulateCli.class).arguments(arguments).separateErrors().run();
 
-    assertThat(json(other)).containsEntry("traceHash", json(SimulateCli.execute(arguments)).get("traceHash"));
+    assertThat(json(other))
+        .containsEntry("traceHash", json(SimulateCli.execute(arguments)).get("traceHash"));
   }
 
   @Test
@@ -165,19 +167,15 @@ class SimulateCommandTest {
   @Test
   void wrongOptionsAreReportedInOneLineBeforeTheRun() {
     assertThat(usageError("--faults", "FLOOD")).contains("--faults");
-    assertThat(usageError("--plot", folder.resolve("absent/a.svg").toString()))
-        .contains("--plot");
-    assertThat(usageError("--json", folder.resolve("absent/a.json").toString()))
-        .contains("--json");
+    assertThat(usageError("--plot", folder.resolve("absent/a.svg").toString())).contains("--plot");
+    assertThat(usageError("--json", folder.resolve("absent/a.json").toString())).contains("--json");
     assertThat(usageError("--nodes", "some")).contains("--nodes");
-    assertThat(usageError("--script", "seed=1"))
-        .contains("--script determines the network");
+    assertThat(usageError("--script", "seed=1")).contains("--script determines the network");
     assertThat(usageError("--plot", "run.png"))
         .contains("--plot run.png: plots are written as SVG");
     assertThat(usageError("--plot", "a.svg", "--json", "./a.svg"))
         .contains("specify the same destination");
-    assertThat(usageError("--plot", "-", "--json", "-"))
-        .contains("specify the same destination");
+    assertThat(usageError("--plot", "-", "--json", "-")).contains("specify the same destination");
   }
 
   @Test
@@ -185,8 +183,7 @@ class SimulateCommandTest {
     assertThat(errorOf(simulate.run("--duration", "20s", "--faults", "all")))
         .contains("--duration is too short")
         .contains("seconds are left for 3 faults");
-    assertThat(
-            errorOf(simulate.run("--duration", "20s", "--faults", "all", "--seeds", "1..2")))
+    assertThat(errorOf(simulate.run("--duration", "20s", "--faults", "all", "--seeds", "1..2")))
         .contains("--duration is too short");
   }
 

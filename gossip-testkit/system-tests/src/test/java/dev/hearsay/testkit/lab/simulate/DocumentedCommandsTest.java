@@ -32,9 +32,7 @@ class DocumentedCommandsTest {
         .map(found -> found.group(1))
         .hasSizeGreaterThanOrEqualTo(minimum)
         .allSatisfy(words ->
-            assertThatCode(() -> parse(words.split(" ", -1)))
-                .as(words)
-                .doesNotThrowAnyException());
+            assertThatCode(() -> parse(words.split(" ", -1))).as(words).doesNotThrowAnyException());
   }
 
   private static void parse(String... words) {
