@@ -168,6 +168,10 @@ public final class ImageFiles {
     Path runtime = home.resolve("runtime");
     List<String> modules = new ArrayList<>(List.of(MODULES.split(",")));
     modules.addAll(ADDED_MODULES);
+    if (VERSION < 22) {
+      // Later versions have the elliptic curves in java.base.
+      modules.add("jdk.crypto.ec");
+    }
     List<String> arguments = new ArrayList<>();
     arguments.add("--add-modules=" + String.join(",", modules));
     arguments.add("--add-options=" + options());
