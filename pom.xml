@@ -72,7 +72,7 @@
     <jdk.minimum>${java.release}</jdk.minimum>
     <!-- The launcher for build tools. A plain name refers to the JDK that the build has found. -->
     <jdk.launcher>java</jdk.launcher>
-    <!-- Set to true to build only the artifacts, skipping tests and style checks. -->
+    <!-- Set to true to build all artifacts and the examples, without Hearsay's tests and style checks. -->
     <maven.test.skip>false</maven.test.skip>
 
     <!-- Wire format -->
@@ -579,7 +579,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- A test that is selected by name runs whatever its tags are, and prints its output. -->
+      <!-- A test that is selected by name runs whatever its tags are, and prints its output. It may need the page. -->
       <id>selected-tests</id>
       <activation>
         <property>
