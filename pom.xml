@@ -96,7 +96,6 @@
     <teavm.version>0.16.0</teavm.version>
 
     <!-- Tests and linters -->
-    <surefire.version>3.6.1</surefire.version>
     <junit.version>5.14.5</junit.version>
     <asm.version>9.10.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
@@ -108,6 +107,12 @@
     <spring.version>6.2.19</spring.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <error-prone.version>2.53.0</error-prone.version>
+
+    <!-- Plugins that dist/embedder/program uses too -->
+    <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
+    <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
+    <maven-toolchains-plugin.version>3.3.0</maven-toolchains-plugin.version>
+    <maven-surefire.version>3.6.1</maven-surefire.version>
 
     <!-- The "full" profile adds what the default build skips, except for the nightly tests. A test tagged "smoke" runs
          even if its class is tagged "slow". -->
@@ -315,7 +320,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>${maven-resources-plugin.version}</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
@@ -341,7 +346,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.16.0</version>
+          <version>${maven-compiler-plugin.version}</version>
           <configuration>
             <release>${java.release}</release>
             <parameters>true</parameters>
@@ -382,7 +387,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>${surefire.version}</version>
+          <version>${maven-surefire.version}</version>
           <configuration>
             <argLine>@{argLine} ${test.jvm}</argLine>
             <systemPropertyVariables>
@@ -467,7 +472,7 @@
       <plugin>
         <!-- Looks for a suitable JDK, unless Maven runs on one. Another JDK costs a compiler process per module. -->
         <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
+        <version>${maven-toolchains-plugin.version}</version>
         <configuration>
           <version>[${jdk.minimum},)</version>
         </configuration>

@@ -214,7 +214,7 @@
         <!-- Runs the container tests, which need the packaged JAR. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>${surefire.version}</version>
+        <version>${maven-surefire.version}</version>
         <executions>
           <execution>
             <goals>
