@@ -76,6 +76,17 @@ class MemberExpirationTest {
   }
 
   @Test
+  void memberWhoseHeartbeatsArriveOnlyInListsStaysAlive() {
+    node.push(node.alive(peer, 1, 1));
+
+    for (long sequence = 2; sequence < 20; sequence++) {
+      listAfter(12, heartbeat(sequence), List.of());
+    }
+
+    assertThat(node.events(MemberDead.class)).isEmpty();
+  }
+
+  @Test
   void deadListIsIgnoredUntilTheTimeoutHasPassedSinceThePreviousHeartbeat() {
     fetchSecondHeartbeatLate();
 
