@@ -28,16 +28,21 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Contract tests for {@link DisseminationStrategy}: blocks are sent only to eligible members, and
  * the same random numbers lead to the same choice of recipients. The contract does not require that
  * every member receive a block. Use {@code hearsay simulate --strategy} to see whether a block
- * reaches every member and how long that takes.
+ * reaches every member and how long that takes. One bug often fails many tests, so the basic rule
+ * runs first. Start with the first failure.
  */
 @ExtendWith({FailFast.class, DisplayNameInFailure.class})
+@TestMethodOrder(OrderAnnotation.class)
 public abstract class DisseminationStrategyContract {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
   private static final int MOST_MEMBERS = 12;
@@ -110,6 +115,7 @@ public abstract class DisseminationStrategyContract {
   }
 
   @Test
+  @Order(1)
   @DisplayName("a block goes only to eligible members, once each, and never back to its sender")
   void blocksGoToEligibleMembersOnceAndNotBackToTheirSender() {
     for (int count = 1; count <= MOST_MEMBERS; count++) {
@@ -126,12 +132,19 @@ public abstract class DisseminationStrategyContract {
     List<PeerMessage> copies = new ArrayList<>();
     Randomness randomness = new SeededNumbers(members.size());
     assertThatCode(() -> copies.addAll(strategy.selectTargets(List.of(block), members, randomness)))
+        .as("selectTargets with %s eligible members", members.size())
         .doesNotThrowAnyException();
 
-    assertThat(copies).allMatch(copy -> copy.message().equals(block.signed()));
+    assertThat(copies)
+        .withFailMessage("a copy differs from the block")
+        .allMatch(copy -> copy.message().equals(block.signed()));
+    String among = ", with " + members.size() + " eligible members";
     assertThat(copies.stream().map(PeerMessage::target))
+        .withFailMessage("a recipient is not eligible" + among)
         .isSubsetOf(members)
+        .withFailMessage("a member receives the block twice" + among)
         .doesNotHaveDuplicates()
+        .withFailMessage("the block goes back to its sender" + among)
         .noneMatch(target -> target.pkiId().equals(block.from()));
   }
 

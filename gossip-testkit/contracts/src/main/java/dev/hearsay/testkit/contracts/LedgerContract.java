@@ -13,15 +13,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Contract tests for {@link Ledger}: blocks are appended in order and survive a restart. */
+/**
+ * Contract tests for {@link Ledger}: blocks are appended in order and survive a restart. One bug
+ * often fails many tests, so the basic rules run first. Start with the first failure.
+ */
 @ExtendWith({FailFast.class, DisplayNameInFailure.class})
+@TestMethodOrder(OrderAnnotation.class)
 public abstract class LedgerContract {
 
   private static final int BLOCKS = 2_000;
@@ -43,6 +51,17 @@ public abstract class LedgerContract {
     Assumptions.abort("override simulateCrash to test that force() makes blocks durable");
   }
 
+  /** Opens the ledger again. A failure says that it occurred after the restart. */
+  private void afterRestart(Consumer<Ledger> assertions) {
+    try (Ledger ledger = open()) {
+      assertions.accept(ledger);
+    } catch (AssertionError e) {
+      AssertionError failure = new AssertionError("After a restart: " + e.getMessage(), e);
+      failure.setStackTrace(e.getStackTrace());
+      throw failure;
+    }
+  }
+
   static Bytes block(long number) {
     return Bytes.utf8("block ".repeat(50) + number);
   }
@@ -55,8 +74,8 @@ public abstract class LedgerContract {
   }
 
   static void assertHas(Ledger ledger, long first, long height) {
-    assertThat(ledger.first()).as("first()").isEqualTo(first);
     assertThat(ledger.height()).as("height()").isEqualTo(height);
+    assertThat(ledger.first()).as("first()").isEqualTo(first);
     assertHasBlocks(ledger, LongStream.range(0, height - first).map(i -> first + i).toArray());
     assertLacks(ledger, height);
   }
@@ -69,6 +88,10 @@ public abstract class LedgerContract {
     }
   }
 
+  private static void assertConfiguration(Ledger ledger, Bytes block) {
+    assertThat(ledger.configuration()).as("configuration()").contains(block);
+  }
+
   static void assertLacks(Ledger ledger, long... numbers) {
     for (long number : numbers) {
       assertThat(ledger.read(number)).as("read(%s)", Long.toUnsignedString(number)).isEmpty();
@@ -76,11 +99,12 @@ public abstract class LedgerContract {
   }
 
   @Test
+  @Order(1)
   @DisplayName("a new ledger has no blocks and no configuration")
   void newLedgerIsEmpty() {
     try (Ledger ledger = open()) {
-      assertThat(ledger.first()).isEqualTo(ledger.height());
-      assertThat(ledger.configuration()).isEmpty();
+      assertThat(ledger.first()).as("first()").isEqualTo(ledger.height());
+      assertThat(ledger.configuration()).as("configuration()").isEmpty();
       assertThat(ledger.read(0)).isEmpty();
     }
   }
@@ -91,14 +115,15 @@ public abstract class LedgerContract {
     try (Ledger ledger = open()) {
       assertThatCode(ledger::force).as("force()").doesNotThrowAnyException();
     }
-    try (Ledger ledger = open()) {
+    afterRestart(ledger -> {
       assertThat(ledger.first()).as("first()").isEqualTo(ledger.height());
       append(ledger, 0);
       assertHas(ledger, 0, 1);
-    }
+    });
   }
 
   @Test
+  @Order(2)
   @DisplayName("an appended block and its configuration are visible before force()")
   void blockIsVisibleBeforeItIsDurable() {
     try (Ledger ledger = open()) {
@@ -108,7 +133,7 @@ public abstract class LedgerContract {
       ledger.append(1, block(1), true);
 
       assertHas(ledger, 0, 2);
-      assertThat(ledger.configuration()).contains(block(1));
+      assertConfiguration(ledger, block(1));
     }
   }
 
@@ -119,25 +144,26 @@ public abstract class LedgerContract {
       append(ledger, 5, 6, 7);
       assertHas(ledger, 5, 8);
     }
-    try (Ledger ledger = open()) {
+    afterRestart(ledger -> {
       assertHas(ledger, 5, 8);
       append(ledger, 8);
       assertHas(ledger, 5, 9);
-    }
+    });
   }
 
   @Test
+  @Order(4)
   @DisplayName("blocks and configurations that are appended after a restart survive the next one")
   void blocksAreThereAfterEveryRestart() {
-    for (long number = 0; number < 3; number++) {
+    for (long number : new long[] {0, 1, 2}) {
       try (Ledger ledger = open()) {
         ledger.append(number, block(number), true);
         ledger.force();
       }
-      try (Ledger ledger = open()) {
+      afterRestart(ledger -> {
         assertHas(ledger, 0, number + 1);
-        assertThat(ledger.configuration()).contains(block(number));
-      }
+        assertConfiguration(ledger, block(number));
+      });
     }
   }
 
@@ -151,10 +177,10 @@ public abstract class LedgerContract {
 
     simulateCrash(crashing);
 
-    try (Ledger ledger = open()) {
+    afterRestart(ledger -> {
       assertHas(ledger, 0, 3);
-      assertThat(ledger.configuration()).contains(block(1));
-    }
+      assertConfiguration(ledger, block(1));
+    });
   }
 
   @Test
@@ -186,11 +212,11 @@ public abstract class LedgerContract {
 
       assertThat(ledger.read(1)).contains(expected);
     }
-    try (Ledger ledger = open()) {
-      assertThat(ledger.read(1)).as("the block after a restart").contains(expected);
-      assertThat(ledger.configuration()).as("configuration()").contains(expected);
+    afterRestart(ledger -> {
+      assertThat(ledger.read(1)).as("read(1)").contains(expected);
+      assertConfiguration(ledger, expected);
       assertHasBlocks(ledger, 0, 2);
-    }
+    });
   }
 
   @Test
@@ -209,6 +235,7 @@ public abstract class LedgerContract {
   }
 
   @Test
+  @Order(6)
   @DisplayName("the last block cannot be overwritten")
   void blockIsNotAppendedTwice() {
     try (Ledger ledger = open()) {
@@ -218,11 +245,12 @@ public abstract class LedgerContract {
           .isInstanceOf(IllegalArgumentException.class);
 
       assertHas(ledger, 5, 7);
-      assertThat(ledger.configuration()).isEmpty();
+      assertThat(ledger.configuration()).as("configuration()").isEmpty();
     }
   }
 
   @Test
+  @Order(7)
   @DisplayName("append rejects every number below the height, also after a restart")
   void numberBelowTheHeightIsRejected() {
     assertRejectsNumbersBelowTheHeight(
@@ -245,11 +273,11 @@ public abstract class LedgerContract {
 
       assertRejects(ledger, append, 7, 6, 5, 4, 0);
     }
-    try (Ledger ledger = open()) {
+    afterRestart(ledger -> {
       assertRejects(ledger, append, 7, 6, 5, 4, 0);
       assertHas(ledger, 5, 8);
       assertLacks(ledger, 4, 0);
-    }
+    });
   }
 
   private static void assertRejects(
@@ -273,6 +301,7 @@ public abstract class LedgerContract {
   }
 
   @Test
+  @Order(5)
   @DisplayName("first() follows the latest gap, however small it is")
   void ledgerRestartsAfterEveryGap() {
     try (Ledger ledger = open()) {
@@ -283,9 +312,9 @@ public abstract class LedgerContract {
 
       assertHas(ledger, 10, 11);
     }
-    try (Ledger ledger = open()) {
+    afterRestart(ledger -> {
       assertHas(ledger, 10, 11);
-    }
+    });
   }
 
   @Test
@@ -295,16 +324,16 @@ public abstract class LedgerContract {
       ledger.append(0, block(0), true);
 
       ledger.append(4, block(4), true);
-      assertThat(ledger.configuration()).contains(block(4));
+      assertConfiguration(ledger, block(4));
 
       ledger.appendInvalidConfiguration(8, block(8));
       ledger.force();
       assertHas(ledger, 8, 9);
     }
-    try (Ledger ledger = open()) {
+    afterRestart(ledger -> {
       assertHas(ledger, 8, 9);
-      assertThat(ledger.configuration()).contains(block(4));
-    }
+      assertConfiguration(ledger, block(4));
+    });
   }
 
   @Test
@@ -315,30 +344,31 @@ public abstract class LedgerContract {
       append(ledger, 2, 3, 7, 8);
 
       assertHas(ledger, 7, 9);
-      assertThat(ledger.configuration()).contains(block(1));
+      assertConfiguration(ledger, block(1));
     }
-    try (Ledger ledger = open()) {
+    afterRestart(ledger -> {
       assertHas(ledger, 7, 9);
-      assertThat(ledger.configuration()).contains(block(1));
-    }
+      assertConfiguration(ledger, block(1));
+    });
   }
 
   @Test
+  @Order(3)
   @DisplayName("configuration() returns the latest block that configures")
   void latestConfigurationIsReturned() {
     try (Ledger ledger = open()) {
       ledger.append(0, block(0), true);
       append(ledger, 1);
-      assertThat(ledger.configuration()).contains(block(0));
+      assertConfiguration(ledger, block(0));
 
       ledger.append(2, block(2), true);
       append(ledger, 3, 4);
-      assertThat(ledger.configuration()).contains(block(2));
+      assertConfiguration(ledger, block(2));
     }
-    try (Ledger ledger = open()) {
+    afterRestart(ledger -> {
       append(ledger, 5);
-      assertThat(ledger.configuration()).contains(block(2));
-    }
+      assertConfiguration(ledger, block(2));
+    });
   }
 
   @Test
@@ -347,13 +377,13 @@ public abstract class LedgerContract {
     try (Ledger ledger = open()) {
       ledger.append(0, block(0), true);
       ledger.appendInvalidConfiguration(1, block(1));
-      assertThat(ledger.configuration()).contains(block(0));
+      assertConfiguration(ledger, block(0));
       append(ledger, 2);
     }
-    try (Ledger ledger = open()) {
+    afterRestart(ledger -> {
       assertHas(ledger, 0, 3);
-      assertThat(ledger.configuration()).contains(block(0));
-    }
+      assertConfiguration(ledger, block(0));
+    });
   }
 
   @Test
@@ -366,24 +396,26 @@ public abstract class LedgerContract {
 
     simulateCrash(crashing);
 
-    try (Ledger ledger = open()) {
-      assertThat(ledger.configuration()).contains(block(0));
-    }
+    afterRestart(ledger -> {
+      assertConfiguration(ledger, block(0));
+    });
   }
 
   @Test
+  @Order(8)
   @DisplayName("block numbers are unsigned")
   void numbersAreUnsigned() {
     try (Ledger ledger = open()) {
       append(ledger, Long.MAX_VALUE, Long.MIN_VALUE);
 
-      assertThat(ledger.first()).isEqualTo(Long.MAX_VALUE);
-      assertThat(ledger.height()).isEqualTo(Long.MIN_VALUE + 1);
+      assertThat(ledger.first()).as("first()").isEqualTo(Long.MAX_VALUE);
+      assertThat(ledger.height()).as("height()").isEqualTo(Long.MIN_VALUE + 1);
       assertThat(ledger.read(Long.MIN_VALUE)).contains(block(Long.MIN_VALUE));
     }
   }
 
   @Test
+  @Order(9)
   @DisplayName("append compares block numbers as unsigned values")
   void numberBelowAnUnsignedHeightIsRejected() {
     try (Ledger ledger = open()) {
@@ -405,10 +437,10 @@ public abstract class LedgerContract {
         ledger.force();
         assertHas(ledger, lower, lower + 2);
       }
-      try (Ledger ledger = open()) {
+      afterRestart(ledger -> {
         assertHas(ledger, lower, lower + 2);
-        assertThat(ledger.configuration()).contains(block(lower + 1));
-      }
+        assertConfiguration(ledger, block(lower + 1));
+      });
     }
   }
 
