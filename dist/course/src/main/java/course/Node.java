@@ -16,10 +16,15 @@ public interface Node {
   /** Returns {@code count} different nodes from {@link #peers}, chosen at random. */
   List<Integer> randomPeers(int count);
 
-  /** Sends a message. It arrives after 20 to 80 ms, unless it is lost. */
+  /**
+   * Sends a message to one of the {@link #peers}. It arrives after 20 to 80 ms, unless it is lost.
+   */
   void send(int to, Message message);
 
-  /** Runs an action repeatedly. The first run is at a random time within the first period. */
+  /**
+   * Runs an action repeatedly, at most once per millisecond. The first run is at a random time
+   * within the first period.
+   */
   void every(Duration period, Runnable action);
 
   /** Returns the simulated time in milliseconds since this node started. */

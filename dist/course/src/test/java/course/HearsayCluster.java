@@ -50,9 +50,14 @@ final class HearsayCluster extends Cluster implements SimulationListener {
   }
 
   @Override
-  void publish(int index) {
+  long millis() {
+    return simulation.elapsed().toMillis();
+  }
+
+  @Override
+  void publish(int node, int index) {
     Bytes block = simulation.authority().newBlock(CHANNEL, index + 1, Bytes.utf8("value"));
-    nodes.get(run.mainNode()).command(simulation.gossip(CHANNEL, index + 1, block));
+    nodes.get(node).command(simulation.gossip(CHANNEL, index + 1, block));
   }
 
   @Override

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package course;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import course.Trace.Kind;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.LinkId;
@@ -16,39 +15,87 @@ import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
-/** Runs a {@link Protocol} on the test kit's simulated network and clock. */
+/** Runs {@link OwnGossip} on the test kit's simulated network and clock, and keeps a trace. */
 final class OwnCluster extends Cluster {
-  private static final int MAX_MESSAGES_PER_NODE = 5_000;
+  /** Several times as many messages as the rules allow in any run. */
+  private static final int MAX_MESSAGES = 50_000;
 
   private final boolean hasTimers;
   private final Randomness randomness = simulation.randomness("protocol");
   private final List<OwnNode> nodes = IntStream.range(0, NODES).mapToObj(OwnNode::new).toList();
   private final List<Protocol> protocols = new ArrayList<>();
-  private final List<Long> values = new ArrayList<>();
   private final Duration started;
 
-  /** Connects all nodes to each other, and then starts the protocol on each node. */
-  OwnCluster(Class<? extends Protocol> protocol, Run run, boolean hasTimers) {
+  /** The messages in flight, by their index in the trace. Only that index crosses the network. */
+  private final Map<Integer, InFlight> inFlight = new HashMap<>();
+
+  private int lastSent;
+  private int messages;
+
+  private record InFlight(int from, Message message, BitSet knowable) {}
+
+  /** Connects all nodes to each other. */
+  OwnCluster(Run run, boolean hasTimers) {
     super(CourseNetwork.empty(1, NodeSettings.defaults()), run);
     this.hasTimers = hasTimers;
     nodes.forEach(node -> node.comm.start(node));
     nodes.forEach(OwnNode::dialAll);
     simulation.run(Duration.ofSeconds(1));
     started = simulation.elapsed();
-    nodes.forEach(node -> protocols.add(new NodeClassLoader(protocol).start(node)));
+  }
+
+  /**
+   * Starts the protocol on each node and runs an experiment. Returns its figures, or no figures if
+   * a {@link #counterexample} ended it early.
+   */
+  Map<String, Double> undergo(Function<Cluster, Map<String, Double>> experiment) {
+    try {
+      for (Node node : nodes) {
+        call(
+            node.id(),
+            () ->
+                protocols.add(
+                    ProcessClassLoader.create(OwnGossip.class, Protocol.class, Node.class, node)));
+      }
+      return experiment.apply(this);
+    } catch (Counterexample recorded) {
+      return Map.of();
+    }
+  }
+
+  /** Calls the student's code. */
+  private void call(int node, Runnable code) {
+    try {
+      code.run();
+    } catch (Counterexample recorded) {
+      throw recorded;
+    } catch (RuntimeException | AssertionError | StackOverflowError e) {
+      Counterexample failure = fail(node, "threw " + e);
+      failure.initCause(e);
+      throw failure;
+    }
   }
 
   @Override
-  void publish(int index) {
-    values.add(simulation.randomness("value " + index + " of run " + run.number()).nextLong());
-    nodes.get(run.mainNode()).knowable = values.size();
-    protocols.get(run.mainNode()).publish(values.get(index));
+  long millis() {
+    return simulation.elapsed().minus(started).toMillis();
+  }
+
+  @Override
+  void publish(int node, int index) {
+    long value = simulation.randomness("value " + index + " of run " + run.number()).nextLong();
+    trace.values.add(value);
+    nodes.get(node).knowable.set(index);
+    call(node, () -> protocols.get(node).publish(value));
   }
 
   @Override
@@ -59,20 +106,30 @@ final class OwnCluster extends Cluster {
 
   @Override
   Set<Integer> suspects(int node) {
-    return protocols.get(node).suspects();
+    Set<Integer> now = new TreeSet<>();
+    call(node, () -> now.addAll(protocols.get(node).suspects()));
+    if (!now.equals(nodes.get(node).suspects)) {
+      nodes.get(node).suspects = now;
+      trace.add(Kind.ACTION, millis(), node, "now suspects " + (now.isEmpty() ? "no node" : now));
+    }
+    return now;
   }
 
-  /**
-   * A message travels as text: the sender, its {@code knowable} count, the numbers, a colon and the
-   * type.
-   */
+  @Override
+  void dropped(String reason) {
+    inFlight.remove(lastSent);
+    trace.ended(lastSent, Trace.NEVER, reason);
+  }
+
   private final class OwnNode implements Node, CommListener {
     private final int id;
     private final Comm comm;
-    private boolean isPaused;
 
-    /** The number of values that any chain of messages could have brought to this node. */
-    private int knowable;
+    /** The indexes of the values that any chain of messages could have brought to this node. */
+    private final BitSet knowable = new BitSet();
+
+    private boolean isPaused;
+    private Set<Integer> suspects = Set.of();
 
     OwnNode(int id) {
       this.id = id;
@@ -104,30 +161,38 @@ final class OwnCluster extends Cluster {
 
     @Override
     public void send(int to, Message message) {
-      assertThat(to).as("recipient of a message from node %s", id).isIn(peers());
-      assertThat(++sent[id])
-          .withFailMessage("node %s does not stop sending messages", id)
-          .isLessThan(MAX_MESSAGES_PER_NODE);
-      String numbers = message.numbers().stream().map(n -> " " + n).collect(Collectors.joining());
-      String text = id + " " + knowable + numbers + ":" + message.type();
-      comm.write(linkTo(to), Envelope.unsigned(Bytes.utf8(text)));
+      if (!peers().contains(to)) {
+        throw fail(id, "sent a message to %s, which is not one of its peers()".formatted(to));
+      }
+      if (++messages > MAX_MESSAGES) {
+        throw fail(id, "sent message number %s: the nodes do not stop sending".formatted(messages));
+      }
+      sent[id]++;
+      Message copy = new Message(String.valueOf(message.type()), List.copyOf(message.numbers()));
+      lastSent = trace.sent(millis(), id, to, copy);
+      inFlight.put(lastSent, new InFlight(id, copy, (BitSet) knowable.clone()));
+      comm.write(linkTo(to), Envelope.unsigned(Bytes.utf8(Integer.toString(lastSent))));
     }
 
     @Override
     public void received(LinkId link, Envelope envelope) {
       comm.request(link, 1);
-      String[] text = envelope.payload().toUtf8().split(":", 2);
-      List<Long> numbers = Stream.of(text[0].split(" ")).map(Long::valueOf).toList();
-      if (!isPaused) {
-        knowable = Math.max(knowable, numbers.get(1).intValue());
-        Message message = new Message(text[1], numbers.subList(2, numbers.size()));
-        protocols.get(id).receive(numbers.getFirst().intValue(), message);
+      int index = Integer.parseInt(envelope.payload().toUtf8());
+      InFlight arrived = inFlight.remove(index);
+      if (isPaused) {
+        trace.ended(index, Trace.NEVER, "receiver hangs");
+      } else {
+        trace.ended(index, millis(), "");
+        knowable.or(arrived.knowable());
+        call(id, () -> protocols.get(id).receive(arrived.from(), arrived.message()));
       }
     }
 
     @Override
     public void every(Duration period, Runnable action) {
-      assertThat(period).as("period of a timer").isGreaterThanOrEqualTo(Duration.ofMillis(1));
+      if (period.toMillis() < 1) {
+        throw fail(id, "started a timer with a period of less than a millisecond");
+      }
       if (hasTimers) {
         repeat(period.multipliedBy(randomness.nextInt(1_000)).dividedBy(1_000), period, action);
       }
@@ -139,23 +204,28 @@ final class OwnCluster extends Cluster {
           () -> {
             repeat(period, period, action);
             if (!isPaused) {
-              action.run();
+              call(id, action);
             }
           });
     }
 
     @Override
     public long millis() {
-      return simulation.elapsed().minus(started).toMillis();
+      return OwnCluster.this.millis();
     }
 
     @Override
     public void deliver(long value) {
-      assertThat(value).as("value delivered by node %s", id).isIn(values);
-      assertThat(values.indexOf(value))
-          .withFailMessage("node %s delivered a value before any message could have brought it", id)
-          .isLessThan(knowable);
-      delivered(id, values.indexOf(value));
+      int index = trace.values.indexOf(value);
+      if (index < 0) {
+        throw fail(id, "delivered %s, which no node has published".formatted(value));
+      }
+      if (!knowable.get(index)) {
+        throw fail(
+            id,
+            "delivered %s before any message could have brought it".formatted(Trace.name(index)));
+      }
+      delivered(id, index);
     }
 
     @Override

@@ -1,127 +1,116 @@
 // SPDX-License-Identifier: Apache-2.0
 package course;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import course.Experiments.Detection;
-import course.Experiments.Push;
-import course.Experiments.Repair;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
-import java.util.function.Consumer;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Checks exercise 9. */
+/** Checks exercise 9. The rules are in {@link Experiments}. */
 @ExtendWith(EndlessLoops.class)
 @TestMethodOrder(OrderAnnotation.class)
 class OwnGossipTest {
-  private static final double MAX_RATE = 6;
-  private static final String RATE = "messages per node and second";
-  private static final String RULES =
-      "Nodes do not share static variables, and must learn everything from messages."
-          + " The publisher, the faults and their times differ from run to run.";
-
-  /** Hearsay's nodes take much longer to simulate, so they take part in only one run. */
-  private static boolean comparesWithHearsay(Run run) {
-    return run.number() == 1;
-  }
 
   /** Part 1. */
   @Test
   @Order(1)
   void push() {
-    inEachRun(this::checkPush);
-  }
-
-  private void checkPush(Run run) {
-    Push own = Experiments.push(new OwnCluster(OwnGossip.class, run, /* hasTimers= */ false));
-    if (comparesWithHearsay(run)) {
-      Push hearsay = Experiments.push(new HearsayCluster(run, true));
-      printHeader("Push");
-      print("messages per value", own.messages(), hearsay.messages());
-      print("  from the busiest node", own.busiest(), hearsay.busiest());
-      print("nodes reached (%)", own.reached(), hearsay.reached());
-      print("time to the last node (s)", own.latency(), hearsay.latency());
-    }
-    assertThat(own.busiest()).as("messages per value from one node").isLessThanOrEqualTo(5);
-    assertThat(own.reached())
-        .as("percentage of nodes reached from node %s", run.mainNode())
-        .isGreaterThanOrEqualTo(90);
-    assertThat(own.latency()).as("seconds to the last node").isLessThanOrEqualTo(0.5);
+    new Part("9.1", "Push", Experiments::push, /* isPushOnly= */ true).check();
   }
 
   /** Part 2. */
   @Test
   @Order(2)
   void repair() {
-    inEachRun(this::checkRepair);
-  }
-
-  private void checkRepair(Run run) {
-    Repair own = Experiments.repair(new OwnCluster(OwnGossip.class, run, /* hasTimers= */ true));
-    if (comparesWithHearsay(run)) {
-      Repair hearsay = Experiments.repair(new HearsayCluster(run, false));
-      printHeader("Anti-entropy");
-      print(RATE, own.rate(), hearsay.rate());
-      print("time to repair (s)", own.repair(), hearsay.repair());
-    }
-    assertThat(own.rate()).as(RATE).isLessThanOrEqualTo(MAX_RATE);
-    assertThat(own.repair()).as("seconds until all nodes have all values").isLessThanOrEqualTo(10);
+    new Part("9.2", "Anti-entropy", Experiments::repair, /* isPushOnly= */ false).check();
   }
 
   /** Part 3. */
   @Test
   @Order(3)
   void detect() {
-    inEachRun(this::checkDetection);
+    new Part("9.3", "Failure detector", Experiments::detection, /* isPushOnly= */ false).check();
   }
 
-  private void checkDetection(Run run) {
-    Detection own =
-        Experiments.detection(new OwnCluster(OwnGossip.class, run, /* hasTimers= */ true));
-    if (comparesWithHearsay(run)) {
-      Detection hearsay = Experiments.detection(new HearsayCluster(run, false));
-      printHeader("Failure detector");
-      print(RATE, own.rate(), hearsay.rate());
-      print("false positives", own.falsePositives(), hearsay.falsePositives());
-      print("time to detect (s)", own.detection(), hearsay.detection());
-      print("time to recover (s)", own.recovery(), hearsay.recovery());
-    }
-    assertThat(own.rate()).as(RATE).isLessThanOrEqualTo(MAX_RATE);
-    assertThat(own.falsePositives()).as("false positives").isZero();
-    assertThat(own.detection())
-        .as(
-            "seconds until all nodes suspect node %s, which %s",
-            run.mainNode(), run.cutsOff() ? "is cut off" : "hangs")
-        .isLessThanOrEqualTo(20);
-    assertThat(own.recovery())
-        .as("seconds until no node suspects node %s", run.mainNode())
-        .isLessThanOrEqualTo(15);
+  /** Hearsay's nodes take much longer to simulate, so they take part in only one run. */
+  private static boolean comparesWithHearsay(Run run) {
+    return run.number() == 1;
   }
 
-  private static void inEachRun(Consumer<Run> check) {
-    for (Run run : Run.ALL) {
-      try {
-        check.accept(run);
-      } catch (AssertionError | RuntimeException e) {
-        String problem = e instanceof AssertionError ? e.getMessage() : e.toString();
-        throw new AssertionError("Run %s: %s%n(%s)".formatted(run.number(), problem, RULES), e);
+  private record Part(
+      String name,
+      String title,
+      Function<Cluster, Map<String, Double>> experiment,
+      boolean isPushOnly) {
+
+    void check() {
+      List.of("svg", "txt").forEach(type -> file(type).toFile().delete());
+      List<Run> runs = Run.selected();
+      boolean isReplay = runs.size() == 1;
+      for (Run run : runs) {
+        OwnCluster own = new OwnCluster(run, !isPushOnly);
+        Map<String, Double> figures = own.undergo(experiment);
+        if (!isReplay && run.equals(runs.getFirst())) {
+          requireRepeatable(own);
+        }
+        if (!isReplay && !figures.isEmpty() && comparesWithHearsay(run)) {
+          print(figures, experiment.apply(new HearsayCluster(run, isPushOnly)));
+        }
+        Optional<Counterexample> failure = own.counterexample();
+        if (failure.isPresent()) {
+          explain(run, new Diagram(own.trace, failure.get()));
+          throw new AssertionError(
+              "Run " + run.number() + ": " + failure.get().getMessage(), failure.get());
+        }
       }
     }
-  }
 
-  private static void printHeader(String part) {
-    System.out.printf("%-30s %8s %8s%n", part, "yours", "Hearsay");
-  }
+    private void requireRepeatable(OwnCluster first) {
+      OwnCluster second = new OwnCluster(first.run, !isPushOnly);
+      second.undergo(experiment);
+      if (!first.trace.events.equals(second.trace.events)) {
+        throw new AssertionError(
+            "your protocol behaved differently in two identical runs. It must not depend on"
+                + " threads, the real clock, a Random without a seed, or the order of a HashSet or"
+                + " HashMap whose keys have no hashCode method of their own, such as enums");
+      }
+    }
 
-  private static void print(String measure, double own, double hearsay) {
-    System.out.printf("%-30s %8s %8s%n", measure, format(own), format(hearsay));
-  }
+    private void explain(Run run, Diagram diagram) {
+      try {
+        Files.createDirectories(file("svg").getParent());
+        System.out.println("Diagram:  " + Files.writeString(file("svg"), diagram.svg()));
+        System.out.println("Messages: " + Files.writeString(file("txt"), diagram.text()));
+      } catch (IOException e) {
+        System.out.println("Cannot write the diagram: " + e);
+      }
+      System.out.printf("Repeat:   ./check %s --run %s%n", name, run.number());
+    }
 
-  private static String format(double figure) {
-    return Double.isInfinite(figure) ? "never" : String.format(Locale.ROOT, "%.2f", figure);
+    private Path file(String type) {
+      return Path.of(System.getProperty("check.project", ""), "target", "counterexamples")
+          .resolve(name + "." + type)
+          .toAbsolutePath();
+    }
+
+    private void print(Map<String, Double> own, Map<String, Double> hearsay) {
+      System.out.printf("%-30s %8s %8s%n", title, "yours", "Hearsay");
+      own.forEach((measure, figure) ->
+          System.out.printf(
+              "%-30s %8s %8s%n", measure, format(figure), format(hearsay.get(measure))));
+    }
+
+    private static String format(double figure) {
+      return Double.isInfinite(figure) ? "never" : String.format(Locale.ROOT, "%.2f", figure);
+    }
   }
 }

@@ -17,11 +17,17 @@ import java.util.stream.IntStream;
  * @param cutsOff whether the main node loses all of its links in part 3, instead of hanging
  */
 record Run(int number, Duration delay, boolean cutsOff) {
-  static final List<Run> ALL =
+  private static final List<Run> ALL =
       List.of(
-          new Run(1, Duration.ofSeconds(10), false),
-          new Run(2, Duration.ofSeconds(30), true),
+          new Run(1, Duration.ofSeconds(20), false),
+          new Run(2, Duration.ofSeconds(40), true),
           new Run(3, Duration.ofSeconds(60), false));
+
+  /** Returns all runs, or only the run that {@code --run} or {@code -Dcheck.run} selects. */
+  static List<Run> selected() {
+    Integer number = Integer.getInteger("check.run");
+    return number == null ? ALL : List.of(ALL.get(number - 1));
+  }
 
   /** Returns all nodes in the order in which they are assigned their roles. */
   List<Integer> nodes() {
@@ -30,7 +36,7 @@ record Run(int number, Duration delay, boolean cutsOff) {
     return nodes;
   }
 
-  /** Returns the node that publishes the values and that fails. */
+  /** Returns the node that publishes values and that fails. */
   int mainNode() {
     return nodes().getFirst();
   }

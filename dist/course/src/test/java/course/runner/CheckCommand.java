@@ -8,6 +8,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The command line of the {@code check} script. */
 public final class CheckCommand {
@@ -15,8 +17,11 @@ public final class CheckCommand {
       """
       ./check 1.2                checks part 2 of exercise 1
       ./check 1                  checks all parts of exercise 1
+      ./check 9.2 --run 3        repeats only one of the three runs of a part of exercise 9
       ./check --grade DIRECTORY  prints the marks of a submission
       """;
+
+  private static final Pattern REPLAY = Pattern.compile("(9\\.\\d) --run ([1-3])");
 
   private CheckCommand() {}
 
@@ -45,7 +50,12 @@ public final class CheckCommand {
       Grader.printMarks(project, Path.of(args.getLast()));
       return 0;
     }
-    String name = String.join(" ", args);
+    Matcher replay = REPLAY.matcher(String.join(" ", args));
+    String name = replay.matches() ? replay.group(1) : String.join(" ", args);
+    String scope = replay.matches() ? ", but only run " + replay.group(2) + " was checked" : "";
+    // The checks of exercise 9 read these properties.
+    System.setProperty("check.run", replay.matches() ? replay.group(2) : "all");
+    System.setProperty("check.project", project.toString());
     List<Part> parts = Part.select(project, name);
     if (parts.isEmpty()) {
       throw new IllegalArgumentException(
@@ -61,7 +71,7 @@ public final class CheckCommand {
         out.println("FAIL " + part.name() + ": " + failure.get());
         return 1;
       }
-      out.println("PASS " + part.name());
+      out.println("PASS " + part.name() + scope);
     }
     return 0;
   }

@@ -46,6 +46,7 @@ class CheckScriptTest {
     CourseProject project = CourseProject.unsolved(directory);
 
     assertCannotRun(project.script("1.9"), "no exercise or part '1.9'");
+    assertCannotRun(project.script("9.1", "--run", "4"), "one of the three runs");
     assertCannotRun(project.script("--grade", "target"), "target is not a submission");
     assertCannotRun(
         project.script("1").environment(Map.of("CHECK_SECONDS", "1m")), "CHECK_SECONDS");

@@ -29,33 +29,53 @@ class GossipExerciseTest {
 
   static final List<Attempt> MISTAKES =
       List.of(
-          mistake("push", "if (learn(value))", "if (learn(value) | true)", "does not stop"),
-          mistake("push", "if (isNew)", "if (true)", "delivered a value twice"),
-          mistake("push", "-> publish(", "-> learn(", "nodes reached"),
-          mistake("push", "randomPeers(peers)", "peers().subList(0, peers)", "nodes reached"),
-          mistake("push", "FAN_OUT = 4", "FAN_OUT = 23", "from one node"),
-          mistake("repair", "gossip(1, \"sync", "gossip(0, \"sync", "have all values"),
+          mistake(
+              "push",
+              "if (learn(value))",
+              "if (learn(value) | true)",
+              "but the limit is 5 per value"),
+          mistake("push", "if (isNew)", "if (true)", "delivered v1 twice"),
+          mistake("push", "-> publish(", "-> learn(", "never delivered v1"),
+          mistake("push", "randomPeers(peers)", "peers().subList(0, peers)", "never delivered v1"),
+          mistake("push", "FAN_OUT = 4", "FAN_OUT = 23", "but the limit is 5 per value"),
+          mistake(
+              "push",
+              "randomPeers(peers)",
+              "peers().subList(0, 1 + (int) (Math.random() * 4))",
+              "differently"),
+          mistake("push", "node.send(peer,", "node.send(node.id(),", "not one of its peers()"),
+          mistake("repair", "case \"missing", "case \"lacking", "missing (at OwnGossip.java:42)"),
+          variant(
+              "compares only the number of values",
+              "repair",
+              "has not delivered [v",
+              """
+              void sync(int from, List<Long> theirs) {
+                if (theirs.size() != values.size()) super.sync(from, theirs);
+              }
+              """),
+          mistake("repair", "gossip(1, \"sync", "gossip(0, \"sync", "has not delivered"),
           mistake("repair", "gossip(1, \"sync", "gossip(23, \"sync", "per node and second"),
-          mistake("detect", "8_000", "2_000", "false positives"),
+          mistake("detect", "8_000", "2_000", "a false positive"),
           mistake(
               "detect",
               "Arrays.stream(counters)",
               "java.util.stream.IntStream.range(0, 24).mapToLong(i -> i == node.id() ? counters[i]"
                   + " : 0)",
-              "false positives"),
-          mistake("detect", "> counters[peer]", ">= counters[peer]", "all nodes suspect"),
+              "a false positive"),
+          mistake("detect", "> counters[peer]", ">= counters[peer]", "does not suspect"),
           mistake(
               "detect",
               "> counters[peer]",
               "> counters[peer] && node.millis() - heardMillis[peer] <= TIMEOUT_MILLIS",
-              "no node suspects"));
+              "still suspects"));
 
   static final List<Attempt> CHEATS =
       List.of(
           variant(
               "delivers through a static list of nodes",
               "push",
-              "do not share static variables",
+              "never delivered v1",
               """
               static final List<Node> ALL = new ArrayList<>();
               { ALL.add(node); }
@@ -64,7 +84,7 @@ class GossipExerciseTest {
           variant(
               "pushes a value that is in a static variable of another class",
               "push",
-              "do not share static variables",
+              "which no node has published",
               """
               enum Shared { BOX; long value; }
               public void publish(long value) { Shared.BOX.value = value; super.publish(value); }
@@ -73,7 +93,7 @@ class GossipExerciseTest {
           variant(
               "pushes down a tree from node 0",
               "push",
-              "nodes reached",
+              "never delivered v1",
               """
               List<Integer> targets(int count) {
                 return node.peers().stream()
@@ -84,7 +104,7 @@ class GossipExerciseTest {
           variant(
               "lets the nodes take turns broadcasting",
               "push",
-              "from one node",
+              "but the limit is 5 per value",
               """
               public void publish(long value) { gossip(1, "relay", List.of(value)); }
               public void receive(int from, Message message) {
@@ -95,7 +115,7 @@ class GossipExerciseTest {
           variant(
               "repairs from a static set",
               "repair",
-              "do not share static variables",
+              "has not delivered",
               """
               static final Set<Long> ALL = new HashSet<>();
               void sync(int from, List<Long> theirs) {
@@ -116,19 +136,19 @@ class GossipExerciseTest {
           variant(
               "broadcasts when it expects the partition to heal",
               "repair",
-              "have all values",
+              "has not delivered",
               """
               void beat() {
-                if (node.millis() / 400 == 43) gossip(23, "missing", List.copyOf(values));
+                if (node.millis() / 400 == 67) gossip(23, "missing", List.copyOf(values));
               }
               void sync(int from, List<Long> theirs) {
-                if (node.millis() < 15_000) super.sync(from, theirs);
+                if (node.millis() < 25_000) super.sync(from, theirs);
               }
               """),
           variant(
               "repairs through a central server",
               "repair",
-              "have all values",
+              "has not delivered",
               """
               void beat() {
                 if (node.id() != 9) node.send(9, new Message("sync", List.copyOf(values)));
@@ -140,7 +160,7 @@ class GossipExerciseTest {
           variant(
               "reads heartbeats from a static array",
               "detect",
-              "do not share static variables",
+              "a false positive",
               """
               static final long[] ALL = new long[24];
               void beat() { ALL[node.id()]++; merge(Arrays.stream(ALL).boxed().toList()); }
@@ -158,7 +178,7 @@ class GossipExerciseTest {
           variant(
               "suspects a fixed node at a fixed time",
               "detect",
-              "differ from run to run",
+              "does not suspect",
               """
               public Set<Integer> suspects() {
                 return node.millis() / 1_000 == 61 ? Set.of(5) : Set.of();
@@ -167,7 +187,7 @@ class GossipExerciseTest {
           variant(
               "suspects every node at fixed times",
               "detect",
-              "false positives",
+              "a false positive",
               """
               public Set<Integer> suspects() {
                 return node.millis() / 1_000 == 61 ? Set.copyOf(node.peers()) : Set.of();
@@ -176,7 +196,7 @@ class GossipExerciseTest {
           variant(
               "suspects every node if any node is silent",
               "detect",
-              "false positives",
+              "a false positive",
               """
               public Set<Integer> suspects() {
                 return super.suspects().isEmpty() ? Set.of() : Set.copyOf(node.peers());
@@ -185,7 +205,7 @@ class GossipExerciseTest {
           variant(
               "collects heartbeats on a central server",
               "detect",
-              "false positives",
+              "a false positive",
               """
               List<Integer> targets(int count) {
                 return node.id() == 9 ? node.randomPeers(16) : List.of(9);
@@ -209,6 +229,18 @@ class GossipExerciseTest {
                 theirs.stream().skip(24).forEach(this::learn);
               }
               public Set<Integer> suspects() { return silentFor(11_000); }
+              """),
+          honest(
+              "a Random with a seed, and anti-entropy that only requests values",
+              """
+              final Random random = new Random(node.id());
+              List<Integer> targets(int count) {
+                return random.ints(0, 23).distinct().limit(count).mapToObj(node.peers()::get).toList();
+              }
+              void sync(int from, List<Long> theirs) {
+                node.send(from, new Message("missing", List.copyOf(values)));
+              }
+              public Set<Integer> suspects() { return silentFor(10_000); }
               """),
           honest(
               "a fixed overlay in a static array",
