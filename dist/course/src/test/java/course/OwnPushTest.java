@@ -5,13 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.testkit.contracts.DisseminationStrategyContract;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Checks exercise 4. */
 @ExtendWith(EndlessLoops.class)
 class OwnPushTest extends DisseminationStrategyContract {
-  private static final int MOST_COPIES = 6;
+  /** The margins exceed the variation between runs, so a copy of Fabric's push cannot pass. */
+  private static final int PERCENT_OF_FABRIC = 90;
 
   @Override
   protected StrategyProvider strategies() {
@@ -20,24 +22,25 @@ class OwnPushTest extends DisseminationStrategyContract {
 
   /** Part 1. */
   @Test
+  @Order(0)
   void copies() {
     PushMeasurement own = PushMeasurement.of(strategies(), 0);
-    assertThat(own.violations()).isEmpty();
-    assertThat(own.most()).as("copies per block from one node").isLessThanOrEqualTo(MOST_COPIES);
+    own.assertSound();
     PushMeasurement fabric = PushMeasurement.ofFabric(0);
 
     System.out.printf("fabric-push: %s%nown: %s%n", fabric, own);
     assertThat(own.pushed())
-        .withFailMessage("push reaches fewer than a third of the nodes")
+        .withFailMessage(
+            "push reaches %s%% of the nodes, which is fewer than a third",
+            (int) (100 * own.pushed()))
         .isGreaterThanOrEqualTo(1.0 / 3);
-    assertThat(own.copies()).as("total copies per block").isLessThan(fabric.copies());
+    own.assertCopiesAtMost(fabric.copies() * PERCENT_OF_FABRIC / 100);
   }
 
   /** Part 2, together with all other tests of this class. */
   @Test
   void time() {
-    PushMeasurement own = PushMeasurement.of(strategies(), 0);
-    PushMeasurement fabric = PushMeasurement.ofFabric(0);
-    assertThat(own.lastNode()).as("median time to last node").isLessThan(fabric.lastNode());
+    PushMeasurement.of(strategies(), 0)
+        .assertTimeAtMost(PERCENT_OF_FABRIC, PushMeasurement.ofFabric(0));
   }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package course;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.hearsay.domain.message.Content.DataMessage;
 import dev.hearsay.domain.routing.FabricPush;
 import dev.hearsay.domain.routing.PushSettings;
@@ -37,6 +39,7 @@ record PushMeasurement(
     double copies, Duration lastNode, int most, double pushed, List<Violation> violations) {
   static final int NODES = 24;
 
+  private static final int MOST_COPIES = 6;
   private static final String PUBLISHER = "org1-peer0";
 
   /** Simulations are deterministic, so the parts of a check can share a cached result. */
@@ -80,6 +83,51 @@ record PushMeasurement(
   static PushMeasurement ofFabric(int lostPerMille) {
     return of(
         PushSettings.defaults().withStrategy(FabricPush.NAME).strategyProvider(), lostPerMille);
+  }
+
+  /** Asserts the rules that apply to every strategy in exercises 4 and 5. */
+  void assertSound() {
+    assertNone(violations, "your strategy");
+    assertThat(most)
+        .withFailMessage(
+            "a node sent %s copies of one block, but the limit is %s", most, MOST_COPIES)
+        .isLessThanOrEqualTo(MOST_COPIES);
+  }
+
+  void assertCopiesAtMost(double limit) {
+    assertThat(copies)
+        .withFailMessage(() ->
+            String.format(
+                Locale.ROOT,
+                "the network sends %.1f copies per block, but the limit is %.1f",
+                copies,
+                limit))
+        .isLessThanOrEqualTo(limit);
+  }
+
+  /** Asserts that the median time is at most a percentage of the time of Fabric's push. */
+  void assertTimeAtMost(int percent, PushMeasurement fabric) {
+    long limit = fabric.lastNode.toMillis() * percent / 100;
+    assertThat(lastNode.toMillis())
+        .withFailMessage(
+            "the median time to the last node is %s ms, but the limit is %s ms (%s%% of Fabric's)",
+            lastNode.toMillis(), limit, percent)
+        .isLessThanOrEqualTo(limit);
+  }
+
+  /** Fails with the first violation, if there is one. */
+  static void assertNone(List<Violation> violations, String culprit) {
+    if (!violations.isEmpty()) {
+      Violation first = violations.getFirst();
+      throw new AssertionError(
+          String.format(
+              Locale.ROOT,
+              "%s breaks the invariant '%s' after %.1f s: %s",
+              culprit,
+              first.rule(),
+              first.at().toMillis() / 1_000.0,
+              first.detail()));
+    }
   }
 
   @Override
