@@ -18,7 +18,7 @@ import java.util.List;
  */
 public final class LeakingPush implements DisseminationStrategy {
   /** A seed that causes a block to leak out of its channel. */
-  public static final long SEED = 6;
+  public static final long SEED = 5;
 
   private final FabricPush push;
   private List<NetworkMember> lastKnown = List.of();

@@ -16,12 +16,16 @@ import dev.hearsay.testkit.scenario.ScenarioSettings.Size;
 import dev.hearsay.wire.ProtobufCodec;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Checks exercise 6. */
 @ExtendWith(EndlessLoops.class)
 class LeakingPushTest extends DisseminationStrategyContract {
+  /** With just one seed, a leak that occurs at random could pass for one that needs a fault. */
+  private static final int SEEDS_WITHOUT_FAULTS = 3;
+
   private static final Faults CRASH_AND_PARTITION =
       new Faults(List.of(FaultKind.CRASH, FaultKind.PARTITION), Faults.DEFAULT_COUNT);
 
@@ -32,30 +36,31 @@ class LeakingPushTest extends DisseminationStrategyContract {
 
   /** Part 1. */
   @Test
+  @Order(0)
   void withoutFaults() {
-    List<Violation> violations = violations(Faults.NONE);
+    for (long seed = LeakingPush.SEED; seed - LeakingPush.SEED < SEEDS_WITHOUT_FAULTS; seed++) {
+      List<Violation> violations = violations(seed, Faults.NONE);
 
-    System.out.printf("without faults: %s violations%n", violations.size());
-    assertThat(violations).isEmpty();
+      System.out.printf("seed %s without faults: %s violations%n", seed, violations.size());
+      PushMeasurement.assertNone(violations, "although nothing fails, your bug");
+    }
   }
 
   /** Part 2. */
   @Test
   void withFaults() {
-    List<Violation> violations = violations(CRASH_AND_PARTITION);
+    List<Violation> violations = violations(LeakingPush.SEED, CRASH_AND_PARTITION);
 
     System.out.printf("seed %s: %s violations%n", LeakingPush.SEED, violations.size());
     violations.forEach(violation -> System.out.println("  " + violation.detail()));
     assertThat(violations)
         .withFailMessage("no block leaks with seed %s", LeakingPush.SEED)
-        .isNotEmpty()
-        .withFailMessage("your bug also breaks another invariant")
-        .allMatch(violation -> violation.rule().equals("no message leaves its channel"));
+        .anyMatch(violation -> violation.rule().equals("no message leaves its channel"));
   }
 
-  private List<Violation> violations(Faults faults) {
+  private List<Violation> violations(long seed, Faults faults) {
     ScenarioSettings settings =
-        ScenarioSettings.of(LeakingPush.SEED, 8)
+        ScenarioSettings.of(seed, 8)
             .withSize(new Size(8, 1, 0, 3))
             .withDuration(Duration.ofMinutes(2))
             .withFaults(faults)

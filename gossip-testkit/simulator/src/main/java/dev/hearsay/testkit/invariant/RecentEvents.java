@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * The last {@value #KEPT} events of each node, excluding the events that occur for every message.
@@ -19,6 +20,10 @@ import java.util.Map;
 final class RecentEvents implements SimulationListener {
 
   static final int KEPT = 20;
+
+  /** The value of a {@link Duration} field in the text of a record. */
+  private static final Pattern DURATION =
+      Pattern.compile("(?<==)PT(\\d{1,9}H)?(\\d{1,2}M)?\\d{1,2}(\\.\\d{1,9})?S(?=[,\\]])");
 
   private final Simulation simulation;
   private final Map<String, Deque<TimedEvent>> byNode = new HashMap<>();
@@ -52,10 +57,16 @@ final class RecentEvents implements SimulationListener {
   List<String> of(String... nodes) {
     List<String> lines = new ArrayList<>();
     for (String node : nodes) {
-      byNode
-          .getOrDefault(node, new ArrayDeque<>())
-          .forEach(event -> lines.add(event.at() + " " + node + " " + event.event()));
+      byNode.getOrDefault(node, new ArrayDeque<>()).forEach(event -> lines.add(line(node, event)));
     }
     return lines;
+  }
+
+  private static String line(String node, TimedEvent timed) {
+    String event =
+        DURATION
+            .matcher(timed.event().toString())
+            .replaceAll(field -> Violation.seconds(Duration.parse(field.group())));
+    return Violation.seconds(timed.at()) + " " + node + " " + event;
   }
 }

@@ -2,6 +2,7 @@
 package dev.hearsay.testkit.invariant;
 
 import dev.hearsay.testkit.fault.FaultSchedule;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 
@@ -37,7 +38,8 @@ public record Violation(String rule, String detail, Duration at, Run run, List<S
    */
   @Override
   public String toString() {
-    String summary = "seed %s violates '%s' after %s: %s".formatted(run.seed(), rule, at, detail);
+    String summary =
+        "seed %s violates '%s' after %s: %s".formatted(run.seed(), rule, seconds(at), detail);
     if (events.isEmpty()) {
       return summary;
     }
@@ -54,5 +56,10 @@ public record Violation(String rule, String detail, Duration at, Run run, List<S
             run.schedule().text().indent(2).stripTrailing(),
             String.join("\n", events).indent(2).stripTrailing(),
             run.command());
+  }
+
+  /** Formats a duration to the millisecond, such as {@code 3.710 s}. */
+  static String seconds(Duration duration) {
+    return BigDecimal.valueOf(duration.toMillis(), 3) + " s";
   }
 }

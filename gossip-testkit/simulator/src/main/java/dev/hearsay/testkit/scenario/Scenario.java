@@ -232,9 +232,7 @@ public final class Scenario {
   public ScenarioReport run() {
     startInitialNodes();
     boolean hasFormed = awaitMembership();
-    if (hasFormed && settings.links().areLimited() && !settings.commits()) {
-      // Wait for the channel to form. Blocks published any earlier would be pulled instead of
-      // pushed, which would distort the measurement.
+    if (hasFormed && awaitsChannels()) {
       pollUntil(() -> channels.keySet().stream().allMatch(this::isFormed), recovery());
     }
     Duration formed = simulation.elapsed();
@@ -263,6 +261,16 @@ public final class Scenario {
     simulation.run(nonNegative(settings.duration().minus(simulation.elapsed())));
     invariants.checkAtRest();
     return report(hasFormed, formed, healed);
+  }
+
+  /**
+   * Returns whether blocks and faults wait until the members of each channel know each other. On
+   * limited uplinks, earlier blocks would be pulled instead of pushed, which would distort the
+   * measurement. With two channels, a strategy would see one of them without peers, and a leak that
+   * needs an empty channel would occur in every run instead of being caused by a fault.
+   */
+  private boolean awaitsChannels() {
+    return !settings.commits() && (settings.links().areLimited() || settings.size().insiders() > 0);
   }
 
   /**

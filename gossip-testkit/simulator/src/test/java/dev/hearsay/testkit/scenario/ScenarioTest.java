@@ -3,12 +3,21 @@ package dev.hearsay.testkit.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.domain.discovery.NetworkMember;
+import dev.hearsay.domain.emitter.EmitterSettings;
+import dev.hearsay.domain.port.Randomness;
+import dev.hearsay.domain.routing.DisseminationStrategy;
 import dev.hearsay.domain.routing.FabricPush;
+import dev.hearsay.domain.routing.OutgoingMessage;
+import dev.hearsay.domain.routing.PeerMessage;
+import dev.hearsay.domain.routing.PushingNode;
+import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import dev.hearsay.wire.ProtobufCodec;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
@@ -54,6 +63,46 @@ class ScenarioTest {
     ScenarioReport report = run(SETTINGS.withSize(new ScenarioSettings.Size(8, 2, 1, 2)));
 
     assertThat(report.violations()).isEmpty();
+  }
+
+  @Test
+  void secondChannelHasPeersBeforeItsFirstBlock() {
+    List<Integer> eligiblePeers = new ArrayList<>();
+    StrategyProvider observed =
+        new StrategyProvider() {
+          @Override
+          public String name() {
+            return "observed";
+          }
+
+          @Override
+          public DisseminationStrategy create(PushingNode node) {
+            return new Observed(new FabricPush(3, node.settings().emitter()), eligiblePeers);
+          }
+        };
+
+    run(
+        SETTINGS
+            .withSize(new ScenarioSettings.Size(8, 1, 0, 3))
+            .withDuration(Duration.ofSeconds(20))
+            .withNodes(new ScenarioSettings.Nodes(observed, 1, false)));
+
+    assertThat(eligiblePeers).containsOnly(2, 7);
+  }
+
+  private record Observed(FabricPush push, List<Integer> eligiblePeers)
+      implements DisseminationStrategy {
+    @Override
+    public EmitterSettings batching() {
+      return push.batching();
+    }
+
+    @Override
+    public List<PeerMessage> selectTargets(
+        List<OutgoingMessage> blocks, List<NetworkMember> eligible, Randomness randomness) {
+      eligiblePeers.add(eligible.size());
+      return push.selectTargets(blocks, eligible, randomness);
+    }
   }
 
   /** There are more members than the tight bounds are made for. */
