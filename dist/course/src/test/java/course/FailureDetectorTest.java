@@ -40,13 +40,16 @@ class FailureDetectorTest {
     assertThat(slowest)
         .withFailMessage(
             "the slowest detection took %s ms, but the limit is 9 s", slowest.toMillis())
-        .isLessThan(Duration.ofSeconds(9));
+        .isLessThanOrEqualTo(Duration.ofSeconds(9));
   }
 
   /** Part 2. */
   @Test
   void loss() {
     Duration timeout = checkedTimeout();
+    assertThat(timeout.getNano())
+        .withFailMessage("the timeout must be a whole number of seconds")
+        .isZero();
     long deaths = 0;
     for (long seed = FIRST_SEED; seed <= LAST_SEED; seed++) {
       deaths += wrongDeaths(seed, timeout);
@@ -58,15 +61,19 @@ class FailureDetectorTest {
       deathsWithLess = wrongDeaths(seed, timeout.minus(SECOND));
     }
     assertThat(deathsWithLess)
-        .withFailMessage("a shorter timeout has no false positives either")
+        .withFailMessage(
+            "your timeout is not the shortest: %s s has no false positives either",
+            timeout.toSeconds() - 1)
         .isPositive();
   }
 
   private static Duration checkedTimeout() {
     Duration timeout = FailureDetector.timeout();
     assertThat(FailureDetector.interval())
-        .as("time between heartbeats")
-        .isBetween(Duration.ofSeconds(2), timeout.minus(SECOND));
+        .withFailMessage("a node may send at most one heartbeat every 2 s")
+        .isGreaterThanOrEqualTo(Duration.ofSeconds(2))
+        .withFailMessage("the timeout must be at least 1 s longer than the interval")
+        .isLessThanOrEqualTo(timeout.minus(SECOND));
     return timeout;
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.scenario;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.discovery.DiscoverySettings;
@@ -71,6 +72,7 @@ public final class Scenario {
   private final MembershipTimeline membership;
   private final BlockPropagation propagation;
   private final NetworkCounters counters;
+  private final FalsePositives falsePositives;
   private FaultSchedule schedule = FaultSchedule.NONE;
   private ActiveFaults activeFaults;
 
@@ -117,8 +119,10 @@ public final class Scenario {
     this.membership = new MembershipTimeline(simulation::elapsed, resolution);
     this.propagation =
         new BlockPropagation(simulation::elapsed, this::members, this::absentOrFaulty);
+    this.falsePositives = new FalsePositives(simulation, node -> activeFaults.affect(node));
 
-    List.of(membership, counters, propagation, recoverable).forEach(simulation::listen);
+    List.of(membership, counters, propagation, recoverable, falsePositives)
+        .forEach(simulation::listen);
     channels.values().forEach(simulation::listen);
     invariants.listeners().forEach(simulation::listen);
     if (settings.links().areLimited() && !settings.commits()) {
@@ -205,6 +209,16 @@ public final class Scenario {
     Map<CommitEvent, Long> sums = new EnumMap<>(CommitEvent.class);
     committing.forEach(channel -> channel.addCountsTo(sums));
     return sums;
+  }
+
+  /**
+   * Returns how many times a running node has been declared dead while no injected fault affected
+   * it or its observer. Unlike {@link ScenarioReport.Members#falseDeaths}, the count includes the
+   * deaths that lossy links explain.
+   */
+  @InternalApi
+  public long falsePositives() {
+    return falsePositives.count();
   }
 
   /** Returns how long the network may take to recover after the last fault. */

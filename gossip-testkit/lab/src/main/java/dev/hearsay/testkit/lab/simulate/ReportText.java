@@ -33,10 +33,11 @@ final class ReportText {
     this.report = report;
   }
 
-  static List<String> lines(ScenarioReport report, double wallSeconds) {
+  static List<String> lines(ScenarioReport report, long falsePositives, double wallSeconds) {
     ReportText text = new ReportText(report);
     text.schedule();
     text.members();
+    text.deaths(falsePositives);
     text.blocks();
     report.uplink().ifPresent(text::uplink);
     text.counts();
@@ -94,7 +95,14 @@ final class ReportText {
         (report.violations().isEmpty() ? "complete " : "waited ")
             + time(members.healed())
             + " after the end of faults and blocks");
-    entry("deaths", count(members.falseDeaths()) + " false");
+  }
+
+  private void deaths(long falsePositives) {
+    entry(
+        "deaths",
+        report.settings().links().areLossy()
+            ? count(falsePositives) + " false, which is not a violation on lossy links"
+            : count(report.members().falseDeaths()) + " false");
   }
 
   private void blocks() {

@@ -93,7 +93,7 @@ public final class SimulateCommand extends BaseCommand {
     if (settings.commits()) {
       output.print(ReportFormat.counts("commits", byName(scenario.commitCounts())));
     }
-    output.print(ReportText.lines(report, wallSeconds));
+    output.print(ReportText.lines(report, scenario.falsePositives(), wallSeconds));
     if (options.map) {
       output.print(MembershipMatrix.lines(scenario.membershipSnapshot()));
     }

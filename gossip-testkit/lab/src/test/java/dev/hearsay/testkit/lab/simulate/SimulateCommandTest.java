@@ -161,7 +161,25 @@ class SimulateCommandTest {
     assertThat(run.out())
         .contains("the network never formed")
         .contains("seed 1 violates 'membership converges'")
-        .contains("did not know each other within");
+        .contains("did not know each other within")
+        .doesNotContainPattern("PT\\d");
+  }
+
+  @Test
+  void deathsThatLossCausesAreCountedButAreNoViolation() {
+    CommandResult run =
+        new SimulateCli("--nodes=6 --orgs=1 --duration=2m --blocks=0 --loss=30%")
+            .run("--alive-time-interval=2s", "--alive-expiration-timeout=3s");
+
+    assertThat(run.out())
+        .containsPattern("deaths +[1-9]\\d* false, which is not a violation")
+        .doesNotContain("no node is declared dead");
+  }
+
+  @Test
+  void deathsOfACrashedOrPausedNodeAreNotFalseOnLossyLinks() {
+    assertThat(simulate.run("--loss=0.1%", "--faults=CRASH,PAUSE").expectSuccess())
+        .containsPattern("deaths +0 false");
   }
 
   @Test
