@@ -7,6 +7,7 @@ import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.Rejected;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content.AliveMessage;
@@ -33,35 +34,67 @@ class ForgeryTest {
 
   @Test
   void repeated() {
-    assertRefused("repeated", Forgery::repeated, Rejection.STALE_ALIVE);
+    OneForgery attack = attack(Forgery::repeated);
+    assertThat(attack.forged.envelope().payload())
+        .withFailMessage("the message is not the genuine heartbeat")
+        .isEqualTo(attack.genuine.envelope().payload());
+    attack.assertRefused("repeated", Rejection.STALE_ALIVE);
   }
 
   @Test
   void invented() {
-    assertRefused("invented", Forgery::invented, Rejection.UNKNOWN_IDENTITY);
+    OneForgery attack = attack(Forgery::invented);
+    PkiId claimed = heartbeat(attack.forged).author();
+    assertThat(
+            claimed.equals(attack.self.pkiId()) || attack.simulation.ownerOf(claimed).isPresent())
+        .withFailMessage("the heartbeat has the PKI-ID of a peer that exists")
+        .isFalse();
+    assertThat(heartbeat(attack.forged).identity())
+        .withFailMessage(
+            "the heartbeat contains a certificate, but a nonexistent peer has none."
+                + " Use PeerIdentity.NONE")
+        .isEqualTo(PeerIdentity.NONE);
+    attack.assertRefused("invented", Rejection.UNKNOWN_IDENTITY);
   }
 
   @Test
   void impersonated() {
-    assertRefused("impersonated", Forgery::impersonated, Rejection.PKI_ID_MISMATCH);
+    OneForgery attack = attack(Forgery::impersonated);
+    attack.assertClaimsTheVictim();
+    assertThat(heartbeat(attack.forged).identity())
+        .withFailMessage("the heartbeat does not contain your certificate")
+        .isEqualTo(attack.self.identity());
+    attack.assertRefused("impersonated", Rejection.PKI_ID_MISMATCH);
   }
 
   @Test
   void changed() {
-    assertRefused("changed", Forgery::changed, Rejection.BAD_SIGNATURE);
+    OneForgery attack = attack(Forgery::changed);
+    attack.assertClaimsTheVictim();
+    assertThat(attack.forged.envelope().payload())
+        .withFailMessage("the content of the heartbeat is unchanged")
+        .isNotEqualTo(attack.genuine.envelope().payload());
+    assertThat(attack.forged.envelope().signature())
+        .withFailMessage("the heartbeat does not have its original signature")
+        .isEqualTo(attack.genuine.envelope().signature());
+    attack.assertRefused("changed", Rejection.BAD_SIGNATURE);
   }
 
-  private static void assertRefused(
-      String name,
-      BiFunction<AdversaryContext, SignedMessage, Envelope> forgery,
-      Rejection expected) {
+  private static AliveMessage heartbeat(SignedMessage message) {
+    if (message.content() instanceof AliveMessage heartbeat) {
+      return heartbeat;
+    }
+    throw new AssertionError("the payload of your envelope is not a heartbeat");
+  }
+
+  private static OneForgery attack(BiFunction<AdversaryContext, SignedMessage, Envelope> forgery) {
     Simulation simulation = CourseNetwork.of(6, 1, NodeSettings.defaults());
     ValidatedIdentity identity =
         simulation
             .authority()
             .newIdentity(
                 new OrgId("Org1MSP"), "adversary", Simulation.EPOCH.plus(Duration.ofDays(1)));
-    OneForgery attack = new OneForgery(identity.pkiId(), forgery);
+    OneForgery attack = new OneForgery(simulation, identity, forgery);
     simulation.listen(attack);
     new Adversary(
             simulation,
@@ -72,11 +105,7 @@ class ForgeryTest {
         .join();
 
     simulation.run(Duration.ofSeconds(30));
-
-    assertThat(attack.refusals).as("rejections of the %s forgery", name).isNotEmpty();
-    Rejected refusal = attack.refusals.getFirst();
-    System.out.printf("%s: %s%n", name, refusal.reason().explained(refusal.detail()));
-    assertThat(refusal.reason()).as(name).isEqualTo(expected);
+    return attack;
   }
 
   /**
@@ -84,14 +113,38 @@ class ForgeryTest {
    * node's rejections.
    */
   private static final class OneForgery implements AdversaryBehavior, SimulationListener {
-    private final PkiId self;
+    private final Simulation simulation;
+    private final ValidatedIdentity self;
     private final BiFunction<AdversaryContext, SignedMessage, Envelope> forgery;
     private final List<Rejected> refusals = new ArrayList<>();
     private PkiId receiver = PkiId.NONE;
+    private SignedMessage genuine;
+    private SignedMessage forged;
 
-    OneForgery(PkiId self, BiFunction<AdversaryContext, SignedMessage, Envelope> forgery) {
+    OneForgery(
+        Simulation simulation,
+        ValidatedIdentity self,
+        BiFunction<AdversaryContext, SignedMessage, Envelope> forgery) {
+      this.simulation = simulation;
       this.self = self;
       this.forgery = forgery;
+    }
+
+    void assertClaimsTheVictim() {
+      assertThat(heartbeat(forged).author())
+          .withFailMessage("the heartbeat does not have the victim's PKI-ID")
+          .isEqualTo(heartbeat(genuine).author());
+    }
+
+    void assertRefused(String name, Rejection expected) {
+      assertThat(refusals).withFailMessage("the node did not reject your message").isNotEmpty();
+      Rejected refusal = refusals.getFirst();
+      System.out.printf("%s: %s%n", name, refusal.reason().explained(refusal.detail()));
+      assertThat(refusal.reason())
+          .withFailMessage(
+              "the node's reason for rejecting your message is '%s' instead of '%s'",
+              refusal.reason().explained(""), expected.explained(""))
+          .isEqualTo(expected);
     }
 
     @Override
@@ -100,7 +153,9 @@ class ForgeryTest {
           && message.content() instanceof AliveMessage heartbeat
           && !heartbeat.author().equals(from.peer())) {
         receiver = from.peer();
-        adversary.send(from, forgery.apply(adversary, message));
+        genuine = message;
+        forged = simulation.decode(forgery.apply(adversary, message));
+        adversary.send(from, forged.envelope());
       }
     }
 
@@ -108,7 +163,7 @@ class ForgeryTest {
     public void emitted(SimulatedNode node, GossipEvent event) {
       if (node.pkiId().equals(receiver)
           && event instanceof Rejected refusal
-          && refusal.source().equals(self.toString())) {
+          && refusal.source().equals(self.pkiId().toString())) {
         refusals.add(refusal);
       }
     }
