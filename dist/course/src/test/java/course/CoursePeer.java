@@ -41,25 +41,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
-/** Everything that one real node needs: keys, a channel, signed blocks and the Guice wiring. */
+/** Everything that one real node needs: keys, channels, signed blocks and the Guice wiring. */
 final class CoursePeer implements AutoCloseable {
-  static final ChannelId CHANNEL = ChannelId.of("mychannel");
-
   private static final String PEER_ORG = "Org1MSP";
   private static final String ORDERER_ORG = "OrdererMSP";
   private static final Endpoint ADDRESS = Endpoint.of("peer0", 7051);
 
   private final Member peer;
-  private final BlockMaker blocks;
+  private final Map<ChannelId, BlockMaker> blocks = new HashMap<>();
   private final ChannelManager channels;
   private final NodeRuntime runtime;
 
   private record Genesis(ChannelConfig config, Bytes block, String source) implements JoinBlock {}
 
-  /** Generates the keys and the genesis block in a directory. */
-  CoursePeer(Path directory) throws IOException {
+  /** Generates the keys and the genesis blocks in a directory. */
+  CoursePeer(Path directory, List<ChannelId> names) throws IOException {
     GeneratedNetwork network =
         new CryptoGenerator(Clock.systemUTC())
             .generate(
@@ -72,11 +73,14 @@ final class CoursePeer implements AutoCloseable {
     peer = network.peerOrganizations().getFirst().nodes().getFirst();
     Member orderer = network.ordererOrganizations().getFirst().nodes().getFirst();
 
-    Bytes genesis = genesisBlock(peer, orderer);
-    Path file = Files.write(directory.resolve("genesis.block"), genesis.toArray());
-    blocks = BlockMaker.open(ORDERER_ORG, orderer.mspFolder().getParent(), file);
-    ChannelConfig config = ConfigBlocks.read(genesis).orElseThrow();
-    channels = new ChannelManager(List.of(new Genesis(config, genesis, file.toString())));
+    List<JoinBlock> joins = new ArrayList<>();
+    for (ChannelId name : names) {
+      Bytes genesis = genesisBlock(name, peer, orderer);
+      Path file = Files.write(directory.resolve(name + ".block"), genesis.toArray());
+      blocks.put(name, BlockMaker.open(ORDERER_ORG, orderer.mspFolder().getParent(), file));
+      joins.add(new Genesis(ConfigBlocks.read(genesis).orElseThrow(), genesis, file.toString()));
+    }
+    channels = new ChannelManager(joins);
     runtime = new NodeRuntime();
   }
 
@@ -93,9 +97,9 @@ final class CoursePeer implements AutoCloseable {
             LedgerModule.none()));
   }
 
-  /** Returns the channel's next block, signed by its orderer. Numbering starts at 1. */
-  Bytes nextBlock() {
-    return blocks.next("a transaction").serialized();
+  /** Returns a channel's next block, signed by its orderer. Numbering starts at 1. */
+  Bytes nextBlock(ChannelId channel) {
+    return blocks.get(channel).next("a transaction").serialized();
   }
 
   @Override
@@ -112,7 +116,8 @@ final class CoursePeer implements AutoCloseable {
         Instant.now());
   }
 
-  private static Bytes genesisBlock(Member peer, Member orderer) throws IOException {
+  private static Bytes genesisBlock(ChannelId name, Member peer, Member orderer)
+      throws IOException {
     Bytes certificate = Bytes.wrap(Files.readAllBytes(orderer.tlsFolder().resolve("server.crt")));
     NewChannel.Ordering ordering =
         new NewChannel.Ordering(
@@ -120,7 +125,7 @@ final class CoursePeer implements AutoCloseable {
             List.of(new NewChannel.Orderer(Endpoint.of("orderer0", 7050), certificate)));
     NewChannel channel =
         new NewChannel(
-            CHANNEL,
+            name,
             ChannelLevel.V1_4_3,
             List.of(ChannelOrganizations.read(peer.mspFolder(), PEER_ORG, List.of())),
             List.of(ordering));

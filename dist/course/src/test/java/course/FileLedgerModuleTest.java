@@ -8,8 +8,11 @@ import dev.hearsay.application.startup.FullNode;
 import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.bootstrap.wiring.Assembly;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,34 +20,50 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks exercise 8, part 2. */
 @ExtendWith(EndlessLoops.class)
 class FileLedgerModuleTest {
+  private static final List<ChannelId> CHANNELS =
+      List.of(ChannelId.of("mychannel"), ChannelId.of("inside"));
+
   @TempDir private Path keys;
   @TempDir private Path ledgers;
 
   @Test
   void runningNodeCommitsBlocksToTheAdapter() throws IOException {
-    try (CoursePeer peer = new CoursePeer(keys)) {
+    try (CoursePeer peer = new CoursePeer(keys, CHANNELS)) {
       Module wiring = new FileLedgerModule(ledgers).swapInto(peer.module());
 
       try (FullNode node = Assembly.injector(wiring).getInstance(NodeStartup.class).start()) {
+        CHANNELS.forEach(this::assertOpened);
         for (long number = 1; number <= 3; number++) {
-          Bytes block = peer.nextBlock();
-          assertThat(node.publisher().publish(CoursePeer.CHANNEL, block))
-              .as("why the node rejected the block")
-              .isEmpty();
-          assertStored(number, block);
+          for (ChannelId channel : CHANNELS) {
+            Bytes block = peer.nextBlock(channel);
+            assertThat(node.publisher().publish(channel, block))
+                .as("why the node rejected the block")
+                .isEmpty();
+            assertStored(channel, number, block);
+          }
         }
       }
     }
   }
 
-  private void assertStored(long number, Bytes block) {
-    Path directory = ledgers.resolve(CoursePeer.CHANNEL.toString());
-    try (FileLedger ledger = new FileLedger(directory)) {
+  private void assertOpened(ChannelId channel) {
+    List<String> found = Stream.of(ledgers.toFile().list()).sorted().toList();
+    assertThat(found)
+        .withFailMessage("the node does not use your ledger: its directory is still empty")
+        .isNotEmpty()
+        .withFailMessage(
+            "the channel '%s' has no subdirectory of its own. The directory contains %s",
+            channel, found)
+        .contains(channel.toString());
+  }
+
+  private void assertStored(ChannelId channel, long number, Bytes block) {
+    try (FileLedger ledger = new FileLedger(ledgers.resolve(channel.toString()))) {
       assertThat(ledger.read(number))
           .withFailMessage(
-              "the node does not use your ledger: block %d is not in %s", number, directory)
+              "your ledger for '%s' does not return block %d. Does part 1 pass?", channel, number)
           .contains(block);
     }
-    System.out.printf("the node committed block %d to your ledger%n", number);
+    System.out.printf("the node committed block %d of '%s' to your ledger%n", number, channel);
   }
 }

@@ -12,9 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 class FileLedgerTest extends LedgerContract {
   @TempDir private Path directory;
 
+  /** Like a restart, this method resets the static variables. */
   @Override
   protected Ledger open() {
-    return new FileLedger(directory);
+    return ProcessClassLoader.create(FileLedger.class, Ledger.class, Path.class, directory);
   }
 
   /** Abandons the ledger without closing it, like a process that is killed. */
