@@ -36,17 +36,22 @@ class EpidemicTest {
   /** Part 1. Uses few nodes, because excluding the sender barely matters in a large network. */
   @Test
   void missed() {
-    int nodes = 8;
-    for (int senders : new int[] {1, 3, 7}) {
-      double predicted = Epidemic.missed(nodes, 3, senders);
-      double drawn = drawn(nodes, 3, senders);
+    assertMissed(8, 3, 1);
+    assertMissed(8, 3, 3);
+    assertMissed(8, 3, 7);
+    assertMissed(5, 1, 2);
+    assertMissed(12, 2, 4);
+  }
 
-      System.out.printf(
-          Locale.ROOT, "%d senders: %.3f predicted, %.3f drawn%n", senders, predicted, drawn);
-      assertThat(predicted)
-          .withFailMessage("the prediction for senders = %s is off by more than 0.02", senders)
-          .isCloseTo(drawn, within(0.02));
-    }
+  private static void assertMissed(int nodes, int fanOut, int senders) {
+    double predicted = Epidemic.missed(nodes, fanOut, senders);
+    double drawn = drawn(nodes, fanOut, senders);
+
+    String call = "missed(%s, %s, %s)".formatted(nodes, fanOut, senders);
+    System.out.printf(Locale.ROOT, "%s: %.3f predicted, %.3f drawn%n", call, predicted, drawn);
+    assertThat(predicted)
+        .withFailMessage("%s is off by more than 0.02", call)
+        .isCloseTo(drawn, within(0.02));
   }
 
   /** Returns the fraction of trials in which no sender picks node 0 from among its peers. */
@@ -84,6 +89,7 @@ class EpidemicTest {
   /** Part 3. */
   @Test
   void largeNetwork() {
+    System.out.println("Calling share(100_000, 3). If it takes long, see the hint for part 3.");
     double predicted = Epidemic.share(100_000, 3);
 
     System.out.printf(Locale.ROOT, "100,000 nodes, fan-out 3: %.3f predicted%n", predicted);

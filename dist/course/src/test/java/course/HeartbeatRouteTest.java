@@ -11,9 +11,12 @@ import dev.hearsay.testkit.simulation.Simulation;
 import dev.hearsay.testkit.simulation.SimulationListener;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -55,7 +58,8 @@ class HeartbeatRouteTest {
       HeartbeatRoute route = trial.answer();
       Map<Integer, Integer> nodes = new TreeMap<>();
       route.hops().values().forEach(hops -> nodes.merge(hops, 1, Integer::sum));
-      System.out.printf("seed %s: nodes by hops %s, %s copies%n", seed, nodes, route.copies());
+      System.out.printf(
+          "seed %s: nodes by hops %s, %s copies%n", seed, nodes, trial.copies().size());
       printTree(route, AUTHOR, "  ");
     }
     otherTrials().forEach(HeartbeatRouteTest::assertTree);
@@ -78,27 +82,34 @@ class HeartbeatRouteTest {
   }
 
   private static void assertTree(Trial trial) {
-    assertCopies(trial);
-    Map<String, String> senders = trial.answer().senders();
-    Map<String, Integer> hops = trial.answer().hops();
-    assertThat(hops.get(AUTHOR)).as("the author's hop count").isZero();
-    Set<String> reached = new HashSet<>(Set.of(AUTHOR));
+    Map<String, String> senders = new HashMap<>();
+    Map<String, Integer> hops = new LinkedHashMap<>(Map.of(AUTHOR, 0));
     for (Transmission copy : trial.copies()) {
-      if (reached.add(copy.to())) {
-        assertThat(senders.get(copy.to()))
-            .as("seed %s: the sender of the first copy to %s", trial.seed(), copy.to())
-            .isEqualTo(copy.from());
-        assertThat(hops.get(copy.to()))
-            .as("seed %s: the hop count of %s", trial.seed(), copy.to())
-            .isEqualTo(hops.getOrDefault(copy.from(), 0) + 1);
+      if (hops.putIfAbsent(copy.to(), hops.getOrDefault(copy.from(), 0) + 1) == null) {
+        senders.put(copy.to(), copy.from());
       }
     }
-    assertThat(hops.size())
-        .as("seed %s: nodes with a hop count", trial.seed())
-        .isEqualTo(reached.size());
-    assertThat(senders.size())
-        .as("seed %s: nodes with a sender", trial.seed())
-        .isEqualTo(reached.size() - 1);
+    Set<String> nodes = new LinkedHashSet<>(hops.keySet());
+    nodes.addAll(trial.answer().hops().keySet());
+    nodes.addAll(trial.answer().senders().keySet());
+    for (String node : nodes) {
+      assertEntry(
+          trial, "the sender of the first copy to", node, trial.answer().senders(), senders);
+      assertEntry(trial, "the hop count of", node, trial.answer().hops(), hops);
+    }
+  }
+
+  private static void assertEntry(
+      Trial trial, String what, String node, Map<String, ?> answer, Map<String, ?> truth) {
+    assertThat(entry(answer, node))
+        .withFailMessage(
+            "seed %s: for %s %s, you recorded %s instead of %s",
+            trial.seed(), what, node, entry(answer, node), entry(truth, node))
+        .isEqualTo(entry(truth, node));
+  }
+
+  private static String entry(Map<String, ?> map, String node) {
+    return Objects.toString(map.get(node), "nothing");
   }
 
   private static Trial run(long seed) {
@@ -141,7 +152,7 @@ class HeartbeatRouteTest {
     route
         .senders()
         .forEach((receiver, sender) -> {
-          if (sender.equals(node)) {
+          if (node.equals(sender)) {
             printTree(route, receiver, indent + "  ");
           }
         });
