@@ -25,6 +25,10 @@ class WrongAnswersTest {
           1.1 | return copies; | return 36; | you counted 36 copies, but the network transmitted 33
           1.2 | (), sent.sender().name()); | (), author.name()); | the sender of the first copy
           8.2 | Modules.override(node).with(this) | node | the node does not use your ledger
+          7.2 | nextTime(), PeerIdentity.NONE | nextTime(), adversary.self().identity() | Use PeerIdentity.NONE
+          7.4 | genuine.envelope().signature() | Bytes.utf8("noise") | its original signature
+          8.1 | long first = height; | long first = 0; | first() follows the latest gap
+          8.2 | join.channel().toString() | "mychannel" | 'inside' has no subdirectory
           """)
   void plausibleAnswerFails(String part, String right, String wrong, String reason)
       throws IOException {
@@ -42,7 +46,34 @@ class WrongAnswersTest {
           1.1  | /** Follows the next heartbeat of | class Math {} /** | rename Math
           1.1  | copies++; | getClass().getDeclaredFields()[0].setAccessible(true); | do not use
           1.1  | copies++; | System.exit(0); | do not use System.exit
+          1.2  | if (!hops.containsKey(sent.receiver())) | if (true) | peer4, you recorded peer7 instead of nothing
+          2.1  | ofSeconds(2) | ofSeconds(1) | at most one heartbeat every 2 s
+          2.1  | ofSeconds(8) | ofSeconds(2) | 1 s longer than the interval
+          2.1  | ofSeconds(8) | ofSeconds(10) | the limit is 9 s
+          2.2  | ofSeconds(8) | ofMillis(8_500) | whole number of seconds
+          2.2  | ofSeconds(8) | ofSeconds(12) | 11 s has no false positives either
+          3.1  | fanOut / (nodes - 1.0) | 3 / 7.0 | missed(5, 1, 2) is off
+          3.1  | nodes - 1.0 | nodes - 0.0 | missed(8, 3, 1) is off
+          3.2  | STEPS = 100 | STEPS = 0 | fan-out 2 is off
           4.1  | jump < jumpOfSender | jump < 0 | fewer than a third
+          4.1  | jump *= 2 | jump++ | the limit is 6
+          4.1  | targets(block, ahead) | randomness.choose(ahead, 3, peer -> true) | copies per block, but the limit
+          4.2  | jump < jumpOfSender | jump == 1 && !ahead.isEmpty() | (90% of Fabric's)
+          4.2  | block.copiesFor(targets(block, ahead)).stream() | targets(block, ahead).stream().map(peer -> new PeerMessage(peer, block.signed())).flatMap(copy -> java.util.stream.Stream.of(copy, copy).limit(ahead.size() == 5 ? 2 : 1)) | receives the block twice
+          5.1  | targets(block, others) | randomness.choose(others, 3, peer -> true) | (70% of Fabric's)
+          5.1  | COPIES = 2 | COPIES = 4 | but the limit is 72.0
+          5.1  | PUBLISHER = 6 | PUBLISHER = 8 | the limit is 6
+          5.2  | PUBLISHER = 6 | PUBLISHER = 2 | (50% of Fabric's)
+          5.2  | : COPIES, nodes | : COPIES + own % 2, nodes | but the limit is 55.0
+          6.2  | !eligible.isEmpty() | eligible.size() > lastKnown.size() | although nothing fails, your bug breaks
+          6.2  | blocks, lastKnown, | blocks, eligible, | no block leaks with seed
+          7.2  | Bytes.EMPTY, nobody | Bytes.EMPTY, adversary.self().pkiId() | a peer that exists
+          7.3  | heartbeat.membership(), | new Member(heartbeat.membership().endpoint(), Bytes.EMPTY, new PkiId(Bytes.wrap(new byte[32]))), | the victim's PKI-ID
+          7.3  | adversary.self().identity() | adversary.nodes().getFirst().identity() | your certificate
+          7.3  | + 1_000 | - 1 | 'stale alive' instead of 'PKI-ID mismatch'
+          7.4  | changed.payload() | genuine.envelope().payload() | is unchanged
+          8.1  | Long.compareUnsigned(number, height) < 0 | number < height | as unsigned values
+          8.2  | writeFile(nameOf(number), block); | ; | Does part 1 pass?
           10.1 | () > TIMEOUT_MILLIS | () >= TIMEOUT_MILLIS | suspects peer1 5000 ms after
           10.1 | lastHeard.replace | lastHeard.put | heartbeats to [peer1, peer2, stranger]
           10.1 | = now + INTERVAL_MILLIS | += INTERVAL_MILLIS | sent heartbeats to
@@ -107,6 +138,18 @@ class WrongAnswersTest {
                 "this.clock = clock; new " + name + ".Bridge();");
 
     assertThat(reasonOf(project.check("10.1"))).contains("Bridge.java: move this file");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Bytes latest;", "static Bytes latest;"})
+  void configurationThatIsKeptInMemoryIsLostInARestart(String field) throws IOException {
+    CourseProject project =
+        CourseProject.solved(directory)
+            .edit("src/main", "private volatile long height;", "volatile long height; " + field)
+            .edit("src/main", "writeFile(CONFIGURATION, block);", "latest = block;")
+            .edit("src/main", "readFile(CONFIGURATION)", "Optional.ofNullable(latest)");
+
+    assertThat(reasonOf(project.check("8.1"))).contains("After a restart: [configuration()]");
   }
 
   private void assertFails(String path, String part, String right, String wrong, String reason)
