@@ -22,7 +22,7 @@ abstract class Cluster {
   static final int NODES = 24;
 
   /** How far a counterexample looks back. */
-  private static final long HISTORY_MILLIS = 10_000;
+  private static final long HISTORY_MILLIS = 15_000;
 
   final Simulation simulation;
   final Run run;

@@ -18,7 +18,7 @@ final class Diagram {
   private static final int LEFT = 130;
   private static final String RED = "#c62828";
   private static final List<String> COLORS = List.of("#1565c0", "#2e7d32", "#6a1b9a", "#00838f");
-  private static final Pattern TITLE_LINE = Pattern.compile("\\S.{0,95}(?=\\s|$)|\\S{1,96}");
+  private static final Pattern TITLE_LINE = Pattern.compile("\\S.{0,95}(?= (?!s\\b)|$)|\\S{1,96}");
 
   private final Trace trace;
   private final Counterexample failure;
@@ -42,8 +42,12 @@ final class Diagram {
 
   String text() {
     List<Event> listed = Trace.shorten(relevant, failure.nodes, TEXT_EVENTS);
-    StringBuilder text = new StringBuilder("%s%n%s%n%n".formatted(title(), scope(listed)));
-    text.append("%9s %9s%n".formatted("time", "arrival"));
+    StringBuilder text = new StringBuilder("%s%n%s%n".formatted(title(), scope(listed)));
+    text.append("Messages of all nodes in the whole run: %s%n".formatted(trace.messagesByType()));
+    for (long value : trace.values.stream().sorted().toList()) {
+      text.append("%3s is %20s%n".formatted(Trace.name(trace.values.indexOf(value)), value));
+    }
+    text.append("%n%9s %9s%n".formatted("time", "arrival"));
     for (Event e : listed) {
       String arrival = hasArrived(e) ? Trace.seconds(e.arrivalMillis()) : "";
       text.append(
@@ -142,16 +146,15 @@ final class Diagram {
   }
 
   private String scope(List<Event> shown) {
-    return "%s of the %s events of nodes %s from %s to %s, counting earlier faults%s"
+    return "Faults, and the events of nodes %s from %s to %s%s"
         .formatted(
-            shown.size(),
-            relevant.size(),
             failure.nodes,
             Trace.seconds(failure.sinceMillis),
             Trace.seconds(failure.untilMillis),
             shown.size() == relevant.size()
                 ? ""
-                : ". The oldest messages of each type are left out");
+                : ". Only %s of %s are shown, so there are gaps"
+                    .formatted(shown.size(), relevant.size()));
   }
 
   private int x(int node) {

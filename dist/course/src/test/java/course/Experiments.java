@@ -3,11 +3,7 @@ package course;
 
 import static course.Cluster.NODES;
 import static java.util.Comparator.comparingInt;
-import static java.util.stream.Collectors.counting;
-import static java.util.stream.Collectors.groupingBy;
 
-import course.Trace.Event;
-import course.Trace.Kind;
 import dev.hearsay.testkit.memory.Imposed;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -290,7 +285,7 @@ final class Experiments {
                         failing, MAX_RECOVERY_SECONDS)));
 
     Map<String, Double> figures = checkRate(cluster, start);
-    figures.put("false positives", (double) falsePositives.size());
+    figures.put("false positives (pairs)", (double) falsePositives.size());
     figures.put("time to detect (s)", detection);
     figures.put("time to recover (s)", recovery);
     return figures;
@@ -366,16 +361,12 @@ final class Experiments {
     double rate = total * 1_000.0 / (cluster.millis() - startMillis) / NODES;
     if (rate > MAX_RATE) {
       int busiest = Collections.max(cluster.run.nodes(), comparingInt(node -> cluster.sent[node]));
-      Map<String, Long> byType =
-          cluster.trace.events.stream()
-              .filter(event -> event.kind() == Kind.MESSAGE)
-              .collect(groupingBy(Event::text, TreeMap::new, counting()));
       cluster.fail(
           busiest,
           format(
               "is the busiest node. The nodes have sent %.2f messages per node and second, but the"
                   + " limit is %s. Messages by type: %s",
-              rate, MAX_RATE, byType));
+              rate, MAX_RATE, cluster.trace.messagesByType()));
     }
     return new LinkedHashMap<>(Map.of("messages per node and second", rate));
   }

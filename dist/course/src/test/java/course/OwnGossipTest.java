@@ -80,8 +80,9 @@ class OwnGossipTest {
       if (!first.trace.events.equals(second.trace.events)) {
         throw new AssertionError(
             "your protocol behaved differently in two identical runs. It must not depend on"
-                + " threads, the real clock, a Random without a seed, or the order of a HashSet or"
-                + " HashMap whose keys have no hashCode method of their own, such as enums");
+                + " threads, the real clock, state outside its node, a Random without a seed, or"
+                + " the order of a HashSet or HashMap whose keys have no hashCode method of their"
+                + " own, such as enums");
       }
     }
 

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -108,7 +109,7 @@ final class Trace {
         .toList();
   }
 
-  /** Describes an event without its time. A list with one number per node marks the subject's. */
+  /** Describes an event without its time. */
   String describe(Event e, Counterexample failure) {
     if (e.kind != Kind.MESSAGE) {
       return e.from == ALL ? e.text : "node " + e.from + " " + e.text;
@@ -116,19 +117,29 @@ final class Trace {
     StringJoiner numbers = new StringJoiner(" ");
     for (int i = 0; i < e.numbers.size(); i++) {
       int value = values.indexOf(e.numbers.get(i));
-      String mark = e.size == Cluster.NODES && i == failure.subject ? "#" + i + "=" : "";
-      numbers.add(mark + (value < 0 ? e.numbers.get(i).toString() : name(value)));
+      String number = value < 0 ? e.numbers.get(i).toString() : name(value);
+      // Lists with one number per node line up in columns, and the subject's number is marked.
+      String mark = i == failure.subject ? "#" + i + "=" : "";
+      numbers.add(e.size == Cluster.NODES ? "%s%-2s".formatted(mark, number) : number);
     }
-    String shown = printable(numbers.toString(), MAX_TEXT);
     boolean isComplete = e.size == e.numbers.size() && numbers.length() <= MAX_TEXT;
-    return "%2s -> %2s  %s%s [%s]%s"
+    return "%2s -> %2s  %s [%s]%s%s"
         .formatted(
             e.from,
             e.to,
-            e.loss.isEmpty() ? "" : "LOST (" + e.loss + ") ",
             e.text,
-            shown,
-            isComplete ? "" : " (" + e.size + " numbers in all)");
+            printable(numbers.toString(), MAX_TEXT),
+            isComplete ? "" : " (" + e.size + " numbers in all)",
+            e.loss.isEmpty() ? "" : " LOST (" + e.loss + ")");
+  }
+
+  /** Returns how many messages of each type all nodes have sent, as text. */
+  String messagesByType() {
+    Map<String, Integer> counts = new TreeMap<>();
+    events.stream()
+        .filter(e -> e.kind == Kind.MESSAGE)
+        .forEach(e -> counts.merge(e.text, 1, Integer::sum));
+    return printable(counts.toString(), MAX_TEXT);
   }
 
   static String name(int value) {

@@ -51,10 +51,10 @@ class CounterexampleTest {
                 + " s");
     assertThat(project.file(TEXT))
         .content()
-        .contains("node 7 hangs", "->  7  LOST (receiver hangs)", "LOST (at random)", " #7=");
+        .contains("node 7 hangs", "LOST (receiver hangs)", "LOST (at random)", " #7=");
     assertThat(Files.readAllLines(project.file(TEXT)))
         .filteredOn(line -> line.contains("->"))
-        .allMatch(line -> line.matches(" *3\\d\\.\\d{3} s.*( [07] ->|->  [07] ).*"));
+        .allMatch(line -> line.matches(" *(2[5-9]|3\\d)\\.\\d{3} s.*( [07] ->|->  [07] ).*"));
   }
 
   @Test

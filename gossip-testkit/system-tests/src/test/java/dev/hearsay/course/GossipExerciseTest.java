@@ -128,6 +128,7 @@ class GossipExerciseTest {
               "repair",
               "before any message could",
               """
+              { outside().clear(); }
               void sync(int from, List<Long> theirs) {
                 values.forEach(value -> outside().put(value, value));
                 outside().keySet().forEach(this::learn);
@@ -190,7 +191,7 @@ class GossipExerciseTest {
               "a false positive",
               """
               public Set<Integer> suspects() {
-                return node.millis() / 1_000 == 61 ? Set.copyOf(node.peers()) : Set.of();
+                return node.millis() / 1_000 == 30 ? Set.copyOf(node.peers()) : Set.of();
               }
               """),
           variant(
