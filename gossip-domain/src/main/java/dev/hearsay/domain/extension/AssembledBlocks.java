@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.extension;
 
-import dev.hearsay.domain.block.BlockReports;
 import dev.hearsay.domain.block.accept.ChannelBlocks;
 import dev.hearsay.domain.block.fetch.BlockFetcher;
 import dev.hearsay.domain.block.state.BlockContext;
@@ -54,7 +53,6 @@ record AssembledBlocks(BlockContext context, ChannelBlocks.Entrance entrance, Bl
   }
 
   private void report(Rejection reason, PkiId source, long number) {
-    new BlockReports(context.channel(), context.services())
-        .rejected(reason, source, context.gate().detailOf(reason, source, number));
+    context.reports().rejected(reason, source, context.gate().detailOf(reason, source, number));
   }
 }

@@ -46,7 +46,7 @@ final class AcceptedBlocks {
     this.store = context.store();
     this.peers = context.peers();
     this.lifetime = context.settings().store().ttl();
-    this.reports = new BlockReports(context.channel(), context.services());
+    this.reports = context.reports();
     this.listener = listener;
   }
 

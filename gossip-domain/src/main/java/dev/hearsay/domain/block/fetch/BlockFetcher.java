@@ -90,7 +90,7 @@ public final class BlockFetcher {
     NodeServices<BlockTimer> services = context.services();
     this.settings = context.settings();
     this.peers = context.peers();
-    this.reports = new BlockReports(context.channel(), services);
+    this.reports = context.reports();
     this.delivered = context.delivered();
     this.pending = context.pending();
     this.gate = context.gate();

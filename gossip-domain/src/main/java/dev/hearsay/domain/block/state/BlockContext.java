@@ -2,6 +2,7 @@
 package dev.hearsay.domain.block.state;
 
 import dev.hearsay.domain.block.BlockPeers;
+import dev.hearsay.domain.block.BlockReports;
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.block.BlockTimer;
 import dev.hearsay.domain.connection.NodeServices;
@@ -22,6 +23,11 @@ public record BlockContext(
     BlockStore store,
     BlockGate gate,
     Supplier<BlockExtension> attached) {
+
+  /** Returns the reporter of this channel's block events. */
+  public BlockReports reports() {
+    return new BlockReports(channel, services);
+  }
 
   /**
    * Returns the extension, which is attached last, after the other components have been created.

@@ -120,7 +120,7 @@ public final class StateTransfer {
     this.codec = context.services().codec();
     this.timers = context.services().timers();
     this.randomness = context.services().randomness();
-    this.reports = new BlockReports(context.channel(), context.services());
+    this.reports = context.reports();
     this.delivered = context.delivered();
     this.missing = missing;
     this.gate = context.gate();
