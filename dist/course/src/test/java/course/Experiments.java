@@ -38,6 +38,7 @@ final class Experiments {
   private static final int MAX_REPAIR_SECONDS = 15;
   private static final int MAX_DETECTION_SECONDS = 20;
   private static final int MAX_RECOVERY_SECONDS = 15;
+  private static final long LASTING_MILLIS = 10_000;
 
   private Experiments() {}
 
@@ -271,24 +272,38 @@ final class Experiments {
 
     resume.run();
     cluster.note(failing, "resumes");
-    double recovery =
-        timeUntilNone(
-            cluster,
-            () -> nodesThatSuspect(cluster, true),
-            MAX_RECOVERY_SECONDS,
-            node ->
-                cluster.fail(
-                    node,
-                    failing,
-                    format(
-                        "still suspects node %s, which resumed %s s ago",
-                        failing, MAX_RECOVERY_SECONDS)));
+    double recovery = recovery(cluster);
 
     Map<String, Double> figures = checkRate(cluster, start);
     figures.put("false positives (pairs)", (double) falsePositives.size());
     figures.put("time to detect (s)", detection);
     figures.put("time to recover (s)", recovery);
     return figures;
+  }
+
+  /** Returns the seconds until no node suspects the resumed node, and checks that this lasts. */
+  private static double recovery(Cluster cluster) {
+    int resumed = cluster.run.mainNode();
+    long start = cluster.millis();
+    IntConsumer report =
+        node ->
+            cluster.fail(
+                node,
+                resumed,
+                format(
+                    "suspects node %s, which resumed %s ago",
+                    resumed, Trace.seconds(cluster.millis() - start)));
+    double recovery =
+        timeUntilNone(cluster, () -> nodesThatSuspect(cluster, true), MAX_RECOVERY_SECONDS, report);
+    long deadline = start + MAX_RECOVERY_SECONDS * 1_000L;
+    while (cluster.millis() < deadline + LASTING_MILLIS) {
+      step(cluster);
+      List<Integer> nodes = nodesThatSuspect(cluster, true);
+      if (cluster.millis() >= deadline && !nodes.isEmpty()) {
+        report.accept(Collections.min(nodes));
+      }
+    }
+    return recovery;
   }
 
   /** Separates the main node from all others, and returns the action that reconnects it. */

@@ -3,6 +3,7 @@ package course;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.inject.ConfigurationException;
 import com.google.inject.Module;
 import dev.hearsay.application.startup.FullNode;
 import dev.hearsay.application.startup.NodeStartup;
@@ -31,18 +32,27 @@ class FileLedgerModuleTest {
     try (CoursePeer peer = new CoursePeer(keys, CHANNELS)) {
       Module wiring = new FileLedgerModule(ledgers).swapInto(peer.module());
 
-      try (FullNode node = Assembly.injector(wiring).getInstance(NodeStartup.class).start()) {
-        CHANNELS.forEach(this::assertOpened);
+      try (FullNode node = startup(wiring).start()) {
         for (long number = 1; number <= 3; number++) {
           for (ChannelId channel : CHANNELS) {
             Bytes block = peer.nextBlock(channel);
             assertThat(node.publisher().publish(channel, block))
                 .as("why the node rejected the block")
                 .isEmpty();
+            CHANNELS.forEach(this::assertOpened);
             assertStored(channel, number, block);
           }
         }
       }
+    }
+  }
+
+  private static NodeStartup startup(Module wiring) {
+    try {
+      return Assembly.injector(wiring).getInstance(NodeStartup.class);
+    } catch (ConfigurationException e) {
+      throw new AssertionError(
+          "the module that swapInto returns lacks the node's other bindings", e);
     }
   }
 

@@ -16,9 +16,11 @@ import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -107,12 +109,24 @@ final class OwnCluster extends Cluster {
   @Override
   Set<Integer> suspects(int node) {
     Set<Integer> now = new TreeSet<>();
-    call(node, () -> now.addAll(protocols.get(node).suspects()));
+    call(
+        node,
+        () -> {
+          Set<Integer> suspects = protocols.get(node).suspects();
+          if (isOrContainsNull(suspects)) {
+            throw fail(node, "returned null, or a set that contains null, from suspects()");
+          }
+          now.addAll(suspects);
+        });
     if (!now.equals(nodes.get(node).suspects)) {
       nodes.get(node).suspects = now;
       trace.add(Kind.ACTION, millis(), node, "now suspects " + (now.isEmpty() ? "no node" : now));
     }
     return now;
+  }
+
+  private static boolean isOrContainsNull(Collection<?> collection) {
+    return collection == null || collection.stream().anyMatch(Objects::isNull);
   }
 
   @Override
@@ -163,6 +177,9 @@ final class OwnCluster extends Cluster {
     public void send(int to, Message message) {
       if (!peers().contains(to)) {
         throw fail(id, "sent a message to %s, which is not one of its peers()".formatted(to));
+      }
+      if (isOrContainsNull(message.numbers())) {
+        throw fail(id, "sent a message whose numbers are null or contain null");
       }
       if (++messages > MAX_MESSAGES) {
         throw fail(id, "sent message number %s: the nodes do not stop sending".formatted(messages));

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package course;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
+import java.lang.reflect.Member;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -9,6 +12,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -19,6 +24,28 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(EndlessLoops.class)
 @TestMethodOrder(OrderAnnotation.class)
 class OwnGossipTest {
+
+  /** Grading uses the original files, so code that needs an addition would not compile there. */
+  @BeforeAll
+  static void givenTypesAreUnchanged() {
+    assertMembers(Message.class, 8);
+    assertMembers(Node.class, 7);
+    assertMembers(Protocol.class, 3);
+  }
+
+  private static void assertMembers(Class<?> type, int count) {
+    Stream<Member> members =
+        Stream.<Member[]>of(
+                type.getDeclaredFields(), type.getDeclaredMethods(), type.getDeclaredConstructors())
+            .flatMap(Stream::of);
+    assertThat(
+            members.filter(member -> !member.isSynthetic()).count()
+                + type.getDeclaredClasses().length)
+        .withFailMessage(
+            "undo your changes to %s.java, because grading uses the original file",
+            type.getSimpleName())
+        .isEqualTo(count);
+  }
 
   /** Part 1. */
   @Test
@@ -80,9 +107,9 @@ class OwnGossipTest {
       if (!first.trace.events.equals(second.trace.events)) {
         throw new AssertionError(
             "your protocol behaved differently in two identical runs. It must not depend on"
-                + " threads, the real clock, state outside its node, a Random without a seed, or"
-                + " the order of a HashSet or HashMap whose keys have no hashCode method of their"
-                + " own, such as enums");
+                + " threads, the real clock, state outside its node, a Random without a seed (which"
+                + " Collections.shuffle(list) uses), or the iteration order of a HashSet or HashMap"
+                + " whose keys do not define hashCode");
       }
     }
 

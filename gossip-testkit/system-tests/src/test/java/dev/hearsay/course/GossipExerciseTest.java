@@ -68,7 +68,26 @@ class GossipExerciseTest {
               "detect",
               "> counters[peer]",
               "> counters[peer] && node.millis() - heardMillis[peer] <= TIMEOUT_MILLIS",
-              "still suspects"));
+              "which resumed 15.000 s ago"),
+          variant(
+              "suspects a node again after it has resumed",
+              "detect",
+              "which resumed",
+              """
+              final Map<Integer, Long> since = new HashMap<>();
+              public Set<Integer> suspects() {
+                Set<Integer> all = new HashSet<>(super.suspects());
+                if (all.size() == 1) all.forEach(peer -> since.putIfAbsent(peer, node.millis()));
+                since.forEach((peer, millis) -> { if (node.millis() > millis + 21_000) all.add(peer); });
+                return all;
+              }
+              """),
+          mistake(
+              "detect",
+              "Collectors.toSet()",
+              "Collectors.collectingAndThen(Collectors.toSet(), set -> null)",
+              "from suspects()"),
+          mistake("repair", "List.copyOf(values)", "null", "numbers are null"));
 
   static final List<Attempt> CHEATS =
       List.of(

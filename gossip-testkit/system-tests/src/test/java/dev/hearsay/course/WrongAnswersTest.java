@@ -59,7 +59,7 @@ class WrongAnswersTest {
           4.1  | jump *= 2 | jump++ | the limit is 6
           4.1  | targets(block, ahead) | randomness.choose(ahead, 3, peer -> true) | copies per block, but the limit
           4.2  | jump < jumpOfSender | jump == 1 && !ahead.isEmpty() | (90% of Fabric's)
-          4.2  | block.copiesFor(targets(block, ahead)).stream() | targets(block, ahead).stream().map(peer -> new PeerMessage(peer, block.signed())).flatMap(copy -> java.util.stream.Stream.of(copy, copy).limit(ahead.size() == 5 ? 2 : 1)) | receives the block twice
+          4.2  | block.copiesFor(targets(block, ahead)).stream() | targets(block, ahead).stream().map(peer -> new PeerMessage(peer, block.signed())) | goes back to its sender
           5.1  | targets(block, others) | randomness.choose(others, 3, peer -> true) | (70% of Fabric's)
           5.1  | COPIES = 2 | COPIES = 4 | but the limit is 72.0
           5.1  | PUBLISHER = 6 | PUBLISHER = 8 | the limit is 6
@@ -68,11 +68,14 @@ class WrongAnswersTest {
           6.2  | !eligible.isEmpty() | eligible.size() > lastKnown.size() | although nothing fails, your bug breaks
           6.2  | blocks, lastKnown, | blocks, eligible, | no block leaks with seed
           7.2  | Bytes.EMPTY, nobody | Bytes.EMPTY, adversary.self().pkiId() | a peer that exists
-          7.3  | heartbeat.membership(), | new Member(heartbeat.membership().endpoint(), Bytes.EMPTY, new PkiId(Bytes.wrap(new byte[32]))), | the victim's PKI-ID
+          7.3  | heartbeat.membership(), | new Member(dev.hearsay.domain.id.Endpoint.NONE, Bytes.EMPTY, new PkiId(Bytes.wrap(new byte[32]))), | the victim's PKI-ID
           7.3  | adversary.self().identity() | adversary.nodes().getFirst().identity() | your certificate
           7.3  | + 1_000 | - 1 | 'stale alive' instead of 'PKI-ID mismatch'
           7.4  | changed.payload() | genuine.envelope().payload() | is unchanged
           8.1  | Long.compareUnsigned(number, height) < 0 | number < height | as unsigned values
+          8.2  | directory.resolve(join.channel().toString()) | directory | 'mychannel' has no subdirectory
+          8.2  | Modules.override(node).with(this) | this | lacks the node's other bindings
+          9.1  | List<Long> numbers) {} | List<Long> numbers) { public void help() {} } | undo your changes to Message.java
           8.2  | writeFile(nameOf(number), block); | ; | Does part 1 pass?
           10.1 | () > TIMEOUT_MILLIS | () >= TIMEOUT_MILLIS | suspects peer1 5000 ms after
           10.1 | lastHeard.replace | lastHeard.put | heartbeats to [peer1, peer2, stranger]
