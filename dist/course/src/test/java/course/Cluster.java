@@ -7,6 +7,7 @@ import dev.hearsay.testkit.condition.Loss;
 import dev.hearsay.testkit.condition.Probability;
 import dev.hearsay.testkit.memory.Imposed;
 import dev.hearsay.testkit.simulation.Simulation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +21,10 @@ import java.util.Set;
  */
 abstract class Cluster {
   static final int NODES = 24;
+  static final int VALUES = 20;
+
+  /** How often the experiments look at the nodes. */
+  static final long STEP_MILLIS = 100;
 
   /** How far a counterexample looks back. */
   private static final long HISTORY_MILLIS = 15_000;
@@ -57,6 +62,10 @@ abstract class Cluster {
 
   /** Called when the network drops a message, while that message is being sent. */
   void dropped(String reason) {}
+
+  final void step() {
+    simulation.run(Duration.ofMillis(STEP_MILLIS));
+  }
 
   final void publishNext(int node) {
     deliveries.add(new LinkedHashMap<>());

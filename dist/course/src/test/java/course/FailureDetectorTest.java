@@ -47,9 +47,9 @@ class FailureDetectorTest {
   @Test
   void loss() {
     Duration timeout = checkedTimeout();
-    assertThat(timeout.getNano())
+    assertThat(timeout)
         .withFailMessage("the timeout must be a whole number of seconds")
-        .isZero();
+        .isEqualTo(Duration.ofSeconds(timeout.toSeconds()));
     long deaths = 0;
     for (long seed = FIRST_SEED; seed <= LAST_SEED; seed++) {
       deaths += wrongDeaths(seed, timeout);

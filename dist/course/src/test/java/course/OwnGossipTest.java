@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Checks exercise 9. The rules are in {@link Experiments}. */
+/**
+ * Checks exercise 9. Each part has an experiment, which reports a broken rule to its {@link
+ * Cluster} and returns its figures by name.
+ */
 @ExtendWith(EndlessLoops.class)
 @TestMethodOrder(OrderAnnotation.class)
 class OwnGossipTest {
@@ -51,21 +54,21 @@ class OwnGossipTest {
   @Test
   @Order(1)
   void push() {
-    new Part("9.1", "Push", Experiments::push, /* isPushOnly= */ true).check();
+    new Part("9.1", "Push", PushExperiment::run, /* isPushOnly= */ true).check();
   }
 
   /** Part 2. */
   @Test
   @Order(2)
   void repair() {
-    new Part("9.2", "Anti-entropy", Experiments::repair, /* isPushOnly= */ false).check();
+    new Part("9.2", "Anti-entropy", RepairExperiment::run, /* isPushOnly= */ false).check();
   }
 
   /** Part 3. */
   @Test
   @Order(3)
   void detect() {
-    new Part("9.3", "Failure detector", Experiments::detection, /* isPushOnly= */ false).check();
+    new Part("9.3", "Failure detector", DetectionExperiment::run, /* isPushOnly= */ false).check();
   }
 
   /** Hearsay's nodes take much longer to simulate, so they take part in only one run. */

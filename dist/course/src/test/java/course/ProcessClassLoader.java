@@ -36,7 +36,7 @@ final class ProcessClassLoader extends ClassLoader {
           ? cause
           : new IllegalStateException(e.getCause());
     } catch (ReflectiveOperationException e) {
-      throw new AssertionError(
+      throw new LinkageError(
           "%s needs a constructor that takes a %s"
               .formatted(type.getSimpleName(), parameter.getSimpleName()),
           e);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package course;
 
-import static java.util.Comparator.comparing;
+import static java.util.Comparator.comparingInt;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -102,7 +102,7 @@ final class Trace {
     }
     return IntStream.range(0, rank.length)
         .boxed()
-        .sorted(comparing((Integer i) -> rank[i]).thenComparing(i -> -i))
+        .sorted(comparingInt((Integer i) -> rank[i]).thenComparingInt(i -> -i))
         .limit(limit)
         .sorted()
         .map(events::get)

@@ -43,6 +43,11 @@ class GossipExerciseTest {
               "randomPeers(peers)",
               "peers().subList(0, 1 + (int) (Math.random() * 4))",
               "differently"),
+          mistake(
+              "push",
+              "node.randomPeers(peers)",
+              "List.of((node.id() + 1) % 24)",
+              "the limit is 0.500 s"),
           mistake("push", "node.send(peer,", "node.send(node.id(),", "not one of its peers()"),
           mistake("repair", "case \"missing", "case \"lacking", "missing (at OwnGossip.java:42)"),
           variant(
