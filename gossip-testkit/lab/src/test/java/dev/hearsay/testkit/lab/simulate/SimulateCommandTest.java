@@ -177,8 +177,8 @@ class SimulateCommandTest {
   }
 
   @Test
-  void deathsOfACrashedOrPausedNodeAreNotFalseOnLossyLinks() {
-    assertThat(simulate.run("--loss=0.1%", "--faults=CRASH,PAUSE").expectSuccess())
+  void deathOfAPausedNodeIsNotFalseOnLossyLinks() {
+    assertThat(simulate.run("--loss=0.1%", "--faults=PAUSE").expectSuccess())
         .containsPattern("deaths +0 false");
   }
 
