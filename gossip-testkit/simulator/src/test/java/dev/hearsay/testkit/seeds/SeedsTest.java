@@ -43,7 +43,7 @@ class SeedsTest {
    */
   private static final LongStream SUFFICIENT =
       LongStream.of(
-          3, 4, 7, 12, 13, 22, 51, 56, 57, 61, 97, 105, 110, 133, 137, 142, 152, 160, 162, 164);
+          3, 6, 12, 47, 49, 61, 66, 96, 109, 122, 133, 137, 142, 145, 152, 153, 160, 177, 189, 191);
 
   private static final List<Rejection> OF_PARTS =
       List.of(Rejection.BAD_PART, Rejection.INCOMPLETE_BLOCK, Rejection.PARTS_NOT_RELAYED);
