@@ -40,7 +40,7 @@ abstract class Cluster {
   final List<Map<Integer, Long>> deliveries = new ArrayList<>();
 
   private final Randomness losses;
-  private final List<Counterexample> counterexamples = new ArrayList<>();
+  private Counterexample first;
 
   Cluster(Simulation simulation, Run run) {
     this.run = run;
@@ -114,13 +114,13 @@ abstract class Cluster {
 
   /** Returns the first counterexample of the run. */
   final Optional<Counterexample> counterexample() {
-    return counterexamples.stream().findFirst();
+    return Optional.ofNullable(first);
   }
 
   /** Records a counterexample. The run continues, unless the caller throws the result. */
   final Counterexample fail(Counterexample counterexample) {
-    if (counterexamples.isEmpty()) {
-      counterexamples.add(counterexample);
+    if (first == null) {
+      first = counterexample;
     }
     return counterexample;
   }

@@ -143,7 +143,7 @@ class ForgeryTest {
       assertThat(refusal.reason())
           .withFailMessage(
               "the node's reason for rejecting your message is '%s' instead of '%s'",
-              refusal.reason().explained(""), expected.explained(""))
+              refusal.reason().words(), expected.words())
           .isEqualTo(expected);
     }
 

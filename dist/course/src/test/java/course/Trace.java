@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -24,6 +25,7 @@ final class Trace {
 
   private static final int MAX_NUMBERS = 50;
   private static final int MAX_TEXT = 180;
+  private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
   enum Kind {
     MESSAGE,
@@ -153,6 +155,6 @@ final class Trace {
   /** Shortens a text, and replaces the characters that a terminal or an XML file cannot show. */
   static String printable(String text, int length) {
     String start = text.length() > length ? text.substring(0, length) + "..." : text;
-    return start.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
+    return UNPRINTABLE.matcher(start).replaceAll("?");
   }
 }
