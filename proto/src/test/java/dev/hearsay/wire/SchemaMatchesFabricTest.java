@@ -12,11 +12,11 @@ import com.google.protobuf.Descriptors.OneofDescriptor;
 import dev.hearsay.wire.common.Common;
 import dev.hearsay.wire.common.Configtx;
 import dev.hearsay.wire.common.Configuration;
-import dev.hearsay.wire.common.MspPrincipal;
+import dev.hearsay.wire.common.MspPrincipalProto;
 import dev.hearsay.wire.common.Policies;
 import dev.hearsay.wire.gossip.Message;
 import dev.hearsay.wire.msp.Identities;
-import dev.hearsay.wire.msp.MspConfig;
+import dev.hearsay.wire.msp.MspConfigProto;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,10 +42,10 @@ class SchemaMatchesFabricTest {
                 Common.getDescriptor(),
                 org.hyperledger.fabric.protos.common.CommonProto.getDescriptor()),
             List.of(
-                MspConfig.getDescriptor(),
+                MspConfigProto.getDescriptor(),
                 org.hyperledger.fabric.protos.msp.MSPConfigProto.getDescriptor()),
             List.of(
-                MspPrincipal.getDescriptor(),
+                MspPrincipalProto.getDescriptor(),
                 org.hyperledger.fabric.protos.common.MSPPrincipalProto.getDescriptor()),
             List.of(
                 Configtx.getDescriptor(),
