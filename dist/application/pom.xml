@@ -49,17 +49,13 @@
     </resources>
     <plugins>
       <plugin>
-        <!-- The module declaration can be compiled only after the modules that it requires have been packaged. -->
+        <!-- The module declaration can be compiled only after the modules that it requires have been packaged.
+             IDEs package nothing, so the declaration is outside the source directory that they compile. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <execution>
-            <id>default-compile</id>
-            <configuration>
-              <skipMain>true</skipMain>
-            </configuration>
-          </execution>
-          <execution>
+            <?m2e ignore?>
             <id>module-declaration</id>
             <phase>prepare-package</phase>
             <goals>
@@ -68,6 +64,9 @@
             <configuration>
               <!-- Maven may run on JDK 17, whose jar tool cannot package a newer module declaration. -->
               <release>17</release>
+              <compileSourceRoots>
+                <root>${project.basedir}/src/modules</root>
+              </compileSourceRoots>
             </configuration>
           </execution>
         </executions>
