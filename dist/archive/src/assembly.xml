@@ -14,6 +14,10 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
+      <source>src/hearsay.cmd</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>../course/check</source>
       <outputDirectory>dist/course</outputDirectory>
       <fileMode>0755</fileMode>

@@ -19,6 +19,7 @@ class JvmOptionsTest {
   private static final List<String> FILES =
       List.of(
           "dist/archive/src/hearsay",
+          "dist/archive/src/hearsay.cmd",
           "Dockerfile",
           "bootstrap/src/image/ImageFiles.java",
           "bootstrap/src/main/java/dev/hearsay/bootstrap/ImageCache.java",
