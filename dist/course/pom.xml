@@ -94,6 +94,7 @@
         <version>3.11.0</version>
         <configuration>
           <outputFile>${project.build.directory}/class-path</outputFile>
+          <outputEncoding>UTF-8</outputEncoding>
         </configuration>
       </plugin>
       <plugin>

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,6 +44,17 @@ class CheckScriptTest {
   }
 
   @Test
+  void launcherOfTheWindowsScriptGivesTheSameResult() throws IOException {
+    CourseProject project = CourseProject.unsolved(directory);
+    Path launcher = project.file("src/test/java/course/runner/CheckLauncher.java");
+
+    CommandResult result =
+        ChildProcess.jvm(launcher.toString(), project.directory().toString(), "3.1").run();
+
+    assertThat(reasonOf(result)).isEqualTo(reasonOf(project.check("3.1")));
+  }
+
+  @Test
   void wrongUsageIsExplained() throws IOException {
     CourseProject project = CourseProject.unsolved(directory);
 
@@ -58,6 +71,7 @@ class CheckScriptTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX locales")
   void gradingReadsNonAsciiNamesWithoutALocale() throws IOException {
     CourseProject project =
         CourseProject.solved(directory).write("checks.txt", "3.3 1 EpidemicTest#largeNetwork");

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.OS;
 
 /** A student's copy of {@code dist/course}, whose checks use the classes of this build. */
 record CourseProject(Path directory) {
@@ -77,7 +78,7 @@ record CourseProject(Path directory) {
 
   /** Returns the check script, ready to run. */
   ChildProcess script(String... arguments) {
-    return ChildProcess.of(file("check").toString())
+    return ChildProcess.of(file(OS.WINDOWS.isCurrentOs() ? "check.cmd" : "check").toString())
         .arguments(arguments)
         .directory(directory)
         .timeout(TIMEOUT)
