@@ -35,6 +35,7 @@ class CheckoutLauncherTest {
 
   @BeforeEach
   void makeABuiltCheckout() throws IOException {
+    root = root.toRealPath();
     write("hearsay", Repository.read("hearsay"));
     write(".ci/find-jdk", "#!/bin/sh\necho /jdk\n");
     write("dist/archive/src/hearsay", "#!/bin/sh\necho started\n");
@@ -116,6 +117,15 @@ class CheckoutLauncherTest {
     Files.createSymbolicLink(root.resolve("bin/my link"), Path.of("../hearsay"));
 
     assertThat(run("bin/my link")).isEqualTo(STARTED);
+  }
+
+  @Test
+  void otherScriptsNeedNoExecutePermission() {
+    for (String script : Set.of(".ci/find-jdk", "dist/archive/src/hearsay")) {
+      assertThat(root.resolve(script).toFile().setExecutable(false, false)).isTrue();
+    }
+
+    assertThat(run("hearsay")).isEqualTo(STARTED);
   }
 
   /** As services and scheduled jobs start it. */
