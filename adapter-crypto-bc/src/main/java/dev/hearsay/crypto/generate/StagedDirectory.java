@@ -3,6 +3,7 @@ package dev.hearsay.crypto.generate;
 
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.wire.der.FileManagerFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -73,14 +74,16 @@ final class StagedDirectory implements AutoCloseable {
 
   /**
    * Returns whether a directory exists and contains anything other than leftovers from killed
-   * writers.
+   * writers and file managers.
    */
   static boolean hasContent(Path folder) {
     if (!Files.isDirectory(folder)) {
       return false;
     }
     try (Stream<Path> files = Files.list(folder)) {
-      return files.anyMatch(file -> !file.getFileName().toString().startsWith(HIDDEN));
+      return files
+          .filter(file -> !FileManagerFiles.includes(file))
+          .anyMatch(file -> !file.getFileName().toString().startsWith(HIDDEN));
     } catch (IOException e) {
       throw unwritable(folder, e);
     }

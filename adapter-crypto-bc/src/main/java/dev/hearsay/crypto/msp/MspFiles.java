@@ -6,6 +6,7 @@ import dev.hearsay.crypto.x509.RevocationList;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.wire.der.BoundedFile;
+import dev.hearsay.wire.der.FileManagerFiles;
 import dev.hearsay.wire.der.PemBlock;
 import dev.hearsay.wire.der.PemFile;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -25,7 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A reader for the files of an MSP directory. Files are read in name order.
+ * A reader for the files of an MSP directory. Files are read in name order, and {@link
+ * FileManagerFiles} are ignored.
  *
  * <p>As in Fabric, a file that is unreadable or has no PEM block is skipped with a warning
  * (identities §3.7). In two cases, such a file is an error instead: if skipping it would leave a
@@ -234,7 +237,11 @@ record MspFiles(Path folder) {
       return List.of();
     }
     try (Stream<Path> files = Files.list(directory)) {
-      return files.filter(file -> !Files.isDirectory(file)).sorted().toList();
+      return files
+          .filter(file -> !Files.isDirectory(file) && !FileManagerFiles.includes(file))
+          // Paths compare without case on Windows, but Fabric uses the same order everywhere.
+          .sorted(Comparator.comparing(MspFiles::name))
+          .toList();
     } catch (IOException e) {
       throw unreadable(directory, e);
     }

@@ -24,6 +24,7 @@ import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.MessageCryptoService;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -167,6 +168,13 @@ final class CryptoGeneratorTest {
   }
 
   @Test
+  void directoryThatAFileManagerHasShownIsStillEmpty() throws IOException {
+    Files.createFile(folder.resolve(".DS_Store"));
+
+    assertThat(CryptoGenerator.isFilled(folder)).isFalse();
+  }
+
+  @Test
   void layoutIsThatOfCryptogen() throws IOException {
     TestNetworks.network(folder);
     assertThat(files())
@@ -193,7 +201,10 @@ final class CryptoGeneratorTest {
 
   private List<String> files() throws IOException {
     try (Stream<Path> paths = Files.walk(folder)) {
-      return paths.filter(Files::isRegularFile).map(f -> folder.relativize(f).toString()).toList();
+      return paths
+          .filter(Files::isRegularFile)
+          .map(f -> folder.relativize(f).toString().replace(File.separatorChar, '/'))
+          .toList();
     }
   }
 

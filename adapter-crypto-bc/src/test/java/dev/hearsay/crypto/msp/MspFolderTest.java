@@ -148,6 +148,14 @@ final class MspFolderTest {
     assertThat(open(NOW)).isNotNull();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {".DS_Store", "._priv_sk", "Thumbs.db", "desktop.ini"})
+  void filesOfFileManagersAreNotRead(String name) {
+    TestNetworks.delete(msp.resolve("keystore/priv_sk"));
+    write("keystore/" + name, "view settings");
+    assertReported("keystore", "the directory is empty");
+  }
+
   @Test
   void allFilesAreNamedWhereNoneCanBeUsed() {
     write("keystore/priv_sk", PemBlock.encode("ENCRYPTED PRIVATE KEY", KEY));
@@ -320,7 +328,7 @@ final class MspFolderTest {
     String yaml =
         "OrganizationalUnitIdentifiers: [{Certificate: \"a\\0\", OrganizationalUnitIdentifier: b}]";
     write("config.yaml", yaml);
-    assertReported(() -> open(NOW), Path.of("a?"), "is not a valid path");
+    assertReported(() -> open(NOW), "a?", "is not a valid path");
   }
 
   @Test
@@ -442,9 +450,7 @@ final class MspFolderTest {
     write("cacerts/folder/file", "ignored");
     assertThat(open(NOW)).isNotNull();
     assertReported(
-        () -> SigningIdentity.open(msp, "", Providers.AUTO, NOW),
-        Path.of("MSP "),
-        "it has no MSP ID");
+        () -> SigningIdentity.open(msp, "", Providers.AUTO, NOW), "MSP ", "it has no MSP ID");
   }
 
   private CertificateAuthority ca() {
@@ -489,10 +495,14 @@ final class MspFolderTest {
   }
 
   private static void assertReported(Runnable action, Path file, String... reasons) {
+    assertReported(action, file.toString(), reasons);
+  }
+
+  private static void assertReported(Runnable action, String where, String... reasons) {
     CryptoConfigurationException exception =
         catchThrowableOfType(CryptoConfigurationException.class, action::run);
     assertThat(exception).isNotNull();
-    assertThat(exception.where()).isEqualTo(file.toString());
+    assertThat(exception.where()).isEqualTo(where);
     assertThat(exception.reason()).contains(reasons);
     assertThat(exception.wayOut()).isNotBlank();
     assertThat(exception.getMessage()).doesNotContain("\n").startsWith(exception.where());

@@ -3,6 +3,7 @@ package dev.hearsay.bootstrap.plugin;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.cli.support.HomeDirectory;
+import dev.hearsay.wire.der.FileManagerFiles;
 import java.io.File;
 import java.io.IOException;
 import java.net.MalformedURLException;
@@ -68,7 +69,10 @@ record PluginPath(Path folder, String classPath) {
       return List.of();
     }
     try (Stream<Path> files = Files.list(folder)) {
-      return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
+      return files
+          .filter(file -> file.toString().endsWith(".jar") && !FileManagerFiles.includes(file))
+          .sorted()
+          .toList();
     } catch (IOException e) {
       throw new SetupException(
           "%s cannot be read (%s): give this user permission to read it"

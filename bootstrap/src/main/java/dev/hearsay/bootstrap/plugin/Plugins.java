@@ -7,6 +7,7 @@ import dev.hearsay.domain.provider.AdapterProvider;
 import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.domain.provider.CryptoProvider;
 import dev.hearsay.domain.provider.NamedProvider;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLClassLoader;
 import java.util.LinkedHashMap;
@@ -44,7 +45,7 @@ public final class Plugins {
   private final PluginPath path;
   private final Set<Class<?>> loggedAsDuplicate = ConcurrentHashMap.newKeySet();
   private final Set<Class<?>> loggedAsUsed = ConcurrentHashMap.newKeySet();
-  private volatile @Nullable ClassLoader loader;
+  private volatile @Nullable URLClassLoader loader;
 
   /** Holds the logger, so that a command with nothing to log does not initialize logging. */
   private static final class Lazy {
@@ -155,12 +156,23 @@ public final class Plugins {
   }
 
   private ClassLoader loader() {
-    ClassLoader known = loader;
+    URLClassLoader known = loader;
     if (known == null) {
       known = new URLClassLoader("plugins", path.urls(), Plugins.class.getClassLoader());
       loader = known;
     }
     return known;
+  }
+
+  /**
+   * Closes the JARs, which Windows cannot delete while they are open. The installed plugins stay
+   * open until the process exits.
+   */
+  void close() throws IOException {
+    URLClassLoader known = loader;
+    if (known != null) {
+      known.close();
+    }
   }
 
   /**

@@ -18,7 +18,9 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -27,7 +29,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Adapters in jars are found by name, and what is wrong with one is said in one line. */
 class PluginsTest {
+  private final List<Plugins> opened = new ArrayList<>();
+
   @TempDir private Path temporary;
+
+  @AfterEach
+  void closeJars() throws IOException {
+    for (Plugins plugins : opened) {
+      plugins.close();
+    }
+  }
 
   /** Builds a jar with one provider of metrics. */
   private Path jar(String file, String className, String name, String body) throws IOException {
@@ -52,7 +63,8 @@ class PluginsTest {
   }
 
   private Plugins plugins(String classPath) {
-    return new Plugins(new PluginPath(temporary.resolve("plugins"), classPath));
+    opened.add(new Plugins(new PluginPath(temporary.resolve("plugins"), classPath)));
+    return opened.getLast();
   }
 
   private static MetricsProvider find(Plugins plugins, String name) {
@@ -93,6 +105,13 @@ class PluginsTest {
     assertThat(choice(plugins, MetricsProvider.class, "own").names())
         .containsExactly("own", "first", "second", "third");
     assertThat(find(plugins, "SECOND").name()).isEqualTo("second");
+  }
+
+  @Test
+  void attributeFileThatMacOsPutsNextToAJarIsIgnored() throws IOException {
+    Files.writeString(audit("plugins/audit.jar").resolveSibling("._audit.jar"), "attributes");
+
+    assertThat(find(plugins(""), "audit").name()).isEqualTo("audit");
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.hearsay.testkit.examples.pem;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.wire.der.BoundedFile;
+import dev.hearsay.wire.der.FileManagerFiles;
 import dev.hearsay.wire.der.PemBlock;
 import dev.hearsay.wire.der.PemFile;
 import java.io.ByteArrayInputStream;
@@ -127,15 +128,18 @@ public final class PemReader {
   }
 
   /**
-   * Lists the files in a directory, sorted by name. Returns an empty list if the directory does not
-   * exist.
+   * Lists the files in a directory, sorted by name and without files such as {@code .DS_Store}.
+   * Returns an empty list if the directory does not exist.
    */
   public static List<Path> filesIn(Path folder) {
     if (!Files.isDirectory(folder)) {
       return List.of();
     }
     try (Stream<Path> files = Files.list(folder)) {
-      return files.filter(Files::isRegularFile).sorted().toList();
+      return files
+          .filter(file -> Files.isRegularFile(file) && !FileManagerFiles.includes(file))
+          .sorted()
+          .toList();
     } catch (IOException e) {
       throw new UnusableMaterialException(folder + " cannot be read: correct its permissions", e);
     }
