@@ -40,9 +40,11 @@ import dev.hearsay.testkit.lab.demo.DemoCommand;
 import dev.hearsay.testkit.lab.play.PlayCommand;
 import dev.hearsay.testkit.lab.replay.ReplayCommand;
 import dev.hearsay.testkit.lab.simulate.SimulateCommand;
+import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintWriter;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -118,8 +120,9 @@ public final class Main extends CommandGroup {
 
   /** Runs the CLI and exits the process with its exit code. */
   public static void main(String[] args) {
-    String program = Main.class.getProtectionDomain().getCodeSource().getLocation().getPath();
-    if (program.endsWith(".jar") && program.contains(END_OF_JAR)) {
+    String location = Main.class.getProtectionDomain().getCodeSource().getLocation().getPath();
+    if (location.endsWith(".jar") && location.contains(END_OF_JAR)) {
+      File program = new File(URI.create(location).getSchemeSpecificPart());
       System.err.println(
           "hearsay: Java cannot run " + program + ": rename the directory whose name ends with !");
       System.exit(ExitCodes.WRONG_USAGE);

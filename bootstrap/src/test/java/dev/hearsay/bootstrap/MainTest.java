@@ -49,7 +49,8 @@ class MainTest {
   @Test
   void folderWithAnExclamationMarkAtItsEndIsRefusedInOneLine(@TempDir Path folder)
       throws IOException, InterruptedException {
-    Path jar = Files.createDirectory(folder.resolve("new!")).resolve("hearsay.jar");
+    Path jar =
+        Files.createDirectory(folder.toRealPath().resolve("brand new!")).resolve("hearsay.jar");
     try (InputStream main = Main.class.getResourceAsStream("Main.class");
         JarOutputStream entries = new JarOutputStream(Files.newOutputStream(jar))) {
       entries.putNextEntry(new JarEntry(Main.class.getName().replace('.', '/') + ".class"));

@@ -6,6 +6,7 @@ import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HardwareModule;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.pkcs11.TokenSettings;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +53,7 @@ final class HsmSection {
    * operating system searches for the library.
    */
   private String library(String name) {
-    return name.contains("/") ? values.resolve(name).toString() : name;
+    return new File(name).getParent() != null ? values.resolve(name).toString() : name;
   }
 
   private String required(Key<String> key, String remedy) {

@@ -101,7 +101,12 @@ final class YamlFile {
     } catch (MarkedYamlEngineException e) {
       String where =
           e.getProblemMark().map(mark -> "line " + (mark.getLine() + 1) + ": ").orElse("");
-      throw error(where + e.getProblem() + "; correct the YAML", e);
+      String advice =
+          e.getProblem().contains("escape")
+              ? "a backslash starts an escape sequence within double quotes, so put a Windows path"
+                    + " in single quotes"
+              : "correct the YAML";
+      throw error(where + e.getProblem() + "; " + advice, e);
     } catch (YamlEngineException e) {
       throw error(e.getMessage() + "; correct the YAML", e);
     }

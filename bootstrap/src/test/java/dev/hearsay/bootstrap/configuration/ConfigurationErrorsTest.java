@@ -9,6 +9,7 @@ import dev.hearsay.application.base.SetupException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfigurationErrorsTest extends ConfigFixture {
 
@@ -151,6 +152,13 @@ class ConfigurationErrorsTest extends ConfigFixture {
     assertThat(config.errorOf("peer: {}"))
         .contains("peer.address is '0.0.0.0:7051'")
         .contains("set peer.gossip.endpoint");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"C:\\Users\\me\\msp", "C:\\keys", "..\\msp"})
+  void windowsPathInDoubleQuotesIsReportedWithAHint(String path) {
+    assertThat(config.errorOf("peer:\n  mspConfigPath: \"" + path + "\""))
+        .contains("line 2", "backslash", "single quotes");
   }
 
   @Test

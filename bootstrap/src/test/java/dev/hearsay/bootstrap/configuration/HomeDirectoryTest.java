@@ -9,6 +9,7 @@ import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.cli.support.HomeDirectory;
 import dev.hearsay.fixtures.process.CommandResult;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ class HomeDirectoryTest {
     assertThat(resolve("~")).isEqualTo(home);
     assertThat(resolve("~/a/b")).isEqualTo(home.resolve("a/b"));
     assertThat(resolve("~//a")).isEqualTo(home.resolve("a"));
+    assertThat(resolve("~" + File.separator + "a")).isEqualTo(home.resolve("a"));
   }
 
   @ParameterizedTest

@@ -38,6 +38,11 @@ class HsmSectionTest extends ConfigFixture {
     return Objects.requireNonNull(config.read(yaml + more.indent(6)).msp().module());
   }
 
+  /** On Windows, the library's path gets the drive of the configuration file. */
+  private String library() {
+    return folder.resolve("/opt/module/libpkcs11.so").toString();
+  }
+
   /** Returns the error without the directory, whose random name may contain the PIN's digits. */
   private String errorOf(String yaml) {
     return config.errorOf(yaml).replace(folder.toString(), "");
@@ -47,8 +52,7 @@ class HsmSectionTest extends ConfigFixture {
   void sectionOfAFabricPeerIsRead() {
     HardwareModule module = module("");
 
-    assertThat(module.token())
-        .isEqualTo(new TokenSettings("/opt/module/libpkcs11.so", "peers", PIN));
+    assertThat(module.token()).isEqualTo(new TokenSettings(library(), "peers", PIN));
     assertThat(module.ids().apply(SKI)).isEqualTo(SKI);
     assertThat(module.toString()).doesNotContain(PIN);
   }
@@ -61,8 +65,7 @@ class HsmSectionTest extends ConfigFixture {
 
     HardwareModule module = module("");
 
-    assertThat(module.token())
-        .isEqualTo(new TokenSettings("/opt/module/libpkcs11.so", "others", "\"1 2\""));
+    assertThat(module.token()).isEqualTo(new TokenSettings(library(), "others", "\"1 2\""));
     assertThat(module.ids().apply(SKI)).isEqualTo(Bytes.utf8("first"));
   }
 

@@ -10,6 +10,7 @@ import com.sun.jna.NativeLong;
 import com.sun.jna.Pointer;
 import com.sun.jna.ptr.LongByReference;
 import com.sun.jna.ptr.PointerByReference;
+import java.io.File;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -102,7 +103,7 @@ final class NativeCryptoki implements Cryptoki {
   }
 
   private Linked load() {
-    if (name.contains("/") && !Files.exists(Path.of(name))) {
+    if (new File(name).getParent() != null && !Files.exists(Path.of(name))) {
       throw TokenException.permanent(
           "no such file: " + name, "install the HSM's PKCS #11 library, or correct the path", null);
     }

@@ -3,6 +3,7 @@
 package dev.hearsay.cli.support;
 
 import dev.hearsay.application.base.SetupException;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -44,7 +45,7 @@ public final class HomeDirectory {
    */
   public Path resolve(Path base, String path) {
     Path literal = base.resolve(path);
-    int slash = path.indexOf('/');
+    int slash = path.replace(File.separatorChar, '/').indexOf('/');
     String first = slash < 0 ? path : path.substring(0, slash);
     // A file name such as ~backup does not refer to a home directory.
     boolean namesHome = first.equals("~") || (first.startsWith("~") && slash >= 0);
