@@ -1,0 +1,38 @@
+# SPDX-License-Identifier: Apache-2.0
+# Runs the README's commands in the default shell of each operating system.
+name: Platforms
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  quick-start:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {os: ubuntu-latest, shell: bash}
+          - {os: macos-latest, shell: "zsh -e {0}"}
+          - {os: windows-latest, shell: powershell}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    defaults:
+      run:
+        shell: ${{ matrix.shell }}
+    env:
+      # CI=true would select the full build instead of the build that users run.
+      CI: "false"
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 21
+          cache: maven
+      - run: ./hearsay demo
+      - run: mvn -B verify
