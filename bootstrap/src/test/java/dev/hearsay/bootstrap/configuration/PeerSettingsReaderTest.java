@@ -137,7 +137,7 @@ class PeerSettingsReaderTest extends ConfigFixture {
     assertThat(settings.privateData())
         .isEqualTo(
             new PeerSettings.PrivateData(
-                Path.of("/var/hyperledger/production/hearsay-8051"), 1_000_000, 500));
+                config.path().resolve("/var/hyperledger/production/hearsay-8051"), 1_000_000, 500));
   }
 
   @Test

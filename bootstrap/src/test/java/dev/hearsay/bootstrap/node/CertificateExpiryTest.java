@@ -29,7 +29,7 @@ class CertificateExpiryTest {
 
   private void replace(Instant end, Duration beforeEnd) {
     expiry.replace(
-        List.of(new LocalCertificate(Use.ENROLLMENT, Path.of("/msp/cert.pem"), end)),
+        List.of(new LocalCertificate(Use.ENROLLMENT, Path.of("cert.pem"), end)),
         END.minus(beforeEnd));
   }
 
@@ -44,9 +44,7 @@ class CertificateExpiryTest {
   void dateIsLoggedAtTheStart() {
     replace(END, Duration.ofDays(30));
 
-    assertThat(
-            log.contains(
-                "INFO the enrollment certificate in /msp/cert.pem is valid until " + END, 1))
+    assertThat(log.contains("INFO the enrollment certificate in cert.pem is valid until " + END, 1))
         .isTrue();
     assertThat(log.contains("WARN", 1)).isFalse();
   }
@@ -59,8 +57,7 @@ class CertificateExpiryTest {
 
     pass(Duration.ofDays(7), Duration.ZERO);
 
-    assertThat(log.contains("WARN the enrollment certificate in /msp/cert.pem expires in", 7))
-        .isTrue();
+    assertThat(log.contains("WARN the enrollment certificate in cert.pem expires in", 7)).isTrue();
     assertThat(log.contains("in 6 days and 0 hours", 1)).isTrue();
     assertThat(log.contains("WARN", 8)).isFalse();
     assertThat(log.contains("ERROR", 1)).isFalse();
@@ -71,8 +68,7 @@ class CertificateExpiryTest {
     replace(END, Duration.ofMinutes(30));
     pass(Duration.ofMinutes(30), Duration.ofHours(-3));
 
-    assertThat(log.contains("ERROR the enrollment certificate in /msp/cert.pem expired at", 3))
-        .isTrue();
+    assertThat(log.contains("ERROR the enrollment certificate in cert.pem expired at", 3)).isTrue();
     assertThat(log.contains("ERROR", 4)).isFalse();
   }
 

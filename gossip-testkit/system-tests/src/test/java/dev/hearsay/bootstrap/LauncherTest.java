@@ -62,6 +62,8 @@ class LauncherTest {
 
   @BeforeEach
   void putAJarBesideTheScript() throws IOException {
+    home = home.toRealPath();
+    java = java.toRealPath();
     Files.copy(LAUNCHER, home.resolve("hearsay"));
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");

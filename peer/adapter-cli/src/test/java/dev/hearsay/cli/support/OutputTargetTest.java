@@ -70,7 +70,7 @@ class OutputTargetTest {
 
     assertRejected(folder.toString(), "this is a directory; specify a file");
     assertRejected("", "this is a directory; specify a file");
-    assertRejected(file + "/result.json", "directory " + file + " does not exist");
+    assertRejected(file.resolve("result.json").toString(), "directory " + file + " does not exist");
     assertRejected(folder.resolve("n".repeat(300)).toString(), "cannot be written (");
   }
 

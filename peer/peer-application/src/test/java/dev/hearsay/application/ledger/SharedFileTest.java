@@ -16,6 +16,7 @@ import java.nio.file.StandardOpenOption;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -124,8 +125,10 @@ class SharedFileTest {
   @EnabledForJreRange(
       minVersion = 25,
       disabledReason = "JFR in Java 21 does not record every force")
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot force a directory")
   void newFilesAndFoldersAreForcedToTheDiskWithTheirNames() throws IOException {
-    Path inner = folder.resolve("outer/inner");
+    Path root = folder.toRealPath();
+    Path inner = root.resolve("outer/inner");
     Path events = folder.resolve("events");
     try (Recording recording = new Recording()) {
       recording.enable("jdk.FileForce").withoutThreshold();
@@ -140,6 +143,6 @@ class SharedFileTest {
 
     assertThat(RecordingFile.readAllEvents(events))
         .extracting(event -> Path.of(event.getString("path")))
-        .contains(folder, folder.resolve("outer"), inner, inner.resolve("file"));
+        .contains(root, root.resolve("outer"), inner, inner.resolve("file"));
   }
 }
