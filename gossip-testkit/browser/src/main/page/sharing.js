@@ -29,7 +29,8 @@ export class Sharing {
     const end = Math.ceil(this.#network.millis);
     this.#network.runUntil(end);
     const { script, trace } = this.#network;
-    const command = `hearsay simulate --script '${script}' --duration ${end / 1000}s`;
+    // PowerShell passes the quotes to hearsay.cmd only if the argument has a space. Without them, & ends the command.
+    const command = `hearsay simulate --script '${script.replaceAll("&", "& ")}' --duration ${end / 1000}s`;
     copy("The command", command, `It replays this run in a terminal, with the trace ${trace}.`);
   }
 }

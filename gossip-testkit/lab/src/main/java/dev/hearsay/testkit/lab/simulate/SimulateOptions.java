@@ -85,8 +85,9 @@ final class SimulateOptions {
       names = "--script",
       paramLabel = "SCRIPT",
       description =
-          "replays a browser run from hearsay.html; pass the URL fragment (the part after #). Can"
-              + " be combined only with --duration, --map, --web, and --json")
+          "replays a browser run from hearsay.html; pass the URL fragment (the part after #), on"
+              + " Windows with a space after each &. Can be combined only with --duration,"
+              + " --map, --web, and --json")
   private @Nullable String script;
 
   @Option(
@@ -184,7 +185,8 @@ final class SimulateOptions {
    */
   Optional<Script> script() {
     try {
-      return Optional.ofNullable(script).map(Script::parse);
+      // A space makes PowerShell quote the argument, which hides each & from cmd.exe.
+      return Optional.ofNullable(script).map(text -> text.replace(" ", "")).map(Script::parse);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("--script: " + e.getMessage(), e);
     }
