@@ -136,7 +136,10 @@ class CourseTest {
   void everyBlockIsACommandOrCodeOrCheckedOutput(String name) {
     HowToPage page = page(name);
     long blocks = page.text().lines().filter(line -> line.strip().startsWith("```")).count() / 2;
-    int input = Stream.of("console", "sh", "java").mapToInt(kind -> page.fences(kind).size()).sum();
+    int input =
+        Stream.of("console", "sh", "powershell", "java")
+            .mapToInt(kind -> page.fences(kind).size())
+            .sum();
 
     assertThat(blocks - input)
         .as("blocks of output in %s", name)

@@ -4,7 +4,6 @@ package dev.hearsay.bootstrap.howto;
 
 import dev.hearsay.bootstrap.Repository;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -19,6 +18,7 @@ public record HowToPage(String text) {
   private static final Pattern FENCE = Pattern.compile("(?m)^```(\\w+)\\n((?s:.*?))^```$");
   private static final Pattern EXCERPT =
       Pattern.compile("(?m)^<!-- excerpt: (\\S+) -->\\n```\\w+\\n((?s:.*?))^```$");
+  private static final Pattern WORD = Pattern.compile("\"[^\"]*\"|\\S+");
   private static final String OMISSION = "…";
 
   /** Lines of the page that must be in a file of the repository. */
@@ -82,12 +82,13 @@ public record HowToPage(String text) {
     return fences;
   }
 
-  /** The words of each command in the console blocks. A backslash continues a line. */
+  /** The words of each command in the console blocks. */
   public List<List<String>> commands() {
-    return fences("console").stream()
-        .map(lines -> String.join("\n", lines).replace("\\\n", ""))
-        .flatMap(String::lines)
-        .map(line -> Arrays.asList(line.split(" +")))
-        .toList();
+    return fences("console").stream().flatMap(List::stream).map(HowToPage::words).toList();
+  }
+
+  /** Splits a command as a shell does, and removes the double quotes around words. */
+  public static List<String> words(String command) {
+    return WORD.matcher(command).results().map(word -> word.group().replace("\"", "")).toList();
   }
 }

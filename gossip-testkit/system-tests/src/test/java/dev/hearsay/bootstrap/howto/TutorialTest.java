@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TutorialTest {
   private static final String PAGE = Repository.read("docs/tutorial.md");
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
+  private static final Pattern PORT = Pattern.compile("\\b(7051|7061|9444|9445)\\b");
   private static final Pattern STEP =
       Pattern.compile(
           "(?ms)^```(?<language>sh|text) ?(?<terminal>\\w*)\\n(?<block>.+?)^```$"
@@ -51,6 +52,7 @@ class TutorialTest {
 
   @TempDir private Path directory;
   private final Map<String, PseudoTerminal> terminals = new HashMap<>();
+  private final Map<String, String> freePorts = new HashMap<>();
   private Supplier<String> commandOutput = () -> "";
 
   @AfterEach
@@ -69,6 +71,7 @@ class TutorialTest {
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs the script command of util-linux")
   void commandsPrintTheQuotedOutput() throws IOException {
     Path launcher = writeLauncher();
+    Path docs = copyConfigurationFiles();
 
     for (Matcher step = STEP.matcher(withFreePorts(PAGE)); step.find(); ) {
       if (step.group("typed") != null) {
@@ -86,7 +89,8 @@ class TutorialTest {
 
     assertThat(terminals).isNotEmpty();
     terminals.values().forEach(PseudoTerminal::awaitSuccess);
-    assertThat(directory).isDirectoryNotContaining(file -> !file.equals(launcher));
+    assertThat(directory)
+        .isDirectoryNotContaining(file -> !file.equals(launcher) && !file.equals(docs));
   }
 
   /** Writes a {@code ./hearsay} that runs the classes under test instead of building them. */
@@ -101,11 +105,19 @@ class TutorialTest {
     return launcher;
   }
 
-  private static String withFreePorts(String page) {
-    for (String port : List.of("7051", "7061", "9444", "9445")) {
-      page = page.replaceAll("\\b" + port + "\\b", String.valueOf(TestPorts.next()));
+  /** Returns a {@code docs} directory with the files that the reader copies. */
+  private Path copyConfigurationFiles() throws IOException {
+    Files.createDirectories(directory.resolve("docs/tutorial"));
+    for (String file : List.of("docs/tutorial/peer0.yaml", "docs/tutorial/peer1.yaml")) {
+      Files.writeString(directory.resolve(file), withFreePorts(Repository.read(file)));
     }
-    return page;
+    return directory.resolve("docs");
+  }
+
+  private String withFreePorts(String text) {
+    return PORT.matcher(text)
+        .replaceAll(port ->
+            freePorts.computeIfAbsent(port.group(), unused -> String.valueOf(TestPorts.next())));
   }
 
   private void run(String commands) {
