@@ -29,7 +29,7 @@ record QuotedOutput(String command, List<String> edit, String text) {
 
   /** Returns whether the output contains the quoted lines in full, and in the same order. */
   boolean isIn(String output) {
-    String lines = "\n" + output;
+    String lines = "\n" + output.replace("\r\n", "\n");
     int position = 0;
     for (String piece : ("\n" + text + "\n").split("…", -1)) {
       position = lines.indexOf(piece, position);

@@ -55,7 +55,8 @@ class EmbedTest {
       String[] arguments =
           words.stream()
               .skip(1)
-              .map(word -> word.replaceFirst("^(keys|mychannel\\.block)", temporary + "/$1"))
+              .map(word ->
+                  word.matches("keys.*|mychannel\\.block") ? folder.resolve(word).toString() : word)
               .toArray(String[]::new);
       CommandResult result = Cli.run(arguments);
       assertThat(result.exitCode()).as("%s: %s", words, result.text()).isZero();
