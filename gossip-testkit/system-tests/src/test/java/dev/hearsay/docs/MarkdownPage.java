@@ -12,10 +12,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/**
- * The headings and links of a Markdown file, as GitHub shows them. What stands in code blocks is
- * neither.
- */
+/** The headings, links and code of a Markdown file, as GitHub shows them. */
 final class MarkdownPage {
   private static final String FENCE = "```";
   private static final Pattern HEADING = Pattern.compile("#{1,6} +(.+)");
@@ -28,6 +25,8 @@ final class MarkdownPage {
   private final Set<String> anchors = new HashSet<>();
   private final Map<String, String> sections = new HashMap<>();
   private final List<Link> links = new ArrayList<>();
+  private final List<CodeBlock> blocks = new ArrayList<>();
+  private final List<String> inlineCode;
 
   MarkdownPage(String text) {
     StringBuilder prose = new StringBuilder();
@@ -36,11 +35,22 @@ final class MarkdownPage {
     for (String line : text.lines().toList()) {
       if (line.strip().startsWith(FENCE)) {
         fenced = !fenced;
-      } else if (!fenced) {
+        if (fenced) {
+          String language = line.strip().substring(FENCE.length()).split(" ", 2)[0];
+          blocks.add(new CodeBlock(language, new ArrayList<>()));
+        }
+      } else if (fenced) {
+        blocks.getLast().lines().add(line.strip());
+      } else {
         prose.append(line).append('\n');
         section = readLine(line, section);
       }
     }
+    inlineCode =
+        CODE.matcher(prose)
+            .results()
+            .map(code -> code.group().replace("`", "").replace('\n', ' '))
+            .toList();
     LINK.matcher(CODE.matcher(prose).replaceAll("code"))
         .results()
         .map(Link::new)
@@ -63,6 +73,15 @@ final class MarkdownPage {
   /** All links, also to other sites. */
   List<Link> links() {
     return links;
+  }
+
+  List<CodeBlock> blocks() {
+    return blocks;
+  }
+
+  /** The code in paragraphs and tables, without the backticks. */
+  List<String> inlineCode() {
+    return inlineCode;
   }
 
   /** Returns the number of the section that the next line belongs to. */
@@ -98,6 +117,9 @@ final class MarkdownPage {
     }
     return anchor;
   }
+
+  /** A fenced block without its indentation. The language may be empty. */
+  record CodeBlock(String language, List<String> lines) {}
 
   /** A link with its text and its target, as written. */
   record Link(String text, String target) {
