@@ -111,8 +111,8 @@ class CarelessApplicationTest {
 
       assertThat(alice.termination()).isNotDone();
       done(alice.limitStoredBlocks(Long.MAX_VALUE));
-      done(alice.gossip(nodes.block(round)));
-      assertThat(blocks.poll(TIMEOUT)).as("block %s", round).isPresent();
+      done(alice.gossip(nodes.block(1 + round)));
+      assertThat(blocks.poll(TIMEOUT)).as("block %s", 1 + round).isPresent();
     }
     assertStagesComplete(call -> !UNBOUNDED.contains(call.method().getName()));
 
@@ -139,7 +139,7 @@ class CarelessApplicationTest {
                     .saying(Content.PrivateDataMessage.class));
         var news = alice.acceptBlocks(CHANNEL)) {
       done(bob.send(ofChannel(PRIVATE_DATA), addressOf(alice)));
-      done(bob.gossip(nodes.block(ROUNDS + 1)));
+      done(bob.gossip(nodes.block(1)));
       targets.add(direct.poll(TIMEOUT).orElseThrow());
       targets.add(next(BlockDelivery.class, news));
     }
