@@ -31,6 +31,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -82,8 +83,13 @@ class MutualTlsTest {
     CommStation node = verifyingClients();
     CommStation client = started(theirs, ours);
 
-    assertThat(nodes.failedDial(client, node.endpoint()))
-        .contains("does not accept this node's TLS certificate");
+    String failure = nodes.failedDial(client, node.endpoint());
+
+    // A TLS 1.3 client sends data before it learns of the rejection, so the server resets the
+    // connection. Windows then discards the alert if the client has not read it yet.
+    if (!(OS.WINDOWS.isCurrentOs() && failure.contains("Connection reset"))) {
+      assertThat(failure).contains("does not accept this node's TLS certificate");
+    }
     CommReport.Refused refused = awaitRefused(node);
     assertThat(refused.reason()).isEqualTo(Rejection.TLS_HANDSHAKE_FAILED);
     assertThat(refused.remoteHost()).isEqualTo(TestNodes.HOST);

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -110,7 +111,18 @@ class SlowLookupTest {
     try (TestNodes nodes = new TestNodes(transports)) {
       CommStation client = impatient(nodes, "http://" + NAME + ":1");
 
-      assertThat(nodes.failedDial(client, Endpoint.of("peer.test", 1))).contains(UNFINISHED);
+      // On a slow machine, a dial can time out before it has even started its lookup.
+      Stream<String> failures =
+          Stream.generate(() -> nodes.failedDial(client, Endpoint.of("peer.test", 1)));
+
+      assertThat(
+              failures
+                  .limit(100)
+                  .dropWhile(failure -> failure.contains("no connection within"))
+                  .findFirst())
+          .get()
+          .asString()
+          .contains(UNFINISHED);
       assertThat(nodes.isAnswered(nodes.startedPlaintext().endpoint())).isTrue();
     }
   }
