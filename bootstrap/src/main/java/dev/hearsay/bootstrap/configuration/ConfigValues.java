@@ -4,7 +4,9 @@ package dev.hearsay.bootstrap.configuration;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.cli.support.HomeDirectory;
+import dev.hearsay.domain.limit.PrintableText;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -143,7 +145,14 @@ final class ConfigValues {
   /** Resolves a path against the configuration file's directory or the {@link HomeDirectory}. */
   Path resolve(String text) {
     Path folder = Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(Path.of("/"));
-    return home.resolve(folder, text).normalize();
+    try {
+      return home.resolve(folder, text).normalize();
+    } catch (InvalidPathException e) {
+      throw new SetupException(
+          "%s: '%s' is not a valid path; %s"
+              .formatted(file, PrintableText.name(text), YamlFile.BACKSLASH_ADVICE),
+          e);
+    }
   }
 
   /**

@@ -28,6 +28,10 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  * different capitalization, the last one wins.
  */
 final class YamlFile {
+  static final String BACKSLASH_ADVICE =
+      "a backslash starts an escape sequence within double quotes, so put a Windows path in single"
+          + " quotes";
+
   private static final int MAX_BYTES = 1 << 20;
 
   /** The maximum length of a key's path. This is more than twice the length of any known key. */
@@ -101,11 +105,7 @@ final class YamlFile {
     } catch (MarkedYamlEngineException e) {
       String where =
           e.getProblemMark().map(mark -> "line " + (mark.getLine() + 1) + ": ").orElse("");
-      String advice =
-          e.getProblem().contains("escape")
-              ? "a backslash starts an escape sequence within double quotes, so put a Windows path"
-                    + " in single quotes"
-              : "correct the YAML";
+      String advice = e.getProblem().contains("escape") ? BACKSLASH_ADVICE : "correct the YAML";
       throw error(where + e.getProblem() + "; " + advice, e);
     } catch (YamlEngineException e) {
       throw error(e.getMessage() + "; correct the YAML", e);
