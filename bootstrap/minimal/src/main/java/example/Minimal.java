@@ -17,6 +17,8 @@ import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -39,9 +41,10 @@ public final class Minimal {
     network = new ExampleNetwork(directory, /* peers...= */ 2);
   }
 
-  /** Runs the example. The only argument is an empty directory for keys and certificates. */
-  public static void main(String[] args) throws InterruptedException {
-    run(Path.of(args[0]), System.out::println);
+  /** Runs the example. The optional argument is an empty directory for keys and certificates. */
+  public static void main(String[] args) throws IOException, InterruptedException {
+    Path directory = args.length > 0 ? Path.of(args[0]) : Files.createTempDirectory("minimal");
+    run(directory, System.out::println);
   }
 
   static void run(Path directory, Consumer<String> out) throws InterruptedException {
