@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.net.JarURLConnection;
 import java.net.URI;
 import java.net.URL;
+import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -97,7 +98,10 @@ record HearsayJars(String main) {
 
   private static InputStream open(String location) throws IOException {
     try {
-      return URI.create(location).toURL().openStream();
+      URLConnection connection = URI.create(location).toURL().openConnection();
+      // A cached JAR would stay open, and Windows cannot replace an open file.
+      connection.setUseCaches(false);
+      return connection.getInputStream();
     } catch (FileNotFoundException missing) {
       throw new IllegalStateException(
           "the node image needs %s, which does not exist: %s".formatted(location, FIX), missing);
