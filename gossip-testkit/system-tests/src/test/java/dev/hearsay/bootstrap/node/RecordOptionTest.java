@@ -36,7 +36,7 @@ class RecordOptionTest extends NodeFixture {
     assertThat(out.toString())
         .contains(" of Org1MSP")
         .contains("in the end 1 alive, 0 dead")
-        .contains("channel    mychannel: height 1, 1 peer\n")
+        .contains("channel    mychannel: height 1, 1 peer" + System.lineSeparator())
         .contains("the same as recorded, to the end: the node was stopped");
     assertThat(hearsay("replay", recording.toString(), "--json", "-")).isZero();
     assertThat(JSON.std.mapFrom(out.toString()))

@@ -259,7 +259,7 @@ class ChannelCreateCommandTest {
         "has 1 orderer, but 2 addresses were given");
     assertError(
         create("a", "--org=crypt/org1", orderer),
-        "--org crypt/org1: directory 'crypt/org1' does not exist");
+        "--org crypt/org1: directory '" + Path.of("crypt/org1") + "' does not exist");
     assertError(
         create("nowhere/a", org1, orderer),
         "directory " + folder.resolve("nowhere") + " does not exist; create it first");

@@ -83,7 +83,7 @@ class CryptoGenerateCommandTest {
 
     assertThat(out.toString().lines())
         .containsExactly(
-            "Org1MSP: 1 peer and an administrator in " + folder + "/peerOrganizations/org1",
+            "Org1MSP: 1 peer and an administrator in " + folder.resolve("peerOrganizations/org1"),
             folder + ": not empty, nothing written");
   }
 
