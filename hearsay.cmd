@@ -3,20 +3,20 @@ rem SPDX-License-Identifier: Apache-2.0
 rem Runs Hearsay from this checkout, building it first if the JAR is missing or older than the sources.
 rem HEARSAY_OPTS: additional JVM options.
 setlocal DisableDelayedExpansion
-set "java=java.exe"
+set "bin="
 if not defined JAVA_HOME goto build
-set "java=%JAVA_HOME:"=%\bin\java.exe"
+set "bin=%JAVA_HOME:"=%\bin\"
 
 :build
-"%java%" -XX:TieredStopAtLevel=1 --source 21 "%~dp0.ci\lib\BuildIfStale.java" "%~dp0." %*
-if %errorlevel% equ 2 exit /b 2
-if %errorlevel% neq 0 goto noJdk
+"%bin%java.exe" -XX:TieredStopAtLevel=1 --source 21 "%~dp0.ci\lib\BuildIfStale.java" "%~dp0." %*
+if %errorlevel% neq 0 goto failed
 
 set "HEARSAY_HOME=%~dp0bootstrap\target"
 rem CALL expands its line a second time. The extra percent sign leaves the arguments to that second pass.
 call "%%~dp0dist\archive\src\hearsay.cmd" %%*
 exit /b %errorlevel%
 
-:noJdk
->&2 echo hearsay: requires JDK 21 or newer: install it, and set JAVA_HOME to its directory
+:failed
+"%bin%javac.exe" --release 21 --version >nul 2>&1
+if errorlevel 1 echo hearsay: set JAVA_HOME to the directory of JDK 21 or newer; it is "%JAVA_HOME%" 1>&2
 exit /b 2

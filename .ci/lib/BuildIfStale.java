@@ -109,12 +109,11 @@ public final class BuildIfStale {
     // Listing the sources first makes a change during the build cause another build.
     String sources = sources().toString();
     if (maven().redirectErrorStream(true).redirectOutput(log.toFile()).start().waitFor() != 0) {
-      printErrors(log);
+      // Maven may have replaced the artifact before it failed.
       if (Files.exists(artifact)) {
-        System.err.println(
-            "hearsay: stop any running Hearsay process, because Windows cannot replace an open"
-                + " JAR");
+        Files.writeString(builtSources, "");
       }
+      printErrors(log);
       fail("the build failed; the full log is in " + log);
     }
     Files.writeString(builtSources, sources);
@@ -137,6 +136,10 @@ public final class BuildIfStale {
     List<String> lines = new String(Files.readAllBytes(log), UTF_8).lines().toList();
     List<String> errors = lines.stream().filter(line -> line.contains("ERROR")).toList();
     (errors.isEmpty() ? lines : errors).stream().limit(20).forEach(System.err::println);
+    System.err.println(
+        errors.isEmpty()
+            ? "hearsay: check that Maven is installed and on the PATH"
+            : "hearsay: if a file is in use, stop the Hearsay processes that are running");
   }
 
   private static void fail(String message) {

@@ -52,7 +52,8 @@ public final class CheckLauncher {
             classPath,
             "course.runner.CheckCommand",
             project.toString());
-    java.command().addAll(arguments);
+    // PowerShell completes a directory as "my course\", which Windows reads as ending in a quote.
+    arguments.forEach(argument -> java.command().add(argument.replace("\"", "")));
     List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
         .forEach(java.environment()::remove);
     return java.inheritIO().start().waitFor();

@@ -71,7 +71,11 @@ class BuildIfStaleTest {
     shift(jar, Duration.ofHours(-1));
     mavenExitsWith(1);
 
-    assertThat(List.of(launch(), launch()))
+    CommandResult first = launch();
+    // The failed build has replaced the JAR.
+    Files.setLastModifiedTime(jar, Files.getLastModifiedTime(root.resolve("target/build.log")));
+
+    assertThat(List.of(first, launch()))
         .allSatisfy(result -> {
           assertThat(result.text()).contains("from Maven", "the build failed");
           assertThat(result.exitCode()).isEqualTo(2);
