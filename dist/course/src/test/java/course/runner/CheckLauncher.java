@@ -46,7 +46,7 @@ public final class CheckLauncher {
     ProcessBuilder java =
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "@" + sources.resolve("jvm.options"),
+            "@" + project.resolve("src/test/jvm.options"),
             "-Dcheck.seconds=" + Objects.requireNonNullElse(System.getenv("CHECK_SECONDS"), "60"),
             "-cp",
             classPath,
