@@ -39,7 +39,6 @@ import org.h2.mvstore.type.DataType;
 import org.h2.mvstore.type.StringDataType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -204,7 +203,9 @@ final class MvTransientStoreTest extends TransientStoreContract {
   @EnabledForJreRange(
       minVersion = 25,
       disabledReason = "JFR in Java 21 does not record every force")
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot force a directory")
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "Windows cannot force a directory")
   void aNewFileIsForcedToTheDiskWithItsName() throws IOException {
     temporary = temporary.toRealPath();
     try (Recording recording = new Recording()) {

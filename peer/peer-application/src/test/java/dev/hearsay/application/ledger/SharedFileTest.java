@@ -16,7 +16,6 @@ import java.nio.file.StandardOpenOption;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -125,7 +124,9 @@ class SharedFileTest {
   @EnabledForJreRange(
       minVersion = 25,
       disabledReason = "JFR in Java 21 does not record every force")
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot force a directory")
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "Windows cannot force a directory")
   void newFilesAndFoldersAreForcedToTheDiskWithTheirNames() throws IOException {
     Path root = folder.toRealPath();
     Path inner = root.resolve("outer/inner");
