@@ -2,6 +2,7 @@
 
 package dev.hearsay.testkit.containers;
 
+import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.jr.ob.JSON;
 import com.github.dockerjava.api.exception.DockerException;
 import dev.hearsay.application.ledger.FileNames;
@@ -43,6 +44,7 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
   static final int PEER_PORT = 7051;
   private static final Logger LOG = LoggerFactory.getLogger(HearsayContainer.class);
   private static final String MSP_ID = "CORE_PEER_LOCALMSPID";
+  private static final String ADMIN_ADDRESS = "CORE_HEARSAY_ADMINADDRESS";
   private static final String HEIGHT = "gossip_state_height";
   private static final int ADMIN_PORT = 9444;
   private static final String CONFIGURATION = "/etc/hearsay/";
@@ -71,7 +73,7 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
   /** Creates a node that gets its keys from a {@link HearsayNetwork}. */
   HearsayContainer(DockerImageName image) {
     super(image, SERVING, ADMIN_PORT);
-    withEnv("CORE_HEARSAY_ADMINADDRESS", "0.0.0.0:" + ADMIN_PORT);
+    withEnv(ADMIN_ADDRESS, "0.0.0.0:" + ADMIN_PORT);
     withEnv("CORE_HEARSAY_ADMINPUBLIC", "true");
     // Disabling the optimizing JIT compiler (C2) speeds up startup. Its optimizations do not pay
     // off in a short test.
@@ -166,6 +168,23 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
         new ArrayList<>(List.of(command, "--config", CONFIGURATION + "core.yaml"));
     channels.forEach(name -> arguments.addAll(List.of("--channel", name + "=" + fileOf(name))));
     return arguments;
+  }
+
+  @Override
+  boolean listensOn(int port) {
+    if (port == METRICS_PORT && !mspId().isEmpty()) {
+      return true; // A network needs the metrics of its nodes.
+    }
+    String setting = port == ADMIN_PORT ? getEnvMap().getOrDefault(ADMIN_ADDRESS, "") : metricsSetting();
+    return setting.contains("0.0.0.0:" + port);
+  }
+
+  /** Returns the text that sets the metrics address, or an empty string if it is unknown. */
+  private String metricsSetting() {
+    return Stream.of("CORE_METRICS_ADDRESS", "CORE_OPERATIONS_LISTENADDRESS")
+        .flatMap(variable -> Stream.ofNullable(getEnvMap().get(variable)))
+        .findFirst()
+        .orElseGet(() -> ownCommand.isEmpty() ? copyFileFromContainer(CONFIGURATION + "core.yaml", file -> new String(file.readAllBytes(), StandardCharsets.UTF_8)) : "");
   }
 
   // ---- state -----------------------------------------------------------------------------------

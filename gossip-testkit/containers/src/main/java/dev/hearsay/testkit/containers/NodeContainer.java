@@ -2,6 +2,7 @@
 
 package dev.hearsay.testkit.containers;
 
+import java.net.Proxy;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.Ports;
@@ -63,7 +64,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     this.serving = serving;
     this.ownPorts = Stream.concat(Stream.of(METRICS_PORT), Stream.of(ports)).toList();
     setExposedPorts(List.of());
-    waitingFor(new LogLineWaitStrategy(serving).withStartupTimeout(NodeWait.TIMEOUT));
+    waitingFor(new ServingWaitStrategy(serving, this::servingPorts).withStartupTimeout(NodeWait.TIMEOUT));
   }
 
   /** Sets the node's name and organization within a network. */
@@ -101,6 +102,16 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   @Override
   public void setExposedPorts(List<Integer> ports) {
     super.setExposedPorts(Stream.concat(ownPorts.stream(), ports.stream()).distinct().toList());
+  }
+
+  /** Returns the ports that must accept connections before the node counts as started. */
+  private List<Integer> servingPorts() {
+    return ownPorts.stream().filter(this::listensOn).toList();
+  }
+
+  /** Returns false for a port of this module that the test has disabled or moved. */
+  boolean listensOn(int port) {
+    return true;
   }
 
   // ---- starting --------------------------------------------------------------------------------
@@ -241,7 +252,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
         List.of(this),
         ignored ->
             loggedStarts() > startsBefore
-                ? Optional.empty()
+                ? PublishedPorts.of(this).firstProblem(servingPorts()).map("is serving, but "::concat)
                 : Optional.of("has not resumed serving"));
     afterRestart = getCurrentContainerInfo();
     running = true;
@@ -446,7 +457,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
 
   final HttpURLConnection connect(int port, String path) throws IOException {
     URI address = URI.create("http://" + getHost() + ":" + currentPort(port) + path);
-    HttpURLConnection connection = (HttpURLConnection) address.toURL().openConnection();
+    HttpURLConnection connection = (HttpURLConnection) address.toURL().openConnection(Proxy.NO_PROXY);
     connection.setConnectTimeout(HTTP_TIMEOUT_MILLIS);
     connection.setReadTimeout(HTTP_TIMEOUT_MILLIS);
     return connection;
@@ -458,13 +469,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     if (state != State.RUNNING) {
       throw new IOException(name + " " + state.text);
     }
-    Map<ExposedPort, Ports.Binding[]> ports =
-        getCurrentContainerInfo().getNetworkSettings().getPorts().getBindings();
-    Ports.Binding[] bindings = ports.get(ExposedPort.tcp(port));
-    if (bindings == null || bindings.length == 0) {
-      throw new IOException(name + " is not running");
-    }
-    return Integer.parseInt(bindings[0].getHostPortSpec());
+    return PublishedPorts.of(this).mapped(port);
   }
 
   static String response(HttpURLConnection connection) throws IOException {

@@ -42,7 +42,7 @@ final class RelayContainer extends GenericContainer<RelayContainer> {
     withCopyFileToContainer(MountableFile.forHostPath(classesOfThisModule()), CLASSES);
     withLabels(LABEL);
     withExposedPorts(Relay.OUTER_PORT, NodeAddresses.ORDERER.port());
-    waitingFor(new LogLineWaitStrategy(Relay.READY).withStartupTimeout(NodeWait.TIMEOUT));
+    waitingFor(new ServingWaitStrategy(Relay.READY, this::getExposedPorts).withStartupTimeout(NodeWait.TIMEOUT));
   }
 
   /**

@@ -33,7 +33,7 @@ final class StartupTimeouts {
         return Optional.empty();
       }
       Duration standard =
-          strategy instanceof LogLineWaitStrategy
+          strategy instanceof ServingWaitStrategy
               ? NodeWait.TIMEOUT
               : timeoutOf(Wait.defaultWaitStrategy());
       if (!timeoutOf(strategy).equals(standard)) {

@@ -2,6 +2,7 @@
 
 package dev.hearsay.testkit.containers.relay;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -133,6 +134,8 @@ public final class Relay {
   private static void handle(Socket socket, Handler handler) {
     try {
       handler.handle(socket);
+    } catch (EOFException onlyAProbe) {
+      close(socket);
     } catch (IOException | InterruptedException | RuntimeException e) {
       System.err.printf(
           "closed a connection from %s to %s: %s%n",
@@ -153,7 +156,7 @@ public final class Relay {
       unreachable.remove(to);
       Pipe.between(impairments, route, client, server.get());
     } else {
-      if (unreachable.add(to)) {
+      if (targets.containsKey(to) && unreachable.add(to)) {
         System.out.println(from + " cannot reach " + to + ", which is not running");
       }
       close(client);

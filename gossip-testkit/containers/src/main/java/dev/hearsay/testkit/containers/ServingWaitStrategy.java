@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.containers;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.testcontainers.containers.ContainerLaunchException;
+import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
+
+/**
+ * Waits until a container has logged a given string, and its {@link PublishedPorts} accept
+ * connections. Unlike the equivalent Testcontainers strategies, this one needs no shell in the
+ * container, and fails as soon as the container's process exits.
+ */
+final class ServingWaitStrategy extends AbstractWaitStrategy {
+  private final String text;
+  private final Supplier<List<Integer>> ports;
+
+  /** What the last check was still waiting for, or empty if the container is serving. */
+  private volatile String missing = "";
+
+  ServingWaitStrategy(String text, Supplier<List<Integer>> ports) {
+    this.text = text;
+    this.ports = ports;
+  }
+
+  @Override
+  protected void waitUntilReady() {
+    missing = "no '%s' in the log".formatted(text);
+    if (!Waiting.until("a container", startupTimeout, () -> isServing() || !waitStrategyTarget.isRunning())) {
+      throw new ContainerLaunchException("not ready after %s ms: %s".formatted(startupTimeout.toMillis(), missing));
+    }
+    if (!missing.isEmpty()) {
+      throw new ContainerLaunchException("the process has exited");
+    }
+  }
+
+  private boolean isServing() {
+    if (waitStrategyTarget.getLogs().contains(text)) {
+      missing = PublishedPorts.of(waitStrategyTarget).firstProblem(ports.get()).orElse("");
+    }
+    return missing.isEmpty();
+  }
+}
