@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
@@ -30,6 +31,9 @@ import org.bouncycastle.jce.provider.BouncyCastleProvider;
  * @param all the generated keys, including keys for the spare names
  */
 record NetworkKeys(GeneratedNetwork all) {
+  /** After a laptop has slept, the clock of the VM that runs the containers can be far behind. */
+  private static final Duration BACKDATED = Duration.ofDays(365);
+
   private static final OrganizationPlan ORDERERS =
       new OrganizationPlan(NodeAddresses.ORDERER.mspId(), "orderer", 1);
 
@@ -48,7 +52,8 @@ record NetworkKeys(GeneratedNetwork all) {
     GeneratorSettings settings =
         new GeneratorSettings(
             folder, names.organizations(), List.of(ORDERERS), KeyAlgorithm.P256, hosts);
-    CryptoGenerator generator = new CryptoGenerator(Clock.systemUTC());
+    CryptoGenerator generator =
+        new CryptoGenerator(Clock.offset(Clock.systemUTC(), BACKDATED.negated()));
     return new NetworkKeys(
         CryptoGenerator.isFilled(folder)
             ? generator.open(settings, algorithm)
