@@ -47,7 +47,11 @@ record NodeAddresses(String name, String mspId, int port, int ownPort) {
     return Endpoint.of(name, port);
   }
 
-  /** Returns the host name of the node's container. */
+  /**
+   * Returns the host name of the node's container. The relay has this name too, so that it exists
+   * even while the node is down. The container runtime would pass a query for an unknown name to an
+   * outside name server, which may never answer.
+   */
   String containerName() {
     return name + ".hidden";
   }

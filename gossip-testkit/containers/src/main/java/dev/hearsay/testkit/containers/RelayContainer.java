@@ -36,13 +36,16 @@ final class RelayContainer extends GenericContainer<RelayContainer> {
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", CLASSES, Relay.class.getName()));
     nodes.forEach(node -> {
       command.add(node.name() + "=" + node.port());
-      withNetworkAliases(node.name(), node.internalName());
+      withNetworkAliases(node.name(), node.internalName(), node.containerName());
     });
     withCreateContainerCmdModifier(create -> create.withEntrypoint(command));
-    withCopyFileToContainer(MountableFile.forHostPath(classesOfThisModule()), CLASSES);
+    withCopyFileToContainer(
+        MountableFile.forHostPath(classesOfThisModule(), Enrollment.READABLE), CLASSES);
     withLabels(LABEL);
     withExposedPorts(Relay.OUTER_PORT, NodeAddresses.ORDERER.port());
-    waitingFor(new ServingWaitStrategy(Relay.READY, this::getExposedPorts).withStartupTimeout(NodeWait.TIMEOUT));
+    waitingFor(
+        new ServingWaitStrategy(Relay.READY, this::getExposedPorts)
+            .withStartupTimeout(NodeWait.TIMEOUT));
   }
 
   /**

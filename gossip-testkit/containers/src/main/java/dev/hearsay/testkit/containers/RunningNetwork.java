@@ -282,6 +282,8 @@ final class RunningNetwork implements AutoCloseable {
     Enrollment enrollment = enroll(node, container);
     if (container instanceof NodeContainer<?> known) {
       known.named(node).join(place, enrollment);
+      // Podman copies the host's proxy settings into containers, but no proxy can reach the relay.
+      List.of("HTTPS_PROXY", "https_proxy").forEach(variable -> enrollment.suggest(variable, ""));
     } else {
       place.setVariables(enrollment);
       place.copyFiles(enrollment);

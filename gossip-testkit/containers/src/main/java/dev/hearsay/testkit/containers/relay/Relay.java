@@ -5,7 +5,9 @@ package dev.hearsay.testkit.containers.relay;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
@@ -13,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.Security;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -72,17 +75,27 @@ public final class Relay {
     Socket connect() throws IOException, InterruptedException;
   }
 
+  /**
+   * A node's container. Its host name also resolves to the relay, so the runtime always knows the
+   * name.
+   */
   private record Container(String host, int port) implements Target {
     @Override
     public Socket connect() throws IOException {
-      return new Socket(host, port);
+      for (InetAddress address : InetAddress.getAllByName(host)) {
+        if (NetworkInterface.getByInetAddress(address) == null) {
+          return new Socket(address, port);
+        }
+      }
+      throw new IOException(host + " is not running");
     }
 
     boolean has(InetAddress address) {
       try {
-        return InetAddress.getByName(host).equals(address);
-      } catch (UnknownHostException notRunning) {
-        return false;
+        return List.of(InetAddress.getAllByName(host)).contains(address);
+      } catch (UnknownHostException e) {
+        // Treating the sender as unknown would let its connection cross a partition.
+        throw new UncheckedIOException(e);
       }
     }
   }
