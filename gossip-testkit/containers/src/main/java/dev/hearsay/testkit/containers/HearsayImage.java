@@ -4,10 +4,6 @@ package dev.hearsay.testkit.containers;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.BuildImageCmd;
-import com.github.dockerjava.api.exception.ConflictException;
-import com.github.dockerjava.api.exception.NotFoundException;
-import com.github.dockerjava.api.model.Image;
-import com.github.dockerjava.api.model.PruneType;
 import dev.hearsay.domain.id.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.testcontainers.images.RemoteDockerImage;
@@ -37,9 +35,8 @@ import org.testcontainers.utility.PathUtils;
  */
 public final class HearsayImage {
   private static final Logger LOG = LoggerFactory.getLogger(HearsayImage.class);
-  private static final String REPOSITORY = "hearsay-local";
-  private static final String PROJECT_LABEL = "dev.hearsay.project";
-  private static final String FIRST_STAGE_LABEL = "dev.hearsay=files";
+  static final String REPOSITORY = "hearsay-local";
+  private static final String FIRST_STAGE_LABEL = "dev.hearsay";
   private static final String RESOURCES = "image/";
   private static final String DOCKERFILE = "Dockerfile";
   private static final String ASSEMBLER = "ImageFiles.java";
@@ -85,6 +82,15 @@ public final class HearsayImage {
    *     built, for example because the JDK has no such module
    */
   public static synchronized String withModules(String... modules) {
+    return provide(HearsayImage::canRunHostJdk, modules);
+  }
+
+  /**
+   * Builds the image unless it exists, and returns its name.
+   *
+   * @param usesHostJdk whether to copy the test's JDK into the image, instead of using a JDK image
+   */
+  static String provide(BooleanSupplier usesHostJdk, String... modules) {
     DockerClient engine = ContainerEngine.client();
     try {
       HearsayImage image =
@@ -92,8 +98,8 @@ public final class HearsayImage {
       String name = REPOSITORY + ":" + image.tag();
       if (!ContainerEngine.hasImage(engine, name)) {
         LOG.info("building the image {}, which takes about a minute", name);
-        image.build(name);
-        image.removeOthers(engine, name);
+        image.build(name, usesHostJdk.getAsBoolean());
+        new ImageCleanup(engine).removeOutdated(image.project(), name);
       }
       DockerImageName other = ImageNameSubstitutor.instance().apply(DockerImageName.parse(name));
       if (!ContainerEngine.hasImage(engine, other.asCanonicalNameString())) {
@@ -139,23 +145,13 @@ public final class HearsayImage {
     }
   }
 
-  private void build(String name) throws IOException {
+  private void build(String name, boolean usesHostJdk) throws IOException {
     Path folder = Files.createTempDirectory("hearsay-image");
     try {
       Path context = Files.createDirectory(folder.resolve("context"));
-      Map<String, String> arguments;
-      if (hasGlibc()) {
-        Path source = folder.resolve("program");
-        copyProgram(source, source);
-        assemble(source, context.resolve("files"));
-        Files.writeString(context.resolve(DOCKERFILE), lastStage());
-        arguments = Map.of();
-      } else {
-        copyProgram(context.resolve("bootstrap/target"), context.resolve("bootstrap/src/image"));
-        Files.writeString(context.resolve(DOCKERFILE), resource(DOCKERFILE));
-        arguments = Map.of("JDK", pullJdkImage(), MODULES_ARGUMENT, modules);
-      }
-      DockerBuild.run(context, command -> configure(command, name, arguments)).stream()
+      List<String> output =
+          usesHostJdk ? buildWithHostJdk(name, context) : buildWithJdkImage(name, context);
+      output.stream()
           .filter(line -> line.startsWith(WARNING))
           .forEach(line -> LOG.warn("{}: {}", name, line.substring(WARNING.length())));
     } finally {
@@ -163,10 +159,36 @@ public final class HearsayImage {
     }
   }
 
+  private List<String> buildWithHostJdk(String name, Path context) throws IOException {
+    Path source = context.resolveSibling("program");
+    copyProgram(source, source);
+    assemble(source, context.resolve("files"));
+    Files.writeString(context.resolve(DOCKERFILE), lastStage());
+    return DockerBuild.run(context, command -> configure(command, name, Map.of()));
+  }
+
+  private List<String> buildWithJdkImage(String name, Path context) throws IOException {
+    copyProgram(context.resolve("bootstrap/target"), context.resolve("bootstrap/src/image"));
+    // With a label of its own, the first stage can be removed without breaking a concurrent build.
+    String stage = UUID.randomUUID().toString();
+    Files.writeString(
+        context.resolve(DOCKERFILE),
+        resource(DOCKERFILE)
+            .replace(FIRST_STAGE_LABEL + "=files", FIRST_STAGE_LABEL + "=" + stage));
+    Map<String, String> arguments = Map.of("JDK", pullJdkImage(), MODULES_ARGUMENT, modules);
+    try {
+      return DockerBuild.run(context, command -> configure(command, name, arguments));
+    } finally {
+      new ImageCleanup(ContainerEngine.client()).removeLabeled(FIRST_STAGE_LABEL, stage);
+    }
+  }
+
   private BuildImageCmd configure(
       BuildImageCmd command, String name, Map<String, String> arguments) {
     arguments.forEach(command::withBuildArg);
-    return command.withTags(Set.of(name)).withLabels(Map.of(PROJECT_LABEL, project()));
+    return command
+        .withTags(Set.of(name))
+        .withLabels(Map.of(ImageCleanup.PROJECT_LABEL, project(), ImageCleanup.NAME_LABEL, name));
   }
 
   /**
@@ -186,12 +208,18 @@ public final class HearsayImage {
   }
 
   /**
-   * Returns whether the host uses glibc. If it does, the host's JDK can run in a container that
-   * also has the host's C library.
+   * Returns whether the host's JDK can run in a container that also has the host's C library. That
+   * requires glibc, and a container runtime with the same CPU architecture.
    */
-  private static boolean hasGlibc() {
-    return Stream.of("/lib64/ld-linux-x86-64.so.2", "/lib/ld-linux-aarch64.so.1")
-        .anyMatch(loader -> Files.exists(Path.of(loader)));
+  private static boolean canRunHostJdk() {
+    boolean isArm = isArm(System.getProperty("os.arch"));
+    return Files.exists(
+            Path.of(isArm ? "/lib/ld-linux-aarch64.so.1" : "/lib64/ld-linux-x86-64.so.2"))
+        && isArm == isArm(ContainerEngine.client().infoCmd().exec().getArchitecture());
+  }
+
+  private static boolean isArm(@Nullable String architecture) {
+    return "aarch64".equals(architecture) || "arm64".equals(architecture);
   }
 
   private void copyProgram(Path jars, Path sources) throws IOException {
@@ -244,32 +272,5 @@ public final class HearsayImage {
             .replace("\"--sun-misc-unsafe-memory-access=allow\", ", "")
             .replace("java\", ", "java\", \"-XX:+IgnoreUnrecognizedVMOptions\", ")
         : stage;
-  }
-
-  /**
-   * Removes the images that this project built earlier, along with any leftovers from the first
-   * build stage of the new image.
-   */
-  private void removeOthers(DockerClient engine, String name) {
-    List<Image> built =
-        engine.listImagesCmd().withLabelFilter(Map.of(PROJECT_LABEL, project())).exec();
-    for (Image image : built) {
-      String[] tags = image.getRepoTags();
-      List<String> names = tags == null ? List.of(image.getId()) : List.of(tags);
-      if (!names.contains(name)) {
-        try {
-          names.forEach(each -> engine.removeImageCmd(each).exec());
-        } catch (ConflictException | NotFoundException used) {
-          // Another running test is still using the image or has already removed it.
-        }
-      }
-    }
-    if (!hasGlibc()) {
-      engine
-          .pruneCmd(PruneType.IMAGES)
-          .withDangling(true)
-          .withLabelFilter(FIRST_STAGE_LABEL)
-          .exec();
-    }
   }
 }

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.containers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.github.dockerjava.api.DockerClient;
+import dev.hearsay.bootstrap.Repository;
+import dev.hearsay.bootstrap.containers.WithEngine;
+import dev.hearsay.fixtures.process.ChildProcess;
+import dev.hearsay.fixtures.process.CommandResult;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.testcontainers.utility.DockerImageName;
+import org.testcontainers.utility.ImageNameSubstitutor;
+
+/** The ways to build the node image that the other tests do not use, each in its own JVM. */
+@WithEngine
+@Tag("nightly")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "puts this machine's JDKs into images")
+final class HearsayImageIT {
+  private static final String STAND_IN = "hearsay-jdk:stand-in";
+
+  /** A module that no other test asks for, so that the image does not exist yet. */
+  private static final String MODULE = "jdk.sctp";
+
+  private final DockerClient engine = ContainerEngine.client();
+
+  @AfterEach
+  void removeImages() {
+    engine.listImagesCmd().withLabelFilter(ImageCleanup.PROJECT_LABEL).exec().stream()
+        .filter(image ->
+            image.getLabels().getOrDefault(ImageCleanup.PROJECT_LABEL, "").endsWith(MODULE))
+        .forEach(image -> engine.removeImageCmd(image.getId()).exec());
+    if (ContainerEngine.hasImage(engine, STAND_IN)) {
+      engine.removeImageCmd(STAND_IN).exec();
+    }
+  }
+
+  /** Every user of macOS and Windows builds the image in this way. */
+  @Test
+  void twoJvmsBuildFromAJdkImageAtOnce() {
+    ChildProcess.of(Repository.file(".ci/lib/jdk-image").toString(), STAND_IN)
+        .run()
+        .expectSuccess();
+    List<String> before = firstStages();
+
+    try (ChildProcess one = test(ChildProcess.JAVA, "image").start();
+        ChildProcess other = test(ChildProcess.JAVA, "image").start()) {
+      for (ChildProcess each : List.of(one, other)) {
+        int exitCode = each.awaitExit();
+        assertThat(each.output()).contains("using " + STAND_IN, "blocks [1]");
+        assertThat(exitCode).isZero();
+      }
+    }
+
+    assertThat(firstStages()).isSubsetOf(before);
+  }
+
+  @Test
+  void imageIsBuiltFromJdk21() {
+    CommandResult jdk = ChildProcess.of(Repository.file(".ci/lib/find-java21").toString()).run();
+    assumeTrue(jdk.exitCode() == 0, jdk.text());
+
+    assertThat(test(jdk.out().strip() + "/bin/java", "host").run().expectSuccess())
+        .contains("version \"21", "blocks [1]");
+  }
+
+  private List<String> firstStages() {
+    return engine.listImagesCmd().withLabelFilter("dev.hearsay").exec().stream()
+        .map(image -> image.getId())
+        .toList();
+  }
+
+  private static ChildProcess test(String java, String jdk) {
+    return ChildProcess.of(
+            java,
+            "-XX:TieredStopAtLevel=1",
+            "-cp",
+            ChildProcess.CLASS_PATH,
+            HearsayImageIT.class.getName(),
+            jdk)
+        .environment(Map.of("TESTCONTAINERS_IMAGE_SUBSTITUTOR", StandIn.class.getName()))
+        .timeout(Duration.ofMinutes(15));
+  }
+
+  /** Builds the image, and passes a block between two of its nodes. */
+  public static void main(String[] args) {
+    String image = HearsayImage.provide(() -> args[0].equals("host"), MODULE);
+    try (HearsayNetwork network = HearsayNetwork.of(image).organization("Org1MSP", 2).start()) {
+      network.publish("hello");
+      network.awaitBlocks();
+      HearsayContainer node = network.node("peer1.org1");
+      System.out.println(node.execute(Map.of(), List.of("java", "-version")).getStderr());
+      System.out.println("blocks " + node.blocks());
+    }
+  }
+
+  /** Replaces the Dockerfile's base image, so that nothing is pulled. */
+  public static final class StandIn extends ImageNameSubstitutor {
+    @Override
+    public DockerImageName apply(DockerImageName original) {
+      if (!original.getRepository().equals("eclipse-temurin")) {
+        return original;
+      }
+      System.out.println("using " + STAND_IN);
+      return DockerImageName.parse(STAND_IN);
+    }
+
+    @Override
+    protected String getDescription() {
+      return "a local stand-in for the JDK image";
+    }
+  }
+}
