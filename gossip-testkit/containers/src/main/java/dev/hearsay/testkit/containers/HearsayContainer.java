@@ -2,7 +2,6 @@
 
 package dev.hearsay.testkit.containers;
 
-import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.jr.ob.JSON;
 import com.github.dockerjava.api.exception.DockerException;
 import dev.hearsay.application.ledger.FileNames;
@@ -15,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -175,7 +175,8 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
     if (port == METRICS_PORT && !mspId().isEmpty()) {
       return true; // A network needs the metrics of its nodes.
     }
-    String setting = port == ADMIN_PORT ? getEnvMap().getOrDefault(ADMIN_ADDRESS, "") : metricsSetting();
+    String setting =
+        port == ADMIN_PORT ? getEnvMap().getOrDefault(ADMIN_ADDRESS, "") : metricsSetting();
     return setting.contains("0.0.0.0:" + port);
   }
 
@@ -184,7 +185,12 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
     return Stream.of("CORE_METRICS_ADDRESS", "CORE_OPERATIONS_LISTENADDRESS")
         .flatMap(variable -> Stream.ofNullable(getEnvMap().get(variable)))
         .findFirst()
-        .orElseGet(() -> ownCommand.isEmpty() ? copyFileFromContainer(CONFIGURATION + "core.yaml", file -> new String(file.readAllBytes(), StandardCharsets.UTF_8)) : "");
+        .orElseGet(() ->
+            ownCommand.isEmpty()
+                ? copyFileFromContainer(
+                    CONFIGURATION + "core.yaml",
+                    file -> new String(file.readAllBytes(), StandardCharsets.UTF_8))
+                : "");
   }
 
   // ---- state -----------------------------------------------------------------------------------

@@ -23,7 +23,8 @@ record PublishedPorts(String host, Ports ports) {
   /** Asks the container runtime for a container's current ports. */
   static PublishedPorts of(ContainerState container) {
     Ports ports = container.getCurrentContainerInfo().getNetworkSettings().getPorts();
-    return new PublishedPorts(container.getHost(), Objects.requireNonNullElseGet(ports, Ports::new));
+    return new PublishedPorts(
+        container.getHost(), Objects.requireNonNullElseGet(ports, Ports::new));
   }
 
   /** Returns the port on the host that leads to a port of the container. */
@@ -41,7 +42,8 @@ record PublishedPorts(String host, Ports ports) {
       try (Socket probe = new Socket(Proxy.NO_PROXY)) {
         probe.connect(new InetSocketAddress(host, mapped(port)), CONNECT_MILLIS);
       } catch (IOException e) {
-        return Optional.of("port %s is not reachable through %s (%s)".formatted(port, host, e.getMessage()));
+        return Optional.of(
+            "port %s is not reachable through %s (%s)".formatted(port, host, e.getMessage()));
       }
     }
     return Optional.empty();

@@ -3,7 +3,6 @@
 package dev.hearsay.testkit.containers;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
@@ -28,8 +27,10 @@ final class ServingWaitStrategy extends AbstractWaitStrategy {
   @Override
   protected void waitUntilReady() {
     missing = "no '%s' in the log".formatted(text);
-    if (!Waiting.until("a container", startupTimeout, () -> isServing() || !waitStrategyTarget.isRunning())) {
-      throw new ContainerLaunchException("not ready after %s ms: %s".formatted(startupTimeout.toMillis(), missing));
+    if (!Waiting.until(
+        "a container", startupTimeout, () -> isServing() || !waitStrategyTarget.isRunning())) {
+      throw new ContainerLaunchException(
+          "not ready after %s ms: %s".formatted(startupTimeout.toMillis(), missing));
     }
     if (!missing.isEmpty()) {
       throw new ContainerLaunchException("the process has exited");
