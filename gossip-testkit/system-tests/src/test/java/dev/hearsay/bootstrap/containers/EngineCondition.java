@@ -6,6 +6,7 @@ import dev.hearsay.fixtures.process.ChildProcess;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.testcontainers.DockerClientFactory;
 
 /** Skips tests if there is no container engine, or no image, and prints one line about it. */
 final class EngineCondition implements ExecutionCondition {
@@ -13,12 +14,21 @@ final class EngineCondition implements ExecutionCondition {
 
   /** Checked once. */
   private static final class Engine {
-    private static final boolean RUNNING = ChildProcess.of("docker", "info").succeeds();
+    private static final boolean RUNNING = isRunning();
 
     static {
       if (!RUNNING) {
         System.out.println("Tests with containers are skipped: " + NONE);
       }
+    }
+  }
+
+  /** Asks Testcontainers, because a user of Podman may have no {@code docker} command. */
+  private static boolean isRunning() {
+    try {
+      return DockerClientFactory.instance().getTransportConfig() != null;
+    } catch (IllegalStateException none) {
+      return false;
     }
   }
 
