@@ -10,6 +10,7 @@ import com.github.dockerjava.api.model.BuildResponseItem;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,13 +55,19 @@ final class DockerBuild extends BuildImageResultCallback {
 
   private static void pack(Path context, Path archive) throws IOException {
     try (TarArchiveOutputStream tar =
-            new TarArchiveOutputStream(new BufferedOutputStream(Files.newOutputStream(archive)));
+            newArchive(new BufferedOutputStream(Files.newOutputStream(archive)));
         Stream<Path> files = Files.list(context)) {
-      tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
-      tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
       files.forEach(
           file -> MountableFile.forHostPath(file).transferTo(tar, file.getFileName().toString()));
     }
+  }
+
+  /** Starts a tar archive that can hold long file names and large user IDs. */
+  static TarArchiveOutputStream newArchive(OutputStream out) {
+    TarArchiveOutputStream tar = new TarArchiveOutputStream(out);
+    tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+    tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
+    return tar;
   }
 
   private List<String> await(BuildImageCmd command) {

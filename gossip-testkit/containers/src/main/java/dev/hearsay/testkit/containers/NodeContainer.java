@@ -2,16 +2,14 @@
 
 package dev.hearsay.testkit.containers;
 
-import java.net.Proxy;
 import com.github.dockerjava.api.command.InspectContainerResponse;
-import com.github.dockerjava.api.model.ExposedPort;
-import com.github.dockerjava.api.model.Ports;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.PkiId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -28,6 +26,7 @@ import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.containers.ExecConfig;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.output.OutputFrame;
+import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
 
 /**
@@ -64,7 +63,8 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     this.serving = serving;
     this.ownPorts = Stream.concat(Stream.of(METRICS_PORT), Stream.of(ports)).toList();
     setExposedPorts(List.of());
-    waitingFor(new ServingWaitStrategy(serving, this::servingPorts).withStartupTimeout(NodeWait.TIMEOUT));
+    waitingFor(
+        new ServingWaitStrategy(serving, this::servingPorts).withStartupTimeout(NodeWait.TIMEOUT));
   }
 
   /** Sets the node's name and organization within a network. */
@@ -112,6 +112,16 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   /** Returns false for a port of this module that the test has disabled or moved. */
   boolean listensOn(int port) {
     return true;
+  }
+
+  /** Copies a file into the container, even if its target is in a Fabric image's volume. */
+  @Override
+  public void copyFileToContainer(Transferable file, String target) {
+    if (FabricVolume.contains(this, target)) {
+      FabricVolume.copy(this, file, target);
+    } else {
+      super.copyFileToContainer(file, target);
+    }
   }
 
   // ---- starting --------------------------------------------------------------------------------
@@ -238,6 +248,10 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   public void shutDown() {
     String id = requireState(State.RUNNING, State.PAUSED);
     leave();
+    if (state() == State.PAUSED) {
+      // Unlike Docker, Podman refuses to stop a paused container.
+      getDockerClient().unpauseContainerCmd(id).exec();
+    }
     getDockerClient().stopContainerCmd(id).exec();
   }
 
@@ -252,7 +266,9 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
         List.of(this),
         ignored ->
             loggedStarts() > startsBefore
-                ? PublishedPorts.of(this).firstProblem(servingPorts()).map("is serving, but "::concat)
+                ? PublishedPorts.of(this)
+                    .firstProblem(servingPorts())
+                    .map("is serving, but "::concat)
                 : Optional.of("has not resumed serving"));
     afterRestart = getCurrentContainerInfo();
     running = true;
@@ -457,7 +473,8 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
 
   final HttpURLConnection connect(int port, String path) throws IOException {
     URI address = URI.create("http://" + getHost() + ":" + currentPort(port) + path);
-    HttpURLConnection connection = (HttpURLConnection) address.toURL().openConnection(Proxy.NO_PROXY);
+    HttpURLConnection connection =
+        (HttpURLConnection) address.toURL().openConnection(Proxy.NO_PROXY);
     connection.setConnectTimeout(HTTP_TIMEOUT_MILLIS);
     connection.setReadTimeout(HTTP_TIMEOUT_MILLIS);
     return connection;

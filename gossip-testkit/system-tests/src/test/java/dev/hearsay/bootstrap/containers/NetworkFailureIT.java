@@ -8,8 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hearsay.testkit.containers.HearsayContainer;
 import dev.hearsay.testkit.containers.HearsayNetwork;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,6 +104,46 @@ final class NetworkFailureIT {
 
     network.awaitMembership();
     network.awaitBlocks();
+  }
+
+  /** Docker gives each container the lowest free address when it starts. */
+  @Test
+  void partitionHoldsAfterRestartedNodesSwapAddresses() {
+    HearsayContainer isolated = network.node("peer1.org1");
+    List<HearsayContainer> highestFirst =
+        Stream.of(isolated, network.node("peer2.org1"))
+            .sorted(Comparator.comparing(NetworkFailureIT::addressOf).reversed())
+            .toList();
+    try {
+      network.isolate(isolated.getNodeName());
+      highestFirst.forEach(HearsayContainer::kill);
+      highestFirst.forEach(HearsayContainer::restart);
+
+      network.awaitMembership();
+
+      assertThat(isolated.ask("members")).doesNotContain("peer");
+    } finally {
+      network.heal();
+    }
+  }
+
+  private static String addressOf(HearsayContainer node) {
+    var networks = node.getContainerInfo().getNetworkSettings().getNetworks();
+    return String.valueOf(networks.values().iterator().next().getIpAddress());
+  }
+
+  @Test
+  void pausedNodeCanBeShutDownOrKilled() {
+    HearsayContainer first = network.node("peer1.org2");
+    HearsayContainer second = network.node("peer2.org2");
+    first.pause();
+    second.pause();
+
+    first.shutDown();
+    second.kill();
+
+    assertThat(List.of(first, second)).noneMatch(HearsayContainer::isRunning);
+    network.recover();
   }
 
   @Test
