@@ -117,7 +117,7 @@ class TutorialTest {
   private String withFreePorts(String text) {
     return PORT.matcher(text)
         .replaceAll(port ->
-            freePorts.computeIfAbsent(port.group(), unused -> String.valueOf(TestPorts.next())));
+            freePorts.computeIfAbsent(port.group(), ignored -> String.valueOf(TestPorts.next())));
   }
 
   private void run(String commands) {
