@@ -24,6 +24,7 @@ final class FabricVolume {
   static boolean contains(ContainerState container, String path) {
     return path.startsWith(Membership.FOLDER)
         && !path.equals(Membership.FOLDER)
+        && !path.contains("/../")
         && container.getContainerId() != null
         && Stream.ofNullable(container.getCurrentContainerInfo().getMounts())
             .flatMap(List::stream)

@@ -172,15 +172,15 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
 
   @Override
   boolean listensOn(int port) {
-    if (port == METRICS_PORT && !mspId().isEmpty()) {
-      return true; // A network needs the metrics of its nodes.
-    }
     String setting =
         port == ADMIN_PORT ? getEnvMap().getOrDefault(ADMIN_ADDRESS, "") : metricsSetting();
-    return setting.contains("0.0.0.0:" + port);
+    return setting.replaceAll("#.*", "").contains("0.0.0.0:" + port);
   }
 
-  /** Returns the text that sets the metrics address, or an empty string if it is unknown. */
+  /**
+   * Returns the value or the YAML that sets the metrics address, or an empty string if it is
+   * unknown.
+   */
   private String metricsSetting() {
     return Stream.of("CORE_METRICS_ADDRESS", "CORE_OPERATIONS_LISTENADDRESS")
         .flatMap(variable -> Stream.ofNullable(getEnvMap().get(variable)))

@@ -64,7 +64,8 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     this.ownPorts = Stream.concat(Stream.of(METRICS_PORT), Stream.of(ports)).toList();
     setExposedPorts(List.of());
     waitingFor(
-        new ServingWaitStrategy(serving, this::servingPorts).withStartupTimeout(NodeWait.TIMEOUT));
+        new ServingWaitStrategy(serving, ownPorts, this::listensOn)
+            .withStartupTimeout(NodeWait.TIMEOUT));
   }
 
   /** Sets the node's name and organization within a network. */
@@ -102,11 +103,6 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   @Override
   public void setExposedPorts(List<Integer> ports) {
     super.setExposedPorts(Stream.concat(ownPorts.stream(), ports.stream()).distinct().toList());
-  }
-
-  /** Returns the ports that must accept connections before the node counts as started. */
-  private List<Integer> servingPorts() {
-    return ownPorts.stream().filter(this::listensOn).toList();
   }
 
   /** Returns false for a port of this module that the test has disabled or moved. */
@@ -267,7 +263,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
         ignored ->
             loggedStarts() > startsBefore
                 ? PublishedPorts.of(this)
-                    .firstProblem(servingPorts())
+                    .firstProblem(ownPorts, this::listensOn)
                     .map("is serving, but "::concat)
                 : Optional.of("has not resumed serving"));
     afterRestart = getCurrentContainerInfo();

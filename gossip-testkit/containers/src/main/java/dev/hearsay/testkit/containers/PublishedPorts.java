@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import org.testcontainers.containers.ContainerState;
 
 /**
@@ -36,14 +37,20 @@ record PublishedPorts(String host, Ports ports) {
     return Integer.parseInt(bindings[0].getHostPortSpec());
   }
 
-  /** Connects to each of the container's ports, and describes the first failure. */
-  Optional<String> firstProblem(List<Integer> containerPorts) {
+  /**
+   * Connects to each of the container's ports, and describes the first failure.
+   *
+   * @param isRequired decides whether a port that has failed counts
+   */
+  Optional<String> firstProblem(List<Integer> containerPorts, IntPredicate isRequired) {
     for (int port : containerPorts) {
       try (Socket probe = new Socket(Proxy.NO_PROXY)) {
         probe.connect(new InetSocketAddress(host, mapped(port)), CONNECT_MILLIS);
       } catch (IOException e) {
-        return Optional.of(
-            "port %s is not reachable through %s (%s)".formatted(port, host, e.getMessage()));
+        if (isRequired.test(port)) {
+          return Optional.of(
+              "port %s is not reachable through %s (%s)".formatted(port, host, e.getMessage()));
+        }
       }
     }
     return Optional.empty();

@@ -44,7 +44,7 @@ final class RelayContainer extends GenericContainer<RelayContainer> {
     withLabels(LABEL);
     withExposedPorts(Relay.OUTER_PORT, NodeAddresses.ORDERER.port());
     waitingFor(
-        new ServingWaitStrategy(Relay.READY, this::getExposedPorts)
+        new ServingWaitStrategy(Relay.READY, getExposedPorts(), ignored -> true)
             .withStartupTimeout(NodeWait.TIMEOUT));
   }
 

@@ -3,7 +3,7 @@
 package dev.hearsay.testkit.containers;
 
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.IntPredicate;
 import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
 
@@ -14,14 +14,16 @@ import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
  */
 final class ServingWaitStrategy extends AbstractWaitStrategy {
   private final String text;
-  private final Supplier<List<Integer>> ports;
+  private final List<Integer> ports;
+  private final IntPredicate isRequired;
 
   /** What the last check was still waiting for, or empty if the container is serving. */
   private volatile String missing = "";
 
-  ServingWaitStrategy(String text, Supplier<List<Integer>> ports) {
+  ServingWaitStrategy(String text, List<Integer> ports, IntPredicate isRequired) {
     this.text = text;
     this.ports = ports;
+    this.isRequired = isRequired;
   }
 
   @Override
@@ -39,7 +41,7 @@ final class ServingWaitStrategy extends AbstractWaitStrategy {
 
   private boolean isServing() {
     if (waitStrategyTarget.getLogs().contains(text)) {
-      missing = PublishedPorts.of(waitStrategyTarget).firstProblem(ports.get()).orElse("");
+      missing = PublishedPorts.of(waitStrategyTarget).firstProblem(ports, isRequired).orElse("");
     }
     return missing.isEmpty();
   }

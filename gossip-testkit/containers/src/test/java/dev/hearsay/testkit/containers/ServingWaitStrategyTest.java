@@ -22,7 +22,7 @@ final class ServingWaitStrategyTest {
   private static final int CLOSED = 0;
 
   private final ServingWaitStrategy strategy =
-      new ServingWaitStrategy("serving", () -> List.of(80));
+      new ServingWaitStrategy("serving", List.of(80), ignored -> true);
 
   @Test
   void waitContinuesAfterTheLogLineUntilThePortAnswers() throws IOException {
@@ -41,6 +41,16 @@ final class ServingWaitStrategyTest {
 
     assertThatThrownBy(() -> strategy.waitUntilReady(container))
         .hasMessage("the process has exited");
+  }
+
+  @Test
+  void portThatTheTestHasDisabledIsNotAwaited() {
+    Queue<Integer> ports = new ArrayDeque<>(List.of(CLOSED, CLOSED));
+
+    new ServingWaitStrategy("serving", List.of(80), ignored -> false)
+        .waitUntilReady(new LoggedContainer(ports));
+
+    assertThat(ports).hasSize(1);
   }
 
   /** A container that reports the next host port at each inspection, and exits after the last. */
