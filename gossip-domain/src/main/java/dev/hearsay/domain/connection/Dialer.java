@@ -172,7 +172,9 @@ final class Dialer {
     peer.setNotBefore(now.elapsedNanos() + delay.toNanos());
     if (hasExhaustedAttempts(peer)) {
       giveUp(peer, detail, now);
-    } else {
+    }
+    // A peer that is exiting may answer one dial, so a run of unanswered ones is always completed.
+    if (!hasExhaustedAttempts(peer) || (!answered && peer.unansweredDials() < attemptsBeforeDead)) {
       backOff(peer, delay);
     }
   }
