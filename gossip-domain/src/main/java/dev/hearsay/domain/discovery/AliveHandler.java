@@ -50,6 +50,13 @@ final class AliveHandler {
     /** Returns the authenticated peer that sent the heartbeat, which is not always its author. */
     PkiId from();
 
+    default HeartbeatPath pathOf(MemberEntry.Update heartbeat) {
+      if (from().equals(heartbeat.author())) {
+        return HeartbeatPath.DIRECT;
+      }
+      return this instanceof Pushed ? HeartbeatPath.FORWARDED : HeartbeatPath.LISTED;
+    }
+
     /** The heartbeat was pushed as a standalone message. It is forwarded if it is new. */
     record Pushed(PkiId from) implements Origin {}
 
@@ -71,7 +78,7 @@ final class AliveHandler {
 
     /**
      * The heartbeat was in a response's list of dead members. Such a heartbeat can add a previously
-     * unknown member, but cannot change a known one.
+     * unknown member, or end the timeout of a member that is already overdue.
      */
     record ListedDead(PkiId from) implements Origin {}
   }
@@ -191,15 +198,13 @@ final class AliveHandler {
 
   private void admitReportedDead(
       SignedMessage message, AliveMessage alive, Origin origin, Now now) {
-    if (table.find(alive.author()).isPresent()) {
-      lifecycle
-          .expireIfOverdue(alive.author(), alive.time(), now)
-          .ifPresent(reconnector::onDeclaredDead);
-      return;
-    }
-    if (lifecycle.ignoresReport(alive.author(), alive.time(), now)) {
+    MemberEntry known = table.find(alive.author()).orElse(null);
+    if (known == null && lifecycle.ignoresReport(alive.author(), alive.time(), now)) {
       rejectStale(alive, origin);
-    } else {
+    } else if (known != null && known.envelope().isCopyOf(message.envelope())) {
+      expireIfOverdue(alive, now);
+    } else if (known == null
+        || lifecycle.findOverdue(alive.author(), alive.time(), now).isPresent()) {
       verifyByAuthor(message, alive, origin, now);
     }
   }
@@ -336,6 +341,7 @@ final class AliveHandler {
       case Origin.ListedAlive listed -> update(update, listed, now);
       case Origin.Requested requested -> applyIntroduction(update, requested, now);
       case Origin.ListedDead listed -> {
+        expireIfOverdue(alive, now);
         if (!lifecycle.addReportedDead(update, now)) {
           reject(Rejection.MEMBERSHIP_FULL, listed, "no room for dead member " + update.author());
         }
@@ -386,6 +392,12 @@ final class AliveHandler {
     return proved;
   }
 
+  private void expireIfOverdue(AliveMessage authentic, Now now) {
+    lifecycle
+        .expireIfOverdue(authentic.author(), authentic.time(), now)
+        .ifPresent(reconnector::onDeclaredDead);
+  }
+
   private void applyIntroduction(MemberEntry.Update update, Origin.Requested origin, Now now) {
     boolean wasAlive = table.isAlive(origin.from());
     update(update, origin, now);
@@ -416,14 +428,15 @@ final class AliveHandler {
   }
 
   private MemberLifecycle.Outcome update(MemberEntry.Update update, Origin origin, Now now) {
-    MemberLifecycle.Outcome outcome =
-        lifecycle.applyUpdate(update, origin instanceof Origin.ListedAlive, now);
+    MemberLifecycle.Outcome outcome = lifecycle.applyUpdate(update, origin.pathOf(update), now);
     switch (outcome) {
       case BECAME_ALIVE -> {
         sync.onMemberAlive();
         heartbeats.onMemberAlive();
       }
       case FULL -> reject(Rejection.MEMBERSHIP_FULL, origin, "no room for " + update.author());
+      case POSSIBLY_LATE ->
+          reject(Rejection.STALE_ALIVE, origin, update.author() + " is unreachable");
       case UPDATED, UNCHANGED -> {}
     }
     return outcome;

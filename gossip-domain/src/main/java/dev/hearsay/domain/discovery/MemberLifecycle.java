@@ -22,8 +22,8 @@ import java.util.Optional;
  *
  * <p>A member is alive from its first verified heartbeat until it becomes unreachable or has been
  * silent for longer than {@code aliveExpirationTimeout}. A dead member is revived only when it
- * sends a newer heartbeat. A member is forgotten after it has been silent for {@code
- * msgExpirationFactor} times that timeout.
+ * sends a newer heartbeat, subject to {@link LateHeartbeats}. A member is forgotten after it has
+ * been silent for {@code msgExpirationFactor} times that timeout.
  *
  * <p>A report of a dead member does not say how long the member has been silent. A node therefore
  * reports only members that it has seen alive, and only in the first half of the retention period.
@@ -57,6 +57,8 @@ final class MemberLifecycle {
     BECAME_ALIVE,
     UPDATED,
     UNCHANGED,
+    /** The author is unreachable, and may have signed the heartbeat before it exited. */
+    POSSIBLY_LATE,
     /**
      * The membership table does not have room for another member or a larger heartbeat from the
      * author's organization.
@@ -67,6 +69,7 @@ final class MemberLifecycle {
   private final DiscoveryContext node;
   private final DiscoverySettings settings;
   private final MembershipTable table;
+  private final LateHeartbeats lateHeartbeats;
   private final PauseDetector checkPauses;
   private final PauseDetector sweepPauses;
 
@@ -74,6 +77,7 @@ final class MemberLifecycle {
     this.node = node;
     this.settings = node.settings();
     this.table = new MembershipTable(node.limits().maxTombstones());
+    this.lateHeartbeats = new LateHeartbeats(settings);
     this.checkPauses = new PauseDetector(settings.expirationCheckInterval());
     this.sweepPauses = new PauseDetector(settings.sweepInterval());
   }
@@ -106,12 +110,8 @@ final class MemberLifecycle {
     return addsSecret ? Freshness.ADDS_SECRET : Freshness.KNOWN;
   }
 
-  /**
-   * Applies a verified heartbeat.
-   *
-   * @param isListed whether the heartbeat comes from another peer's list, and may therefore be old
-   */
-  Outcome applyUpdate(MemberEntry.Update update, boolean isListed, Now now) {
+  /** Applies a verified heartbeat. */
+  Outcome applyUpdate(MemberEntry.Update update, HeartbeatPath path, Now now) {
     Optional<MemberEntry> known = table.find(update.author());
     return switch (freshness(update.author(), update.time(), update.envelope())) {
       case KNOWN, STALE -> Outcome.UNCHANGED;
@@ -123,21 +123,25 @@ final class MemberLifecycle {
         known.ifPresent(this::reportIfChanged);
         yield Outcome.UPDATED;
       }
-      case NEW -> known.isPresent() ? renew(known.get(), update, isListed, now) : add(update, now);
+      case NEW -> known.isPresent() ? renew(known.get(), update, path, now) : add(update, now);
     };
   }
 
-  private Outcome renew(MemberEntry known, MemberEntry.Update update, boolean isListed, Now now) {
+  private Outcome renew(MemberEntry known, MemberEntry.Update update, HeartbeatPath path, Now now) {
     if (!table.hasRoomFor(update)) {
       return Outcome.FULL;
     }
+    if (lateHeartbeats.ignores(update, path, now)) {
+      return Outcome.POSSIBLY_LATE;
+    }
     boolean wasAlive = table.isAlive(known.pkiId());
-    long earliestNanos = isListed ? known.heardNanos() : now.elapsedNanos();
+    long earliestNanos = path == HeartbeatPath.LISTED ? known.heardNanos() : now.elapsedNanos();
     MemberEntry renewed = table.update(known, update, earliestNanos, now.elapsedNanos());
     if (wasAlive) {
       reportIfChanged(known);
       return Outcome.UPDATED;
     }
+    lateHeartbeats.remove(known.pkiId());
     announceAlive(renewed, AliveCause.RESURRECTED, now);
     return Outcome.BECAME_ALIVE;
   }
@@ -237,21 +241,26 @@ final class MemberLifecycle {
   }
 
   /**
-   * Handles a peer's report that a member has died after the given heartbeat. If this node fetched
-   * that heartbeat late, its timeout started late too. The member is therefore declared dead if the
-   * timeout has passed since the previous heartbeat. Neither the report nor that silence would be
-   * enough alone, because either node may merely be cut off from the member.
+   * Handles a peer's report that a member has died after the given heartbeat, which must be
+   * authentic. If this node fetched that heartbeat late, its timeout started late too. The member
+   * is therefore declared dead if the timeout has passed since the previous heartbeat. Neither the
+   * report nor that silence would be enough alone, because either node may merely be cut off from
+   * the member.
    *
    * @return the member, if it was declared dead
    */
   Optional<MemberEntry> expireIfOverdue(PkiId member, PeerTime lastHeartbeat, Now now) {
-    Optional<MemberEntry> overdue =
-        table
-            .find(member)
-            .filter(entry -> table.isAlive(member) && !entry.time().isAfter(lastHeartbeat))
-            .filter(entry -> entry.mayBeOverdue(settings.aliveExpirationTimeout(), now));
+    Optional<MemberEntry> overdue = findOverdue(member, lastHeartbeat, now);
     overdue.ifPresent(entry -> markDead(entry, DeathCause.SILENT, now));
     return overdue;
+  }
+
+  /** Returns the member if {@link #expireIfOverdue} would declare it dead. */
+  Optional<MemberEntry> findOverdue(PkiId member, PeerTime lastHeartbeat, Now now) {
+    return table
+        .find(member)
+        .filter(entry -> table.isAlive(member) && !entry.time().isAfter(lastHeartbeat))
+        .filter(entry -> entry.mayBeOverdue(settings.aliveExpirationTimeout(), now));
   }
 
   /**
@@ -261,7 +270,10 @@ final class MemberLifecycle {
    */
   Optional<MemberEntry> markUnreachable(PkiId member, Now now) {
     Optional<MemberEntry> alive = table.find(member).filter(entry -> table.isAlive(member));
-    alive.ifPresent(entry -> markDead(entry, DeathCause.UNREACHABLE, now));
+    alive.ifPresent(entry -> {
+      lateHeartbeats.expectFrom(entry, now);
+      markDead(entry, DeathCause.UNREACHABLE, now);
+    });
     return alive;
   }
 
@@ -310,6 +322,7 @@ final class MemberLifecycle {
 
   private void forget(MemberEntry entry, ForgetCause cause, Now now) {
     table.forget(entry);
+    lateHeartbeats.remove(entry.pkiId());
     node.emit(new GossipEvent.MemberForgotten(entry.pkiId(), cause));
     node.listener().forgotten(entry.pkiId(), now);
     node.listener().membersChanged(now);

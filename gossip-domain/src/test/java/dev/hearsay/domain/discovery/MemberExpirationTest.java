@@ -9,12 +9,16 @@ import dev.hearsay.domain.event.GossipEvent.ForgetCause;
 import dev.hearsay.domain.event.GossipEvent.MemberDead;
 import dev.hearsay.domain.event.GossipEvent.MemberForgotten;
 import dev.hearsay.domain.event.ResourceUsage;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Rejection;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When members are marked dead, and when they are forgotten. */
 class MemberExpirationTest {
@@ -113,6 +117,41 @@ class MemberExpirationTest {
     listAfter(11, List.of(), heartbeat(1));
 
     assertThat(node.alive()).contains("peer");
+  }
+
+  @Test
+  void deadListWithANewerHeartbeatCountsOnceThatIsVerified() {
+    fetchSecondHeartbeatLate();
+
+    listAfter(11, List.of(), heartbeat(3));
+
+    assertThat(node.dead()).contains("peer");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {2, 3, Long.MAX_VALUE})
+  void forgedEntryInADeadListIsRejected(long sequence) {
+    fetchSecondHeartbeatLate();
+    Envelope forged = node.alive(peer, 1, sequence).withSignature(Bytes.utf8("forged")).envelope();
+
+    listAfter(11, List.of(), List.of(forged));
+
+    assertThat(node.alive()).contains("peer");
+    assertThat(node.rejections()).containsExactly(Rejection.BAD_SIGNATURE);
+  }
+
+  /** The liar has authentic heartbeats, and lists each one as both alive and dead. */
+  @ParameterizedTest
+  @EnumSource
+  void lyingPeerCannotRemoveAMemberThatWasHeardDirectly(DirectContact contact) {
+    node.pushAndWait(node.alive(peer, 1, 1), 28);
+    assertThat(node.dead()).contains("peer");
+    contact.send(node, peer, 2);
+
+    for (long sequence : new long[] {2, 2, 3, 3, 3, 3}) {
+      listAfter(4, heartbeat(sequence), heartbeat(sequence));
+      assertThat(node.alive()).contains("peer");
+    }
   }
 
   @Test

@@ -82,7 +82,7 @@ class MembershipPropertyTest {
   private void apply(MemberLifecycle lifecycle, MemberEntry.Update update) {
     MemberLifecycle.Freshness before =
         lifecycle.freshness(update.author(), update.time(), update.envelope());
-    MemberLifecycle.Outcome outcome = lifecycle.applyUpdate(update, false, now());
+    MemberLifecycle.Outcome outcome = lifecycle.applyUpdate(update, HeartbeatPath.DIRECT, now());
     boolean changes =
         before == MemberLifecycle.Freshness.NEW || before == MemberLifecycle.Freshness.ADDS_SECRET;
     assertThat(outcome != MemberLifecycle.Outcome.UNCHANGED).isEqualTo(changes);
@@ -126,7 +126,7 @@ class MembershipPropertyTest {
       if (random.nextInt(4) == 0) {
         lifecycle.markUnreachable(update.author(), now());
       } else {
-        lifecycle.applyUpdate(update, false, now());
+        lifecycle.applyUpdate(update, HeartbeatPath.DIRECT, now());
         newestTimes.merge(update.author(), update.time(), (a, b) -> b.isAfter(a) ? b : a);
       }
     }
