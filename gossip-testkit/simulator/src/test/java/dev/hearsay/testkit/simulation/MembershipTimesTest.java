@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.simulation;
 
-import static dev.hearsay.testkit.simulation.Networks.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.Input.Command;
-import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.port.Randomness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,51 +18,15 @@ final class MembershipTimesTest {
 
   private static final int TRIALS = 20;
 
-  private final Simulation simulation =
-      Networks.empty(
-          new SimulationSettings(
-              1,
-              Duration.ofMillis(1),
-              Duration.ofMillis(5),
-              Duration.ofMillis(1),
-              NodeSettings.defaults()));
-  private final Randomness randomness = simulation.randomness("trials");
-  private final List<SimulatedNode> nodes = new ArrayList<>();
+  private final StaggeredNetwork network = new StaggeredNetwork(1);
+  private final Simulation simulation = network.simulation;
+  private final List<SimulatedNode> nodes = network.nodes;
   private final List<Duration> times = new ArrayList<>();
 
-  /** Staggered starts keep the nodes' timers out of phase. */
-  private void formNetwork(int size) {
-    simulation.keepNoHistory();
-    while (nodes.size() < size) {
-      join();
-      runUpTo(300);
-    }
-    simulation.run(Duration.ofSeconds(15));
-  }
-
-  private SimulatedNode join() {
-    SimulatedNode node = simulation.add("node" + simulation.nodes().size(), ORG1);
-    node.start();
-    if (!nodes.isEmpty()) {
-      simulation.bootstrap(node, nodes.getFirst());
-    }
-    nodes.add(node);
-    return node;
-  }
-
-  private void runUpTo(int millis) {
-    simulation.run(Duration.ofMillis(randomness.nextInt(millis)));
-  }
-
   private void timeUntilAllOthers(SimulatedNode subject, Predicate<SimulatedNode> knows) {
-    Duration began = simulation.elapsed();
-    Duration time = Duration.ZERO;
-    while (time.toSeconds() < 60
-        && !nodes.stream().allMatch(node -> node.equals(subject) || knows.test(node))) {
-      simulation.run(Duration.ofMillis(50));
-      time = simulation.elapsed().minus(began);
-    }
-    times.add(time);
+    times.add(
+        network.timeUntil(
+            () -> nodes.stream().allMatch(node -> node.equals(subject) || knows.test(node))));
   }
 
   private Duration percentile(int percent) {
@@ -78,12 +39,12 @@ final class MembershipTimesTest {
 
   @Test
   void joinTakesLessThanASecond() {
-    formNetwork(9);
+    network.growTo(9);
     for (int trial = 0; trial < TRIALS; trial++) {
-      SimulatedNode subject = join();
+      SimulatedNode subject = network.join();
       timeUntilAllOthers(subject, sees(subject));
-      stop(subject);
-      runUpTo(5_000);
+      network.close(subject);
+      network.runUpTo(5_000);
     }
 
     assertThat(percentile(95)).isLessThanOrEqualTo(Duration.ofSeconds(1));
@@ -92,11 +53,11 @@ final class MembershipTimesTest {
   /** A node that has no link to the subject notices only when it next dials it. */
   @Test
   void exitUsuallyTakesLessThanASecond() {
-    formNetwork(9);
+    network.growTo(9);
     for (int trial = 0; trial < TRIALS; trial++) {
-      SimulatedNode subject = join();
+      SimulatedNode subject = network.join();
       simulation.run(Duration.ofSeconds(15));
-      stop(subject);
+      network.close(subject);
       timeUntilAllOthers(subject, sees(subject).negate());
     }
 
@@ -104,15 +65,9 @@ final class MembershipTimesTest {
     assertThat(percentile(95)).isLessThanOrEqualTo(Duration.ofSeconds(5));
   }
 
-  private void stop(SimulatedNode node) {
-    nodes.remove(node);
-    node.stop();
-    simulation.plan(Duration.ofMillis(100), node::kill);
-  }
-
   @Test
   void metadataTakesAboutASecondAndAtMostFive() {
-    formNetwork(30);
+    network.growTo(30);
     for (SimulatedNode subject : nodes.subList(0, TRIALS)) {
       Bytes metadata = Bytes.utf8(subject.name());
       subject.command(new Command.UpdateMetadata(metadata));
@@ -120,7 +75,7 @@ final class MembershipTimesTest {
           subject,
           node ->
               node.view().alive().stream().anyMatch(member -> member.metadata().equals(metadata)));
-      runUpTo(2_000);
+      network.runUpTo(2_000);
     }
 
     assertThat(percentile(50)).isLessThanOrEqualTo(Duration.ofMillis(1_500));
@@ -129,12 +84,12 @@ final class MembershipTimesTest {
 
   @Test
   void frozenNodeIsNoticedWithin31Seconds() {
-    formNetwork(30);
+    network.growTo(30);
     for (SimulatedNode subject : nodes.subList(1, TRIALS + 1)) {
       Runnable resume = subject.pause();
       timeUntilAllOthers(subject, sees(subject).negate());
       resume.run();
-      runUpTo(5_000);
+      network.runUpTo(5_000);
     }
 
     assertThat(percentile(95)).isLessThanOrEqualTo(Duration.ofSeconds(31));
@@ -144,7 +99,7 @@ final class MembershipTimesTest {
   @Test
   @Tag("nightly")
   void hundredNodesNoticeAFrozenNodeWithin31Seconds() {
-    formNetwork(100 + TRIALS);
+    network.growTo(100 + TRIALS);
     List<SimulatedNode> frozen = List.copyOf(nodes.subList(100, nodes.size()));
     nodes.removeAll(frozen);
 
