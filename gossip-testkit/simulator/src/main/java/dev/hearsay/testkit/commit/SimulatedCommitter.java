@@ -24,6 +24,7 @@ import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.delivery.DeliveryView;
+import dev.hearsay.domain.delivery.Stall;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
@@ -101,7 +102,6 @@ public final class SimulatedCommitter {
   private final SimulatedHost host;
   private final SimulatedNode node;
   private final OrderedChain chain;
-  private final Leadership leadership;
   private final CommitObserver observer;
   private final SimulatedDisk disk;
   private final SimulatedOrderers orderers;
@@ -109,6 +109,7 @@ public final class SimulatedCommitter {
   private final List<Slowdown> slowForces = new ArrayList<>();
   private final List<Slowdown> slowConsumers = new ArrayList<>();
   private final Map<CommitEvent, Long> counts = new EnumMap<>(CommitEvent.class);
+  private DeliveryClientSettings delivery;
   private OrderedChain.Join joinBlock;
   private @Nullable Incarnation process;
   private int forwardingFaults;
@@ -129,7 +130,7 @@ public final class SimulatedCommitter {
     this.host = host;
     this.node = host.node();
     this.chain = chain;
-    this.leadership = leadership;
+    this.delivery = DeliveryClientSettings.defaults(leadership);
     this.observer = observer;
     this.joinBlock = chain.joinBlock(0);
     this.disk = new SimulatedDisk(joinBlock.block());
@@ -158,6 +159,11 @@ public final class SimulatedCommitter {
   }
 
   // ---- the process
+
+  /** Replaces the delivery settings, beginning with the node's next start. */
+  void configure(DeliveryClientSettings settings) {
+    delivery = settings;
+  }
 
   /** Opens the ledger for a node that has just started, and joins the channel. */
   public void start() {
@@ -397,6 +403,12 @@ public final class SimulatedCommitter {
     return process == null ? List.of("the node has stopped") : process.readiness.problems();
   }
 
+  /** Returns the stalls that are among the {@link #readinessProblems}. */
+  @InternalApi
+  public List<Stall> stalls() {
+    return process == null ? List.of() : process.stalls.stalls();
+  }
+
   /** Returns the chain that the node follows. */
   public OrderedChain chain() {
     return chain;
@@ -478,7 +490,7 @@ public final class SimulatedCommitter {
               name -> this,
               ports,
               List.of(this),
-              DeliveryClientSettings.defaults(leadership),
+              delivery,
               clients::newView,
               host.backfillTurns(),
               host.batchMemory());

@@ -457,8 +457,13 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
         at.node().isRunning()
             && at.node().view().channels().stream()
                 .anyMatch(view -> BlockNumbers.isBelow(view.ledgerHeight(), view.provenHeight()));
+    List<String> missingBlocks =
+        at.stalls().stream()
+            .filter(stall -> stall.cause() == Stall.Cause.BLOCK_MISSING)
+            .map(Stall::describe)
+            .toList();
     return at.readinessProblems().stream()
-        .filter(problem -> !lacksProvenBlock && !problem.contains(Stall.Cause.BLOCK_MISSING.name()))
+        .filter(problem -> !lacksProvenBlock && !missingBlocks.contains(problem))
         .findFirst()
         .flatMap(problem -> gap(READY, at, "is not ready: " + problem));
   }
