@@ -3,6 +3,7 @@ package dev.hearsay.grpc;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.delivery.ProbeListener;
+import dev.hearsay.domain.delivery.ProbeListener.Finding;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.port.DeliveryEnd;
@@ -223,14 +224,19 @@ final class DeliverCall implements DeliverStream.Reader {
   }
 
   @Override
+  public DeliverRequest nextBlock() {
+    return new DeliverRequest(request.channel(), nextNumber, request.content());
+  }
+
+  @Override
   public void onProgress(int bytes) {
     onAnswer.run();
     listener.report(target -> target.receiving(delivery, bytes));
   }
 
   @Override
-  public void onUnanswered() {
-    listener.report(target -> ProbeListener.reportUnanswered(target, delivery));
+  public void onProbed(Finding finding) {
+    listener.report(target -> ProbeListener.report(target, delivery, finding));
   }
 
   @Override

@@ -2,9 +2,11 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.delivery.ProbeListener.Finding;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.port.DeliveryEnd;
+import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.wire.DeliverCodec;
 import dev.hearsay.wire.DeliverCodec.Response;
 import io.grpc.CallOptions;
@@ -16,6 +18,7 @@ import io.grpc.Status;
 import io.grpc.SynchronizationContext;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
@@ -33,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * block costs about 250 KB of traffic, and the orderer logs a warning.
  *
  * <p>The connect timeout includes the DNS lookup, so a request that has not failed by then has a
- * connection on which the orderer has answered.
+ * connection on which the orderer has answered, unless it is reported as {@link Finding#MISSED}.
  *
  * <p>Confined to its {@link #context}, which its deliveries share.
  */
@@ -47,11 +50,14 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
 
   /** The delivery that is using a stream. */
   interface Reader {
+    /** Returns a request for the block to which the next bytes belong. */
+    DeliverRequest nextBlock();
+
     void onResponse(byte[] response);
 
     void onProgress(int bytes);
 
-    void onUnanswered();
+    void onProbed(Finding finding);
 
     void onConnectTimeout(String reason);
 
@@ -103,8 +109,11 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
   /** Whether gRPC has opened the stream. On an existing connection, that involves no orderer. */
   private boolean isEstablished;
 
+  /** On a slow link, this is true long before a block makes any reportable progress. */
+  private boolean hasResponseBegun;
+
   private boolean isClosed;
-  private volatile boolean hasPartialResponse;
+  private volatile @Nullable DeliverRequest partialBlock;
 
   /** Whether the next response is the status that ends the previous range. */
   private boolean expectsSuccess;
@@ -204,27 +213,29 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
     } else if (reader != null && connection.isShared() && connection.heardNanos() < sentNanos) {
       connection.retire();
       reader.onConnectTimeout("no answer on an open connection");
+    } else if (reader != null && !hasResponseBegun && connection.awaitsProof()) {
+      reader.onProbed(Finding.MISSED);
     }
   }
 
-  /** Returns whether a large response has begun to arrive, and is incomplete. Thread-safe. */
-  boolean hasPartialResponse() {
-    return hasPartialResponse;
+  /** Returns the large block that has begun to arrive, if it is incomplete. Thread-safe. */
+  Optional<DeliverRequest> partialBlock() {
+    return Optional.ofNullable(partialBlock);
   }
 
-  /** Tells the reader that the orderer does not answer. Thread-safe. */
-  void onUnanswered() {
+  /** Passes a finding about the connection to the reader. Thread-safe. */
+  void onProbed(Finding finding) {
     context.execute(() -> {
       if (reader != null) {
-        reader.onUnanswered();
+        reader.onProbed(finding);
       }
     });
   }
 
   private void onProgress(int bytes) {
-    hasPartialResponse = true;
     context.execute(() -> {
       if (reader != null) {
+        partialBlock = reader.nextBlock();
         reader.onProgress(bytes);
       }
     });
@@ -237,9 +248,14 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
   }
 
   @Override
+  public void onHeaders(Metadata headers) {
+    context.execute(() -> hasResponseBegun = true);
+  }
+
+  @Override
   public void onMessage(byte[] response) {
-    hasPartialResponse = false;
     context.execute(() -> {
+      partialBlock = null;
       if (expectsSuccess) {
         expectsSuccess = false;
         if (!isSuccess(response)) {

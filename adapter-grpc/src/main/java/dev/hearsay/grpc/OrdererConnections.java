@@ -2,6 +2,8 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.delivery.ProbeListener;
+import dev.hearsay.domain.delivery.ProbeListener.Finding;
 import dev.hearsay.domain.delivery.SilentConnections;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
@@ -14,6 +16,7 @@ import io.grpc.SynchronizationContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -57,8 +60,10 @@ final class OrdererConnections {
 
   private static final Status SILENT =
       Status.UNAVAILABLE.withDescription(
-          "the connection went silent although new connections work; a firewall may have dropped"
-              + " it");
+          "the connection went silent, although new connections open");
+
+  private static final Status HUNG =
+      Status.UNAVAILABLE.withDescription(ProbeListener.MISSED_ORDERER);
 
   private final ClientChannels channels;
   private final @Nullable OrdererTls tls;
@@ -187,10 +192,11 @@ final class OrdererConnections {
 
     private int streams = 1;
     private volatile boolean hasSoughtProof;
+    private volatile boolean hasProofEnded;
     private volatile boolean hasOrdererAnswered;
     private volatile long heardNanos = System.nanoTime();
     private volatile long usedNanos = heardNanos;
-    private volatile boolean isDropped;
+    private volatile @Nullable Status dropReason;
     private @Nullable Future<?> idle;
     private volatile boolean wasEstablished;
 
@@ -249,7 +255,7 @@ final class OrdererConnections {
 
     /** Returns the reason why a stream has ended, given the status that gRPC has reported. */
     Status explain(Status status) {
-      return isDropped ? SILENT : status;
+      return Objects.requireNonNullElse(dropReason, status);
     }
 
     private void onRead() {
@@ -282,8 +288,30 @@ final class OrdererConnections {
           && System.nanoTime() - usedNanos > PROOF_DELAY_NANOS
           && acceptsCalls()) {
         hasSoughtProof = true;
-        OrdererProbe.prove(channel, () -> hasOrdererAnswered = true);
+        OrdererProbe.prove(channel, this::onProofEnded);
       }
+    }
+
+    private void onProofEnded(boolean isProven) {
+      if (isProven) {
+        hasOrdererAnswered = true;
+      }
+      hasProofEnded = true;
+      if (acceptsCalls()) {
+        report(Finding.ANSWERED);
+      }
+    }
+
+    /**
+     * Returns whether the request for proof hangs. If a proxy has refused that request, the stream
+     * of blocks may still have reached an orderer.
+     */
+    boolean awaitsProof() {
+      return hasMissedOrderer() && !hasProofEnded;
+    }
+
+    private void report(Finding finding) {
+      started.forEach(stream -> stream.onProbed(finding));
     }
 
     /** Returns whether the orderer has answered nothing, although it was asked for proof. */
@@ -314,13 +342,13 @@ final class OrdererConnections {
     }
 
     @Override
-    public boolean holdsPartialBlock() {
-      return started.stream().anyMatch(DeliverStream::hasPartialResponse);
+    public List<DeliverRequest> partialBlocks() {
+      return started.stream().flatMap(stream -> stream.partialBlock().stream()).toList();
     }
 
     @Override
     public void reportUnanswered() {
-      started.forEach(DeliverStream::onUnanswered);
+      report(Finding.UNANSWERED);
     }
 
     @Override
@@ -333,7 +361,7 @@ final class OrdererConnections {
 
     @Override
     public void drop() {
-      isDropped = true;
+      dropReason = awaitsProof() && acceptsCalls() ? HUNG : SILENT;
       retire();
       channel.shutdownNow();
     }

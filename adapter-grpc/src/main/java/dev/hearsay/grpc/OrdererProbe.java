@@ -42,15 +42,9 @@ final class OrdererProbe extends ClientCall.Listener<byte[]> {
    * Finds out whether Deliver calls reach the orderer. A proxy may answer a probe itself, but only
    * the orderer ends a Deliver call without requests successfully. It logs a line when it does.
    */
-  static void prove(ManagedChannel channel, Runnable onSuccess) {
+  static void prove(ManagedChannel channel, Consumer<Boolean> result) {
     ClientCall<byte[], byte[]> call = channel.newCall(DeliverStream.DELIVER, CallOptions.DEFAULT);
-    call.start(
-        new OrdererProbe(status -> {
-          if (status.isOk()) {
-            onSuccess.run();
-          }
-        }),
-        new Metadata());
+    call.start(new OrdererProbe(status -> result.accept(status.isOk())), new Metadata());
     call.halfClose();
   }
 

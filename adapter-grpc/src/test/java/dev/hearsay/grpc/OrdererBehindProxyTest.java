@@ -4,6 +4,9 @@ package dev.hearsay.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.delivery.ProbeListener;
+import dev.hearsay.domain.delivery.ProbeListener.Finding;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.DeliveryEnd;
@@ -48,6 +51,7 @@ class OrdererBehindProxyTest {
 
   private final OrdererRecorder recorder = new OrdererRecorder();
   private final BlockingQueue<ServerCall<byte[], byte[]>> calls = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Finding> findings = new LinkedBlockingQueue<>();
   private @Nullable Server proxy;
 
   @AfterEach
@@ -72,7 +76,7 @@ class OrdererBehindProxyTest {
             .start();
     proxy = started;
     GrpcOrdererClient client = orderers.client();
-    client.start(recorder);
+    client.start(new Findings());
     client.deliver(
         1,
         new Orderer(Endpoint.of("127.0.0.1", started.getPort()), orderers.tlsRoots()),
@@ -104,6 +108,34 @@ class OrdererBehindProxyTest {
     deliver(options -> options.maxConnectionAge(1, TimeUnit.SECONDS), Status.UNIMPLEMENTED);
 
     assertThat(recorder.awaitEnd(1).detail()).contains("went silent");
+  }
+
+  @Test
+  void hungOrdererIsReportedAsMissedUntilItAnswers() throws IOException, InterruptedException {
+    deliver(options -> options, Status.UNIMPLEMENTED);
+    ServerCall<byte[], byte[]> emptyCall = nextCall();
+    assertThat(findings.poll(20, TimeUnit.SECONDS)).isEqualTo(Finding.MISSED);
+
+    emptyCall.close(Status.OK, new Metadata());
+
+    assertThat(findings.poll(20, TimeUnit.SECONDS)).isEqualTo(Finding.ANSWERED);
+  }
+
+  private final class Findings implements ProbeListener {
+    @Override
+    public void probed(long delivery, Finding finding) {
+      findings.add(finding);
+    }
+
+    @Override
+    public void received(long delivery, Bytes block) {
+      recorder.received(delivery, block);
+    }
+
+    @Override
+    public void ended(long delivery, DeliveryEnd cause, String detail) {
+      recorder.ended(delivery, cause, detail);
+    }
   }
 
   private final class AnyMethod extends HandlerRegistry {

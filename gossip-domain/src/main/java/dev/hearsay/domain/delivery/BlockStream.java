@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.delivery;
 
-import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.delivery.ProbeListener.Finding;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
@@ -25,9 +25,27 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Streams a channel's blocks from one orderer at a time, starting at the ledger height. The stream
- * switches to another orderer if the current one fails, sends an invalid block, or is proven to
- * withhold a block, which {@link Suspicion} decides. An orderer is not suspected while a large
- * block is making {@link Progress}.
+ * is <em>Waiting</em> while it has no orderer, and <em>Reading</em> while a delivery is open. These
+ * are all transitions:
+ *
+ * <pre>
+ * From     To       Trigger
+ * -------  -------  ------------------------------------------------------------------------
+ * Waiting  Reading  The OrdererSelector offers an orderer whose retry pause is over.
+ *
+ * Reading  Waiting  The delivery fails, or the orderer ends it.
+ *          Waiting  The orderer sends an invalid block.
+ *          Waiting  Suspicion proves that the next block exists, and it is not arriving.
+ *          Waiting  A new configuration removes the orderer, or changes its TLS roots.
+ *          Waiting  A former orderer has had its time, so the listed ones are tried again.
+ *          Reading  The connection is lost while no block is missing (same orderer).
+ *          Reading  Peers have taken the ledger far ahead of the stream (same orderer).
+ *
+ * Any      Stopped  stop, or no orderer has served an elected leader for too long.
+ * </pre>
+ *
+ * <p>Only the first three ways from Reading to Waiting are reported as failures. {@link Suspicion}
+ * leaves an orderer alone while a large block is making {@link Progress}.
  *
  * <p>The stream does not keep a position of its own. It uses the ledger height, which also advances
  * when blocks arrive from other peers.
@@ -89,11 +107,20 @@ public final class BlockStream {
    */
   private String problem = "";
 
-  /** The last time that the stream was receiving blocks, or that no peer had more blocks. */
-  private long levelNanos;
-
   /** The number of consecutive connections to a former orderer that have yielded no block. */
   private int silentFallbacks;
+
+  /** What is known about the far end of a delivery, which may be just a proxy. */
+  private enum Contact {
+    /** Nothing is known, so silence counts as success. */
+    PRESUMED,
+    /** The same, but the previous delivery was lost without any sign of the orderer. */
+    DOUBTFUL,
+    /** The client has reported that the orderer does not answer. */
+    MISSED,
+    /** A block has begun to arrive, or the client has received another answer. */
+    CONFIRMED
+  }
 
   /** The orderer that is currently sending blocks. */
   private static final class Source {
@@ -102,6 +129,7 @@ public final class BlockStream {
     private final long openedNanos;
 
     private final Progress progress = new Progress();
+    private Contact contact;
 
     /** The number of the next block that this orderer will send. */
     private long next;
@@ -117,8 +145,9 @@ public final class BlockStream {
     /** Whether the orderer has been allowed to send its next block. */
     private boolean maySend;
 
-    Source(Orderer orderer, long delivery, long next, Now now) {
+    Source(Orderer orderer, long delivery, long next, Contact contact, Now now) {
       this.orderer = orderer;
+      this.contact = contact;
       this.delivery = delivery;
       this.next = next;
       this.openedNanos = now.elapsedNanos();
@@ -137,6 +166,7 @@ public final class BlockStream {
      */
     void received(Now arrival) {
       next++;
+      contact = Contact.CONFIRMED;
       progress.complete(arrival);
       maySend = false;
       hasOldBlocks &= busyNanos == null || !arrival.hasPassed(IDLE_TIME, busyNanos);
@@ -165,7 +195,6 @@ public final class BlockStream {
     this.suspicion = new Suspicion(channel, settings, owner, ports, now);
     this.lastBlock = now.wall();
     this.servedNanos = now.elapsedNanos();
-    this.levelNanos = now.elapsedNanos();
     this.servedHeight = owner.height();
     proceed(now);
   }
@@ -207,7 +236,7 @@ public final class BlockStream {
     }
     if (source == null) {
       suspicion.clear(now);
-      selector.next(now).ifPresent(orderer -> open(orderer, now));
+      selector.next(now).ifPresent(orderer -> open(orderer, Contact.PRESUMED, now));
     }
     if (!isStatic && now.hasPassed(giveUpTimeout(), servedNanos)) {
       stop();
@@ -263,10 +292,10 @@ public final class BlockStream {
     return isBehind && !isShort ? GIVE_UP_IF_BEHIND : settings.giveUpAfter();
   }
 
-  private void open(Orderer orderer, Now now) {
+  private void open(Orderer orderer, Contact contact, Now now) {
     long delivery = ports.deliveryNumbers().getAsLong();
     long first = owner.height();
-    Source opened = new Source(orderer, delivery, first, now);
+    Source opened = new Source(orderer, delivery, first, contact, now);
     source = opened;
     ports.client().deliver(delivery, orderer, new DeliverRequest(channel, first, Content.BLOCKS));
     requestNext(opened, 0, now);
@@ -285,7 +314,7 @@ public final class BlockStream {
 
   /** Records how well the orderer serves this node, and abandons it if it withholds a block. */
   private void check(Source current, Now now) {
-    boolean isReached = now.hasPassed(selector.untilReached(), current.openedNanos);
+    boolean isReached = isReached(current, now);
     if (isReached) {
       problem = "";
       selector.reached(current.orderer);
@@ -294,38 +323,46 @@ public final class BlockStream {
       markServed(now);
       return;
     }
-    if (isLevel(current)) {
-      levelNanos = now.elapsedNanos();
-      servedHeight = isReached ? current.next : servedHeight;
+    boolean isDoubted = current.contact == Contact.DOUBTFUL || current.contact == Contact.MISSED;
+    Optional<Suspicion.Proof> proof =
+        suspicion.check(current.orderer, current.next, isDoubted, orderers, now);
+    if (isReached && suspicion.isLevel(current.next)) {
+      servedHeight = current.next;
     }
     // If every orderer has had its time to send the blocks that peers have, none of them serves.
     Duration forAllOrderers = settings.lagTimeout().multipliedBy(orderers.orderers().size());
-    if (isReached && !now.hasPassed(forAllOrderers, levelNanos)) {
+    if (isReached && !suspicion.hasLaggedFor(forAllOrderers, now)) {
       servedNanos = now.elapsedNanos();
     }
-    suspicion
-        .check(current.orderer, current.next, orderers, now)
-        .ifPresent(proof -> abandon(current, proof.witness(), now));
+    proof.ifPresent(known -> abandon(current, known.witness(), now));
+  }
+
+  /** Returns whether this orderer would send the next block, or another one would report it. */
+  private boolean isReached(Source current, Now now) {
+    return now.hasPassed(selector.untilReached(), current.openedNanos)
+        && (current.contact != Contact.MISSED
+            || suspicion.hasReachedOtherThan(current.orderer, now));
   }
 
   private void markServed(Now now) {
     servedNanos = now.elapsedNanos();
-    levelNanos = now.elapsedNanos();
-    suspicion.clear(now);
+    suspicion.served(now);
   }
 
-  private boolean isLevel(Source current) {
-    return !suspicion.isProven()
-        && !isBelow(current.next, higher(owner.height(), owner.statedHeight()));
-  }
-
-  private void abandon(Source lagging, @Nullable Orderer witness, Now now) {
+  /** An endpoint that proves the block itself withholds nothing. Only its old stream is stuck. */
+  private void abandon(Source silent, @Nullable Orderer witness, Now now) {
     disconnect();
-    if (witness != null) {
-      selector.served(witness);
+    String block = "block " + Long.toUnsignedString(silent.next);
+    if (witness == null) {
+      failed(silent, DeliveryEnd.LAGGING, "peers have " + block, now);
+      return;
     }
-    String detail = "other orderers have block " + Long.toUnsignedString(lagging.next);
-    failed(lagging, DeliveryEnd.LAGGING, detail, now);
+    selector.served(witness);
+    if (witness.endpoint().equals(silent.orderer.endpoint())) {
+      failed(silent, DeliveryEnd.CONNECTION_LOST, "the stream stalled at " + block, now);
+    } else {
+      failed(silent, DeliveryEnd.LAGGING, "other orderers have " + block, now);
+    }
   }
 
   private void failed(Source failed, DeliveryEnd cause, String detail, Now now) {
@@ -349,7 +386,10 @@ public final class BlockStream {
     if (cause == DeliveryEnd.CONNECTION_LOST && isListed(ended) && hasServed(ended, now)) {
       problem = "";
       selector.served(ended.orderer);
-      open(ended.orderer, now);
+      open(
+          ended.orderer,
+          ended.contact == Contact.CONFIRMED ? Contact.PRESUMED : Contact.DOUBTFUL,
+          now);
     } else {
       suspicion.cancelRequests();
       failed(ended, cause, detail, now);
@@ -360,11 +400,12 @@ public final class BlockStream {
   /**
    * Returns whether the orderer sent all available blocks and the connection stayed open for a
    * while. Losing such a connection is not a failure, because proxies close idle connections, often
-   * before the first keepalive is sent. If a proxy cannot reach its orderer, the client reports
-   * {@link DeliveryEnd#UNREACHABLE} instead.
+   * before the first keepalive is sent. If a proxy cannot reach its orderer, either the client
+   * reports {@link DeliveryEnd#UNREACHABLE}, or the next delivery is {@link Contact#DOUBTFUL}.
    */
   private boolean hasServed(Source ended, Now now) {
-    return now.hasPassed(MIN_CONNECTION_LIFETIME, ended.openedNanos) && isLevel(ended);
+    return now.hasPassed(MIN_CONNECTION_LIFETIME, ended.openedNanos)
+        && suspicion.isLevel(ended.next);
   }
 
   /**
@@ -374,11 +415,26 @@ public final class BlockStream {
     return source != null && source.delivery == delivery;
   }
 
-  /** Handles a probe that went unanswered on the connection of a delivery. */
-  public void unanswered(long delivery, Now now) {
-    if (carriesBlocks(delivery)) {
-      suspicion.unanswered(now);
+  /** Handles what the client has found out about the orderer of a delivery. */
+  public void probed(long delivery, Finding finding, Now now) {
+    if (source == null || source.delivery != delivery) {
+      return;
     }
+    if (finding == Finding.UNANSWERED) {
+      suspicion.unanswered(now);
+    } else if (finding == Finding.ANSWERED) {
+      source.contact = Contact.CONFIRMED;
+    } else if (source.contact != Contact.CONFIRMED) {
+      source.contact = Contact.MISSED;
+      problem = "%s: %s".formatted(source.orderer.endpoint(), ProbeListener.MISSED_ORDERER);
+    }
+  }
+
+  /** Returns whether no orderer is known to be reachable, even if a delivery is still open. */
+  public boolean isCutOff(Now now) {
+    return source == null
+        || !problem.isEmpty()
+        || (suspicion.isUnanswered(now) && !suspicion.hasReachedOtherThan(source.orderer, now));
   }
 
   /**
@@ -391,6 +447,7 @@ public final class BlockStream {
       suspicion.watch().ifPresent(watch -> watch.receiving(delivery, bytes, now));
       return false;
     }
+    source.contact = Contact.CONFIRMED;
     source.progress.advance(bytes, now);
     boolean isArriving = source.progress.isArriving(now);
     if (isArriving) {
@@ -418,7 +475,7 @@ public final class BlockStream {
     if (isBelow(from.next + MAX_REDUNDANT_BLOCKS, owner.height())
         && now.hasPassed(MIN_CONNECTION_LIFETIME, from.openedNanos)) {
       disconnect();
-      open(from.orderer, now);
+      open(from.orderer, Contact.PRESUMED, now);
       return;
     }
     requestNext(from, block.length(), now);

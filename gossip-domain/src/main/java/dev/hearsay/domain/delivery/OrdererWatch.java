@@ -49,6 +49,9 @@ public final class OrdererWatch {
 
     /** Called when the watch has started or stopped waiting at a reachable orderer. */
     default void connected(boolean isConnected) {}
+
+    /** Called when a request has ended without a valid answer, before the watch asks again. */
+    default void failed(DeliveryEnd cause) {}
   }
 
   /**
@@ -99,7 +102,7 @@ public final class OrdererWatch {
   }
 
   /** Creates a watch that reports only the answers that pass a check of the number and header. */
-  static OrdererWatch verifying(
+  public static OrdererWatch verifying(
       ChannelId channel,
       DeliveryPorts ports,
       BiPredicate<Long, Bytes> verifier,
@@ -110,7 +113,8 @@ public final class OrdererWatch {
   /**
    * Starts waiting for a block. Orderers that still have not reported an earlier block are lagging.
    *
-   * @param next the unsigned number of the block
+   * @param next the unsigned number of the block. The highest number stands for the {@linkplain
+   *     DeliverRequest#newest newest} block
    */
   public void start(long next, List<Orderer> orderers, Now now) {
     selector.replace(orderers);
@@ -179,6 +183,7 @@ public final class OrdererWatch {
     ports.client().cancel(delivery);
     if (isWatching && verifier != null && !verifier.test(number, header)) {
       selector.failed(request.orderer(), DeliveryEnd.INVALID_BLOCK, now);
+      listener.failed(DeliveryEnd.INVALID_BLOCK);
       proceed(now);
       return;
     }
@@ -206,6 +211,7 @@ public final class OrdererWatch {
     if (cause == DeliveryEnd.UNREACHABLE) {
       reachable.remove(request.orderer());
     }
+    listener.failed(cause);
     proceed(now);
   }
 
@@ -213,11 +219,7 @@ public final class OrdererWatch {
     if (!isWatching) {
       return;
     }
-    List<Orderer> reached =
-        requests.values().stream()
-            .filter(request -> isReached(request, now))
-            .map(Request::orderer)
-            .toList();
+    List<Orderer> reached = reached(now);
     reachable.addAll(reached);
     report(!reached.isEmpty());
     askMore(now);
@@ -265,11 +267,20 @@ public final class OrdererWatch {
     ports.client().request(delivery, 1);
   }
 
+  /** Returns the orderers whose requests have been open for longer than it takes to fail. */
+  List<Orderer> reached(Now now) {
+    return requests.values().stream()
+        .filter(request -> isReached(request, now))
+        .map(Request::orderer)
+        .toList();
+  }
+
   private List<Orderer> asked() {
     return requests.values().stream().map(Request::orderer).toList();
   }
 
-  private boolean isAnswerArriving(Now now) {
+  /** Returns whether a large answer is arriving at the minimum rate. */
+  public boolean isAnswerArriving(Now now) {
     return requests.values().stream().anyMatch(request -> request.progress().isArriving(now));
   }
 

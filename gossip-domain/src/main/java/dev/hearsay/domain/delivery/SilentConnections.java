@@ -3,6 +3,7 @@ package dev.hearsay.domain.delivery;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,8 +28,9 @@ import org.jspecify.annotations.Nullable;
  * unanswered. If none opens, their deliveries are only told about the unanswered probes.
  *
  * <p>After packet loss, a working connection is silent until TCP retransmits. TCP doubles its
- * timeout with each attempt, so that can take as long again as the outage. A connection that holds
- * a partial block gets this time, because dropping it would restart the block.
+ * timeout with each attempt, so that can take as long again as the outage. Dropping a connection
+ * restarts its partial block, so such a connection gets as much of that time as the {@linkplain
+ * DownloadTimes download has taken}, and at least the connect timeout.
  *
  * <p>Call {@link #check} every {@link #INTERVAL}, and after a delivery has reused a connection.
  * Confined to one thread.
@@ -67,8 +69,11 @@ public final class SilentConnections {
      */
     void tryNewConnection(Consumer<Boolean> result);
 
-    /** Returns whether a large block has begun to arrive, and is incomplete. */
-    boolean holdsPartialBlock();
+    /**
+     * Returns the large blocks that have begun to arrive and are incomplete, as the requests that
+     * would fetch them again.
+     */
+    List<DeliverRequest> partialBlocks();
 
     /** Tells the listeners of the connection's deliveries that the orderer does not answer. */
     void reportUnanswered();
@@ -78,24 +83,27 @@ public final class SilentConnections {
   }
 
   private final long connectTimeoutNanos;
+  private final DownloadTimes downloads = new DownloadTimes(QUIET_NANOS);
 
   /** The unanswered probes. */
   private final Map<Connection, Probe> probes = new HashMap<>();
 
   private final Map<Endpoint, Route> routes = new HashMap<>();
 
+  private long checkedNanos;
+
   private static final class Probe {
     private final long sentNanos;
 
-    /** When TCP must have retransmitted, or null unless new connections work. */
-    private @Nullable Long retransmittedNanos;
+    /** When the wait for a retransmission ends, or null unless new connections work. */
+    private @Nullable Long deadlineNanos;
 
     Probe(long sentNanos) {
       this.sentNanos = sentNanos;
     }
 
     boolean awaitsRetransmission(long nowNanos) {
-      return retransmittedNanos != null && nowNanos < retransmittedNanos;
+      return deadlineNanos != null && nowNanos < deadlineNanos;
     }
   }
 
@@ -116,9 +124,11 @@ public final class SilentConnections {
    * @param connections the connections on which deliveries are waiting, with the oldest first
    */
   public void check(List<? extends Connection> connections, long nowNanos) {
+    checkedNanos = nowNanos;
     Map<Endpoint, List<Connection>> byOrderer = new LinkedHashMap<>();
     for (Connection each : connections) {
       byOrderer.computeIfAbsent(each.orderer(), first -> new ArrayList<>()).add(each);
+      downloads.observe(each);
     }
     probes.keySet().retainAll(new HashSet<>(connections));
     routes.keySet().retainAll(byOrderer.keySet());
@@ -174,11 +184,13 @@ public final class SilentConnections {
   /** Handles a connection that has stayed silent during a race. */
   private void judge(Connection silent, Probe probe, boolean hasNewOneOpened, long raceNanos) {
     if (!hasNewOneOpened) {
-      probe.retransmittedNanos = null;
+      probe.deadlineNanos = null;
       silent.reportUnanswered();
-    } else if (silent.holdsPartialBlock() && probe.retransmittedNanos == null) {
+    } else if (!silent.partialBlocks().isEmpty() && probe.deadlineNanos == null) {
       long latestEndOfOutage = raceNanos + connectTimeoutNanos;
-      probe.retransmittedNanos = latestEndOfOutage + (latestEndOfOutage - silent.heardNanos());
+      long latestRetransmission = latestEndOfOutage + (latestEndOfOutage - silent.heardNanos());
+      long worthWaiting = Math.max(connectTimeoutNanos, downloads.nanosAtStake(silent));
+      probe.deadlineNanos = Math.min(latestRetransmission, checkedNanos + worthWaiting);
     } else if (!probe.awaitsRetransmission(raceNanos)) {
       silent.drop();
     }

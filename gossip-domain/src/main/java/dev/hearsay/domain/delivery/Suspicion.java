@@ -18,9 +18,10 @@ import org.jspecify.annotations.Nullable;
  * lagging or withholding blocks. <b>Suspicion only asks the other orderers. Only proof of a block
  * that the orderer has not begun causes a switch.</b>
  *
- * <p>An orderer is suspected if a probe goes unanswered, if another orderer or a peer has been
- * reporting more blocks, or if a BFT channel is quiet. Other channels may be quiet without
- * suspicion, because a Fabric 2.5 orderer answers a request for a header with the whole block.
+ * <p>An orderer is suspected if a probe goes unanswered, if the stream may have reached only a
+ * proxy, if another orderer or a peer has been reporting more blocks, or if a BFT channel is quiet.
+ * Other channels may be quiet without suspicion, because a Fabric 2.5 orderer answers a request for
+ * a header with the whole block.
  *
  * <p>The proof is a verified header, or a ledger that has received the block from a peer. One
  * honest orderer is enough, and a wrong suspicion costs one request to each of the others.
@@ -45,7 +46,9 @@ final class Suspicion {
   /** The last time that the orderer sent a block or a part of one, or was not allowed to. */
   private long busyNanos;
 
-  /** The last time that the orderer was busy, or that nobody reported more blocks. */
+  /**
+   * The last time that any orderer was busy, or that the stream {@linkplain #isLevel was level}.
+   */
   private long levelNanos;
 
   private @Nullable Long unansweredNanos;
@@ -77,10 +80,14 @@ final class Suspicion {
   /** Ends any suspicion, because the orderer is sending a block or has just been chosen. */
   void clear(Now now) {
     busyNanos = now.elapsedNanos();
-    levelNanos = busyNanos;
-    unansweredNanos = null;
     proof = null;
     watch().ifPresent(OrdererWatch::stop);
+  }
+
+  /** Records that the orderer is sending a block, or is not allowed to. */
+  void served(Now now) {
+    clear(now);
+    levelNanos = busyNanos;
   }
 
   /** Records that the orderer has not answered a probe. */
@@ -92,21 +99,24 @@ final class Suspicion {
    * Asks the other orderers if that is due, and returns the proof once its grace period is over.
    *
    * @param next the number of the block that the orderer has not begun to send
+   * @param isDoubted whether the stream may have reached only a proxy
    */
-  Optional<Proof> check(Orderer orderer, long next, OrderingService service, Now now) {
+  Optional<Proof> check(
+      Orderer orderer, long next, boolean isDoubted, OrderingService service, Now now) {
     if (proof != null) {
       return Optional.of(proof).filter(known -> now.hasPassed(patience, known.nanos()));
     }
-    if (!isBelow(
-        next, higher(owner.height(), higher(owner.statedHeight(), owner.reportedHeight())))) {
+    if (isLevel(next)) {
       levelNanos = now.elapsedNanos();
     }
-    boolean isLagging = now.hasPassed(patience, levelNanos);
+    boolean isLagging =
+        now.hasPassed(patience, busyNanos)
+            && (hasLaggedFor(patience, now) || isBelow(next, owner.reportedHeight()));
     List<Orderer> others =
         service.orderers().stream()
             .filter(other -> !other.endpoint().equals(orderer.endpoint()))
             .toList();
-    if (!isLagging && (others.isEmpty() || !isSilent(service, now))) {
+    if (!isLagging && (others.isEmpty() || !(isDoubted || isSilent(service, now)))) {
       // If the suspicion has lapsed without a block, nobody should send a copy of the next one.
       watch().filter(OrdererWatch::isWatching).ifPresent(OrdererWatch::cancel);
     } else if (isBelow(next, owner.height())) {
@@ -120,7 +130,7 @@ final class Suspicion {
   }
 
   private boolean isSilent(OrderingService service, Now now) {
-    return (unansweredNanos != null && !now.hasPassed(reportLifetime, unansweredNanos))
+    return (unansweredNanos != null && unansweredNanos >= busyNanos && isUnanswered(now))
         || (service.consensusType().equals(BYZANTINE_FAULT_TOLERANT)
             && now.hasPassed(patience, busyNanos));
   }
@@ -139,9 +149,26 @@ final class Suspicion {
     }
   }
 
-  /** Returns whether the next block has been proven to exist. */
-  boolean isProven() {
-    return proof != null;
+  /** Returns whether neither a proof, nor the ledger, nor a peer says that a block exists. */
+  boolean isLevel(long next) {
+    return proof == null && !isBelow(next, higher(owner.height(), owner.statedHeight()));
+  }
+
+  /** Returns whether the stream has been behind for the given time, at whichever orderers. */
+  boolean hasLaggedFor(Duration time, Now now) {
+    return now.hasPassed(time, levelNanos);
+  }
+
+  /** Returns whether a probe has recently gone unanswered. */
+  boolean isUnanswered(Now now) {
+    return unansweredNanos != null && !now.hasPassed(reportLifetime, unansweredNanos);
+  }
+
+  /** Returns whether another orderer has been asked for the next block, and is reachable. */
+  boolean hasReachedOtherThan(Orderer orderer, Now now) {
+    return watch().stream()
+        .flatMap(asking -> asking.reached(now).stream())
+        .anyMatch(other -> !other.endpoint().equals(orderer.endpoint()));
   }
 
   /** Returns the watch that needs the events of all deliveries other than the stream's own. */

@@ -9,8 +9,8 @@ package dev.hearsay.domain.port;
 public enum DeliveryEnd {
   /**
    * The request never reached the orderer, because the orderer was unreachable, its TLS certificate
-   * was not trusted, or this node could not sign the request. This includes a connection on which
-   * only a proxy has answered.
+   * was not trusted, or this node could not sign the request. A client may also report this for a
+   * connection on which only a proxy has answered.
    */
   UNREACHABLE,
   /** The connection closed without a status, or the orderer sent an unreadable response. */
@@ -31,6 +31,6 @@ public enum DeliveryEnd {
   OTHER_STATUS,
   /** The orderer sent a block that is invalid or does not extend the ledger. */
   INVALID_BLOCK,
-  /** The orderer sent nothing, even though other orderers have more blocks. */
+  /** The orderer sent nothing, even though other orderers or peers have more blocks. */
   LAGGING
 }

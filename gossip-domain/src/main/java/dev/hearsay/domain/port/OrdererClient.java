@@ -15,6 +15,13 @@ import dev.hearsay.domain.id.ChannelId;
  *
  * <p>An implementation may keep and share connections. If one of them goes silent while new
  * connections work, its deliveries must end within a few seconds, or continue on a new connection.
+ * A connection that holds part of a large block may wait longer.
+ *
+ * <p>A proxy may accept a stream although its orderer is down. If a client can tell that only a
+ * proxy has answered, it should end the delivery with {@link DeliveryEnd#UNREACHABLE}, so that the
+ * node switches at once. {@link DeliveryEnd#CONNECTION_LOST} is correct too. After losing a stream
+ * that carried no block, the node then asks the other orderers for the next block, and switches
+ * when one of them has it. A delivery that is silent but stays open counts as connected.
  *
  * <p>Not promised: that a block is valid, or even decodable; any timeout, except when connecting;
  * that the client notices when an orderer goes down.

@@ -3,6 +3,7 @@ package dev.hearsay.domain.delivery;
 
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.delivery.ProbeListener.Finding;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
@@ -101,7 +102,11 @@ final class DeliveryFixture implements DeliveryOwner, OrdererClient {
 
   /** The client reports that the current orderer does not answer a probe. */
   void unanswered() {
-    stream.unanswered(last().delivery(), time.now());
+    probed(Finding.UNANSWERED);
+  }
+
+  void probed(Finding finding) {
+    stream.probed(last().delivery(), finding, time.now());
   }
 
   void pass(int seconds) {

@@ -3,7 +3,10 @@ package dev.hearsay.domain.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.port.OrdererClient.Content;
+import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SilentConnectionsTest {
@@ -35,7 +39,7 @@ class SilentConnectionsTest {
     private long usedMillis = millis;
     private int probes;
     private int reports;
-    private boolean holdsPartialBlock;
+    private List<DeliverRequest> partialBlocks = List.of();
 
     Link(String host) {
       this.host = host;
@@ -71,8 +75,8 @@ class SilentConnectionsTest {
     }
 
     @Override
-    public boolean holdsPartialBlock() {
-      return holdsPartialBlock;
+    public List<DeliverRequest> partialBlocks() {
+      return partialBlocks;
     }
 
     @Override
@@ -98,6 +102,30 @@ class SilentConnectionsTest {
         silence.check(List.copyOf(links), millis * 1_000_000);
       }
     }
+  }
+
+  private void download(Link link, long block, long durationMillis) {
+    link.partialBlocks = List.of(new DeliverRequest(ChannelId.of("trade"), block, Content.BLOCKS));
+    for (long end = millis + durationMillis; millis < end; run(100)) {
+      link.readMillis = millis;
+    }
+  }
+
+  /** Returns how long the connections are kept after an outage of a minute. */
+  private long millisUntilDroppedAfterAnOutage() {
+    silenceAll();
+    newRoundTripMillis = NEVER;
+    run(60_000);
+    newRoundTripMillis = 20;
+    int attempts = newConnections;
+    while (newConnections == attempts) {
+      run(STEP_MILLIS);
+    }
+    long opened = millis;
+    while (!links.isEmpty() && millis - opened < 120_000) {
+      run(STEP_MILLIS);
+    }
+    return millis - opened;
   }
 
   private void silenceAll() {
@@ -186,7 +214,7 @@ class SilentConnectionsTest {
   @ValueSource(ints = {2_000, 5_000, 30_000})
   void partialBlockIsAwaitedForAsLongAgainAsTheOutageButNotForever(int outageMillis) {
     Link link = new Link("a");
-    link.holdsPartialBlock = true;
+    download(link, 1, 60_000);
     silenceAll();
     newRoundTripMillis = NEVER;
     run(outageMillis);
@@ -199,6 +227,26 @@ class SilentConnectionsTest {
 
     run(14_000);
     assertThat(links).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"500, 3000", "2000, 3000", "10000, 10000", "40000, 40000"})
+  void partialBlockIsAwaitedForAsLongAsItHasTakenButAtLeastTheConnectTimeout(
+      long taken, long awaited) {
+    download(new Link("a"), 1, taken);
+
+    assertThat(millisUntilDroppedAfterAnOutage()).isBetween(awaited - 500, awaited + 500);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 20000", "2, 10000"})
+  void earlierAttemptCountsOnlyForTheSameBlock(long secondBlock, long awaited) {
+    download(new Link("a"), 1, 10_000);
+    assertThat(millisUntilDroppedAfterAnOutage()).isLessThan(11_000);
+
+    download(new Link("a"), secondBlock, 10_000);
+
+    assertThat(millisUntilDroppedAfterAnOutage()).isBetween(awaited - 500, awaited + 2_000);
   }
 
   @Test

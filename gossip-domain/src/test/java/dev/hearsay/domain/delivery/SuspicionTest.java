@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.delivery.DeliveryFixture.Request;
+import dev.hearsay.domain.delivery.ProbeListener.Finding;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a stream asks the other orderers, and when it leaves an orderer that has not failed. */
 class SuspicionTest {
@@ -142,6 +144,8 @@ class SuspicionTest {
     delivery.pass(13);
 
     assertThat(delivery.requests).hasSize(2);
+    assertThat(delivery.stream.view().problem()).endsWith("the stream stalled at block 1");
+    assertThat(delivery.stream.view().suspicions()).isZero();
   }
 
   @Test
@@ -179,6 +183,70 @@ class SuspicionTest {
     delivery.pass(60);
 
     assertThat(delivery.cancelled).hasSize(2).containsExactlyElementsOf(headerDeliveries());
+  }
+
+  // ---- proxies
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 10, 60, 600})
+  void clientThatReportsOnlyLostConnectionsLeavesADeadProxy(int idleTimeout) {
+    delivery.pass(idleTimeout);
+    delivery.end(DeliveryEnd.CONNECTION_LOST);
+    delivery.pass(idleTimeout - 1);
+
+    delivery.header(0, GOOD);
+    delivery.pass(10);
+
+    assertThat(delivery.last().orderer()).isEqualTo(delivery.headerRequests.getFirst().orderer());
+    assertThat(delivery.newCauses).as("warnings").isOne();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 0", "false, 2"})
+  void idleTimeoutsCostNoRequestIfTheClientHasCheckedItsOrderer(boolean hasChecked, int requests) {
+    for (int connection = 0; connection < 10; connection++) {
+      if (hasChecked) {
+        delivery.probed(Finding.ANSWERED);
+      }
+      delivery.pass(60);
+      delivery.end(DeliveryEnd.CONNECTION_LOST);
+    }
+
+    assertThat(delivery.headerRequests).hasSize(requests);
+    assertThat(delivery.cancelled).isEmpty();
+  }
+
+  @Test
+  void onlyOrdererIsAProblemWhileItHangsBehindAProxy() {
+    delivery.orderers = DeliveryFixture.orderers(delivery.last().orderer());
+    delivery.probed(Finding.MISSED);
+
+    suspect(Reason.HEIGHT_OF_A_PEER, 600);
+    assertThat(delivery.stream.view().problem()).contains("the orderer does not answer");
+
+    delivery.probed(Finding.ANSWERED);
+    delivery.pass(1);
+    assertThat(delivery.stream.view().isConnected()).isTrue();
+  }
+
+  @Test
+  void ordererThatHangsBehindAProxyIsNoProblemOnceAnotherOneIsWatched() {
+    delivery.probed(Finding.MISSED);
+
+    delivery.pass(4);
+    assertThat(delivery.stream.view().isConnected()).isFalse();
+
+    delivery.pass(2);
+    assertThat(delivery.stream.view().isConnected()).isTrue();
+  }
+
+  @Test
+  void streamIsCutOffOnlyUntilAnotherOrdererIsReached() {
+    suspect(Reason.UNANSWERED_PROBE, 3);
+    assertThat(delivery.stream.isCutOff(delivery.time.now())).isTrue();
+
+    suspect(Reason.UNANSWERED_PROBE, 3);
+    assertThat(delivery.stream.isCutOff(delivery.time.now())).isFalse();
   }
 
   // ---- whole blocks instead of headers, as from Fabric 2.5

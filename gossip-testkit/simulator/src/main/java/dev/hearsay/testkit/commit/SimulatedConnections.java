@@ -4,6 +4,7 @@ package dev.hearsay.testkit.commit;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.delivery.ProbeListener;
+import dev.hearsay.domain.delivery.ProbeListener.Finding;
 import dev.hearsay.domain.delivery.SilentConnections;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
@@ -33,12 +34,15 @@ import org.jspecify.annotations.Nullable;
  * {@link SilentConnections} to replace silent connections.
  *
  * <p>Like TCP, a connection retransmits lost packets at intervals that double. After an outage, it
- * can therefore stay silent for as long again, although new connections work at once.
+ * can therefore stay silent for as long again, although new connections work at once. Keepalive
+ * ends a connection that has been silent for 80 seconds.
  */
 final class SimulatedConnections implements OrdererClient {
   private static final Duration ROUND_TRIP = Duration.ofMillis(10);
   private static final Duration CONNECT_TIMEOUT = DeliverySettings.defaults().connectTimeout();
   private static final Duration FIRST_RETRANSMISSION = Duration.ofMillis(300);
+  private static final Duration KEEPALIVE_INTERVAL = Duration.ofSeconds(60);
+  private static final Duration KEEPALIVE_TIMEOUT = Duration.ofSeconds(20);
 
   private final Simulation simulation;
   private final OrdererClient client;
@@ -99,7 +103,14 @@ final class SimulatedConnections implements OrdererClient {
     Delivery delivery = new Delivery(number, request, connection);
     deliveries.put(number, delivery);
     if (orderers.isLosingPackets()) {
-      simulation.plan(CONNECT_TIMEOUT, delivery::timeOut);
+      connection.transmit(() -> delivery.isConnected = true);
+    } else {
+      delivery.isConnected = true;
+    }
+    simulation.plan(CONNECT_TIMEOUT, delivery::timeOut);
+    if (!isShared) {
+      simulation.plan(
+          ROUND_TRIP, () -> delivery.onArrival(() -> delivery.report(Finding.ANSWERED)));
     }
     client.deliver(number, orderer, request);
     check();
@@ -131,6 +142,7 @@ final class SimulatedConnections implements OrdererClient {
           SilentConnections.INTERVAL,
           () -> {
             isCheckPlanned = false;
+            List.copyOf(open).forEach(Connection::keepAlive);
             check();
           });
     }
@@ -148,12 +160,15 @@ final class SimulatedConnections implements OrdererClient {
     /** The number of blocks that are on their way. */
     private int transfers;
 
+    private long nextBlock;
+    private boolean isConnected;
     private boolean hasPartialBlock;
     private Runnable afterTransfer = () -> {};
 
     Delivery(long number, DeliverRequest request, Connection connection) {
       this.number = number;
       this.request = request;
+      this.nextBlock = request.first();
       this.connection = connection;
     }
 
@@ -172,7 +187,11 @@ final class SimulatedConnections implements OrdererClient {
 
     void send(Bytes block) {
       transfers++;
-      sendRest(block, block.length());
+      if (isConnected) {
+        sendRest(block, block.length());
+      } else {
+        onArrival(() -> sendRest(block, block.length()));
+      }
     }
 
     private void sendRest(Bytes block, int bytes) {
@@ -194,6 +213,7 @@ final class SimulatedConnections implements OrdererClient {
 
     private void completed(Bytes block, int lastBytes) {
       hasPartialBlock = false;
+      nextBlock++;
       connection.outlastsDeliveries |= !request.asksForNewest();
       orderers.countSent(lastBytes);
       listener().received(number, block);
@@ -210,10 +230,18 @@ final class SimulatedConnections implements OrdererClient {
       }
     }
 
+    void report(Finding finding) {
+      ProbeListener.report(listener(), number, finding);
+    }
+
     void timeOut() {
-      if (isOpen() && orderers.isLosingPackets()) {
+      if (isOpen() && !isConnected) {
         client.cancel(number);
         end(DeliveryEnd.UNREACHABLE, "no connection");
+      } else if (isOpen()
+          && !connection.isShared
+          && connection.heardNanos == connection.usedNanos) {
+        report(Finding.MISSED);
       }
     }
 
@@ -240,6 +268,7 @@ final class SimulatedConnections implements OrdererClient {
 
     private long heardNanos = now();
     private long usedNanos;
+    private long pingedNanos = heardNanos;
     private boolean outlastsDeliveries;
 
     Connection(Endpoint orderer, boolean isShared) {
@@ -269,6 +298,17 @@ final class SimulatedConnections implements OrdererClient {
         simulation.plan(timeout, () -> attempt(timeout.multipliedBy(2)));
       } else if (chain.firewallResets() == earlierResets) {
         chain.hungOrderer().answer(orderer, this::arrive);
+      }
+    }
+
+    void keepAlive() {
+      if (pingedNanos > heardNanos) {
+        if (now() - pingedNanos >= KEEPALIVE_TIMEOUT.toNanos()) {
+          drop();
+        }
+      } else if (now() - heardNanos >= KEEPALIVE_INTERVAL.toNanos()) {
+        pingedNanos = now();
+        probe();
       }
     }
 
@@ -307,13 +347,18 @@ final class SimulatedConnections implements OrdererClient {
     }
 
     @Override
-    public boolean holdsPartialBlock() {
-      return deliveries().stream().anyMatch(delivery -> delivery.hasPartialBlock);
+    public List<DeliverRequest> partialBlocks() {
+      return deliveries().stream()
+          .filter(delivery -> delivery.hasPartialBlock)
+          .map(delivery ->
+              new DeliverRequest(
+                  delivery.request.channel(), delivery.nextBlock, delivery.request.content()))
+          .toList();
     }
 
     @Override
     public void reportUnanswered() {
-      deliveries().forEach(delivery -> ProbeListener.reportUnanswered(listener(), delivery.number));
+      deliveries().forEach(delivery -> delivery.report(Finding.UNANSWERED));
     }
 
     @Override

@@ -64,8 +64,8 @@ final class WatchedOrdererClient implements OrdererClient {
           }
 
           @Override
-          public void unanswered(long delivery) {
-            ProbeListener.reportUnanswered(listener, delivery);
+          public void probed(long delivery, Finding finding) {
+            ProbeListener.report(listener, delivery, finding);
           }
 
           @Override

@@ -173,6 +173,11 @@ public final class ChannelDelivery {
     return attempt != null && (attempt.isBusy || attempt.publisher.isBusy());
   }
 
+  /** Returns whether no orderer is known to be reachable. */
+  public boolean isCutOff() {
+    return attempt == null || attempt.stream == null || attempt.stream.isCutOff(scope.now());
+  }
+
   /** Returns the current delivery status. Thread-safe. */
   public DeliveryView view() {
     return view;
@@ -240,8 +245,8 @@ public final class ChannelDelivery {
     }
 
     @Override
-    public void unanswered(long delivery) {
-      loop.execute(() -> Objects.requireNonNull(stream).unanswered(delivery, loop.now()));
+    public void probed(long delivery, Finding finding) {
+      loop.execute(() -> enqueue(to -> to.probed(delivery, finding, loop.now())));
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererListener;
+import java.util.function.Function;
 
 /** Connects an {@link OrdererWatch} to an orderer client and to the loop that runs the watch. */
 @InternalApi
@@ -21,15 +22,14 @@ public final class OrdererWatches implements OrdererListener {
   private long lastDelivery;
 
   private OrdererWatches(
-      ChannelId channel,
       OrdererClient client,
       OrdererSelector selector,
       LoopScope scope,
-      OrdererWatch.Listener listener) {
+      Function<DeliveryPorts, OrdererWatch> factory) {
     this.scope = scope;
     DeliveryPorts ports =
         new DeliveryPorts(client, () -> ++lastDelivery, scope.timers(this::wake), selector);
-    this.watch = new OrdererWatch(channel, ports, listener);
+    this.watch = factory.apply(ports);
   }
 
   /**
@@ -43,7 +43,16 @@ public final class OrdererWatches implements OrdererListener {
       OrdererSelector selector,
       LoopScope scope,
       OrdererWatch.Listener listener) {
-    OrdererWatches events = new OrdererWatches(channel, client, selector, scope, listener);
+    return connect(client, selector, scope, ports -> new OrdererWatch(channel, ports, listener));
+  }
+
+  /** Connects the watch that {@code factory} creates, and confines it to {@code scope}. */
+  public static OrdererWatch connect(
+      OrdererClient client,
+      OrdererSelector selector,
+      LoopScope scope,
+      Function<DeliveryPorts, OrdererWatch> factory) {
+    OrdererWatches events = new OrdererWatches(client, selector, scope, factory);
     scope.onClose(client::close);
     client.start(events);
     return events.watch;

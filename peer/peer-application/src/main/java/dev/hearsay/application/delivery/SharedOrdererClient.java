@@ -69,10 +69,10 @@ public final class SharedOrdererClient implements AutoCloseable {
     }
 
     @Override
-    public void unanswered(long number) {
+    public void probed(long number, Finding finding) {
       Route route = routes.get(number);
       if (route != null) {
-        route.view().report(listener -> ProbeListener.reportUnanswered(listener, route.delivery()));
+        route.view().report(listener -> ProbeListener.report(listener, route.delivery(), finding));
       }
     }
 
