@@ -343,7 +343,7 @@ public final class ChannelLifecycle {
     private void trackHeight(HistoryPorts ports) {
       OrdererHeight orderers =
           new OrdererHeight(
-              committer, follower, by.ports().format(), ChannelLifecycle.this::delivery, ports);
+              committer, follower, by.ports().format(), () -> Optional.ofNullable(delivery), ports);
       ordererHeight = orderers;
       orderers.start();
       progress.watchCatchUp(committer, orderers, ports);

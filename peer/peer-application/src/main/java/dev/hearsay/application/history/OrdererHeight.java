@@ -3,12 +3,12 @@ package dev.hearsay.application.history;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.application.delivery.ChannelDelivery;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.delivery.OrdererWatches;
 import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.ledger.Follower;
 import dev.hearsay.domain.config.OrderingService.Orderer;
-import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.delivery.OrdererSelector;
 import dev.hearsay.domain.delivery.OrdererWatch;
 import dev.hearsay.domain.id.BlockNumbers;
@@ -16,16 +16,10 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.DeliveryEnd;
-import dev.hearsay.domain.port.OrdererClient;
-import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
-import dev.hearsay.domain.port.OrdererListener;
 import dev.hearsay.domain.time.Now;
-import dev.hearsay.domain.time.Progress;
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +44,10 @@ public final class OrdererHeight {
   /** The number of blocks that a ledger may always lack, because they may be in transit. */
   public static final int TOLERANCE = 5;
 
-  /** How long a starting node waits for an answer, however many orderers there are. */
+  /**
+   * How long a starting node waits for an answer, however many orderers there are. For a leader,
+   * this time starts over after an outage.
+   */
   static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
 
   /** How long one orderer may be silent. This leaves time to ask another one. */
@@ -69,15 +66,11 @@ public final class OrdererHeight {
   private final ChannelLedger ledger;
   private final Follower follower;
   private final BlockFormat.Headers format;
-  private final Supplier<Optional<DeliveryView>> delivery;
+  private final Supplier<Optional<ChannelDelivery>> delivery;
   private final HistoryPorts ports;
   private final long firstHeight;
   private final long startedNanos;
   private final ReportedHeight reported;
-  private final OrdererSelector selector;
-
-  /** The last two orderers that have answered, with the latest at the end. */
-  private final SequencedSet<Orderer> answerers = new LinkedHashSet<>();
 
   /**
    * Closed as soon as the watch has done its job. Otherwise, a Fabric 2.5 orderer would answer its
@@ -90,9 +83,7 @@ public final class OrdererHeight {
     WATCHING,
     /** A new block exists, so the node needs the orderers' height. */
     ASKING,
-    /**
-     * The node has been level with the orderers, or their height has expired. This phase is final.
-     */
+    /** The node has been level with the orderers, or their height has expired. */
     SETTLED
   }
 
@@ -105,7 +96,18 @@ public final class OrdererHeight {
   private long waitingNanos;
 
   private @Nullable Request request;
+  private OrdererSelector selector;
   private int answers;
+  private @Nullable Orderer lastAnswerer;
+
+  /** Whether a second orderer has answered, or is up but will not answer. */
+  private boolean hasSecondOpinion;
+
+  /** Whether a question has ended as it does with a client that cannot ask for the newest block. */
+  private boolean wasNotUnderstood;
+
+  /** Whether this node is a leader that has no height yet, and cannot reach any orderer. */
+  private boolean isUnableToAsk;
 
   /** The ledger's height when the last question was asked. */
   private long askedAt;
@@ -113,13 +115,13 @@ public final class OrdererHeight {
   /**
    * Creates an instance that does nothing until {@link #start} is called.
    *
-   * @param delivery supplies the status of the delivery from orderers while this node is the leader
+   * @param delivery supplies the delivery from orderers while this node is the leader
    */
   public OrdererHeight(
       ChannelLedger ledger,
       Follower follower,
       BlockFormat format,
-      Supplier<Optional<DeliveryView>> delivery,
+      Supplier<Optional<ChannelDelivery>> delivery,
       HistoryPorts ports) {
     this.ledger = ledger;
     this.follower = follower;
@@ -198,29 +200,52 @@ public final class OrdererHeight {
     waitingNanos = ports.now().elapsedNanos();
     isWaiting = true;
     phase = Phase.ASKING;
-    Endpoint own = delivery.get().map(DeliveryView::orderer).orElse(Endpoint.NONE);
+    Endpoint own = delivery.get().map(leading -> leading.view().orderer()).orElse(Endpoint.NONE);
     orderers().stream().filter(each -> each.endpoint().equals(own)).forEach(selector::served);
   }
 
   /** Settles if the answers allow it, and asks the next question if one is due. */
   private void proceed() {
     Now now = ports.now();
-    boolean isCutOff = delivery.get().filter(view -> !view.isConnected()).isPresent();
-    if (reported.observe(ledger.height(), isCutOff, now)) {
+    observeOutage(now);
+    boolean isDisconnected =
+        delivery.get().filter(leading -> !leading.view().isConnected()).isPresent();
+    if (reported.observe(ledger.height(), isDisconnected, now)) {
       phase = Phase.SETTLED;
     }
     if (reported.isAhead()) {
       waitingNanos = now.elapsedNanos();
     }
-    if (answerers.size() > 1) {
+    if (hasSecondOpinion) {
       settleIfLevel(now);
     }
     if (request == null) {
       askIfDue(now);
     }
     isWaiting =
-        (reported.isAhead() || (phase != Phase.SETTLED && awaitsAnswer(now)))
+        (reported.isAhead() || (phase != Phase.SETTLED && (isUnableToAsk || awaitsAnswer(now))))
             && !now.hasPassed(MAX_WAIT, startedNanos);
+  }
+
+  /**
+   * Keeps an outage from passing for an answer. Silence during an outage shows neither that the
+   * channel is idle, nor that the orderers do not report heights.
+   */
+  private void observeOutage(Now now) {
+    boolean wasUnableToAsk = isUnableToAsk;
+    boolean hasGivenUp = wasNotUnderstood || (phase == Phase.ASKING && !isWaiting);
+    isUnableToAsk = answers == 0 && !hasGivenUp && isCutOff();
+    if (isUnableToAsk && phase == Phase.ASKING) {
+      waitingNanos = now.elapsedNanos();
+    } else if (isUnableToAsk && ledger.height() == firstHeight) {
+      phase = Phase.WATCHING;
+    } else if (wasUnableToAsk && !isUnableToAsk) {
+      selector = newSelector(ports); // Its retry pauses could outlast the wait for an answer.
+    }
+  }
+
+  private boolean isCutOff() {
+    return delivery.get().filter(ChannelDelivery::isCutOff).isPresent();
   }
 
   private void settleIfLevel(Now now) {
@@ -231,19 +256,22 @@ public final class OrdererHeight {
 
   private boolean awaitsAnswer(Now now) {
     return !now.hasPassed(ANSWER_TIMEOUT, waitingNanos)
-        || (request != null && request.isArriving(now));
+        || (request != null && request.watch.isAnswerArriving(now));
   }
 
   /** Prefers another orderer than the last one, which may be lagging or lying. */
   private void askIfDue(Now now) {
     // A lagging orderer sends no block beyond its answer, so only another orderer can expose it.
     boolean lacksSecondAnswer =
-        answerers.size() == 1 && !reported.isAhead() && !isBelow(reported.value(), ledger.height());
+        lastAnswerer != null
+            && !hasSecondOpinion
+            && !reported.isAhead()
+            && !isBelow(reported.value(), ledger.height());
     if (!isDue(now) && !lacksSecondAnswer) {
       return;
     }
     selector.replace(orderers());
-    List<Orderer> last = answerers.isEmpty() ? List.of() : List.of(answerers.getLast());
+    List<Orderer> last = lastAnswerer == null ? List.of() : List.of(lastAnswerer);
     Optional<Orderer> other = selector.next(now, last);
     if (other.isEmpty()) {
       settleIfLevel(now);
@@ -253,7 +281,6 @@ public final class OrdererHeight {
         .ifPresent(orderer -> {
           askedAt = ledger.height();
           request = new Request(orderer);
-          request.send();
         });
   }
 
@@ -271,21 +298,23 @@ public final class OrdererHeight {
     reported.answer(height, ports.now());
     answers++;
     selector.served(orderer);
-    answerers.addLast(orderer);
-    if (answerers.size() > 2) {
-      answerers.removeFirst();
-    }
+    hasSecondOpinion |= isSecond(orderer);
+    lastAnswerer = orderer;
     proceed();
   }
 
   /** A node that has one answer does not wait for an orderer that is down. */
-  private void failed(Orderer orderer, DeliveryEnd cause) {
+  private void unanswered(Orderer orderer, DeliveryEnd cause) {
     selector.failed(orderer, cause, ports.now());
     settleIfLevel(ports.now());
-    if (phase == Phase.SETTLED && answerers.size() == 1 && cause != DeliveryEnd.UNREACHABLE) {
-      answerers.addFirst(orderer); // This orderer is up, so asking again would yield nothing new.
-    }
+    hasSecondOpinion |=
+        phase == Phase.SETTLED && isSecond(orderer) && cause != DeliveryEnd.UNREACHABLE;
+    wasNotUnderstood |= cause == DeliveryEnd.NOT_FOUND;
     proceed();
+  }
+
+  private boolean isSecond(Orderer orderer) {
+    return lastAnswerer != null && !lastAnswerer.equals(orderer);
   }
 
   /** What the watch for the node's next block reports. */
@@ -301,7 +330,7 @@ public final class OrdererHeight {
 
     @Override
     public void connected(boolean isConnected) {
-      if (isConnected && phase == Phase.WATCHING && ledger.height() == firstHeight) {
+      if (isConnected && phase == Phase.WATCHING && ledger.height() == firstHeight && !isCutOff()) {
         phase = Phase.SETTLED;
         isWaiting = false;
         ports.loop().execute(watchScope::close);
@@ -309,70 +338,55 @@ public final class OrdererHeight {
     }
   }
 
-  /** One question to one orderer. */
-  private final class Request implements OrdererListener {
+  /** One question to one orderer, which is a watch for its newest block. */
+  private final class Request implements OrdererWatch.Listener {
     private final LoopScope scope = ports.loop().child();
-    private final Progress progress = new Progress();
     private final long sentNanos = ports.now().elapsedNanos();
     private final Orderer orderer;
+    private final OrdererWatch watch;
+    private long height;
 
     Request(Orderer orderer) {
       this.orderer = orderer;
+      this.watch =
+          OrdererWatches.connect(
+              ports.orderers().get(),
+              newSelector(ports),
+              scope,
+              own ->
+                  OrdererWatch.verifying(
+                      ports.gossip().channel(), own, (ignored, header) -> read(header), this));
+      scope.onClose(watch::stop);
+      watch.start(BlockNumbers.HIGHEST, List.of(orderer), ports.now());
     }
 
-    void send() {
-      OrdererClient client = ports.orderers().get();
-      scope.onClose(client::close);
-      client.start(this);
-      DeliverRequest newest = DeliverRequest.newest(ports.gossip().channel());
-      client.deliverThrough(1, orderer, newest, BlockNumbers.HIGHEST);
-      client.request(1, 1);
-    }
-
-    boolean isArriving(Now now) {
-      return progress.isArriving(now);
+    /** Reads the height, and rejects it if the orderer is behind this node. */
+    private boolean read(Bytes header) {
+      height = format.numberOf(header).map(newest -> newest + 1).orElse(0L);
+      return height != 0 && !isBelow(height, askedAt);
     }
 
     void check(Now now) {
-      if (now.hasPassed(REQUEST_TIMEOUT, sentNanos) && !isArriving(now)) {
-        fail(DeliveryEnd.LAGGING);
+      if (now.hasPassed(REQUEST_TIMEOUT, sentNanos) && !watch.isAnswerArriving(now)) {
+        failed(DeliveryEnd.LAGGING);
       }
     }
 
-    private void fail(DeliveryEnd cause) {
+    @Override
+    public void exists(OrdererWatch.Answer answer) {
       end();
-      failed(orderer, cause);
+      answered(orderer, height);
+    }
+
+    @Override
+    public void failed(DeliveryEnd cause) {
+      end();
+      unanswered(orderer, cause == DeliveryEnd.INVALID_BLOCK ? DeliveryEnd.LAGGING : cause);
     }
 
     private void end() {
       scope.close();
       request = null;
-    }
-
-    @Override
-    public void receiving(long number, int bytes) {
-      scope.execute(() -> progress.advance(bytes, ports.now()));
-    }
-
-    /** Ignores an orderer that is behind this node. */
-    @Override
-    public void received(long number, Bytes header) {
-      scope.execute(() ->
-          format
-              .numberOf(header)
-              .map(newest -> newest + 1)
-              .filter(answer -> answer != 0 && !isBelow(answer, askedAt))
-              .ifPresentOrElse(this::accept, () -> fail(DeliveryEnd.LAGGING)));
-    }
-
-    private void accept(long answer) {
-      end();
-      answered(orderer, answer);
-    }
-
-    @Override
-    public void ended(long number, DeliveryEnd cause, String detail) {
-      scope.execute(() -> fail(cause));
     }
   }
 }

@@ -260,6 +260,37 @@ class OrdererHeightTest extends ChannelFixture {
 
   // ---- Failed questions
 
+  @ParameterizedTest
+  @ValueSource(ints = {5, 11, 60, 600})
+  void leaderWithoutAHeightWaitsThroughAnOutage(int seconds) {
+    newest.heights = host -> DOWN;
+    ChannelLifecycle channel = start(Leadership.STATIC);
+    receive(1, 0);
+    orderer.isUnreachable = true;
+    orderer.end(DeliveryEnd.UNREACHABLE);
+
+    for (int second = 0; second < seconds + 60; second++) {
+      if (second == seconds) {
+        orderer.isUnreachable = false;
+        newest.heights = host -> 601L;
+      }
+      loop.advance(1);
+      assertThat(channel.ordererLag()).as("second %s", second).isPresent();
+    }
+  }
+
+  @Test
+  void leaderWhoseClientCannotAskDoesNotWaitThroughAnOutage() {
+    ChannelLifecycle channel = start(Leadership.STATIC);
+    receive(2, 1);
+    orderer.isUnreachable = true;
+    orderer.end(DeliveryEnd.UNREACHABLE);
+
+    loop.advance(ANSWER_TIMEOUT.toSeconds());
+
+    assertThat(channel.ordererLag()).isEmpty();
+  }
+
   @Test
   void leaderAsksAgainAfterARefusedConnection() {
     newest.heights = host -> newest.asked.size() <= 1 ? REFUSES : 601L;
