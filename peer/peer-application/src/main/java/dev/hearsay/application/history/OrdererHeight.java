@@ -83,7 +83,9 @@ public final class OrdererHeight {
     WATCHING,
     /** A new block exists, so the node needs the orderers' height. */
     ASKING,
-    /** The node has been level with the orderers, or their height has expired. */
+    /**
+     * The node has been level with the orderers, or their height has expired. This phase is final.
+     */
     SETTLED
   }
 
@@ -96,6 +98,7 @@ public final class OrdererHeight {
   private long waitingNanos;
 
   private @Nullable Request request;
+  private boolean isWatchConnected;
   private OrdererSelector selector;
   private int answers;
   private @Nullable Orderer lastAnswerer;
@@ -188,10 +191,23 @@ public final class OrdererHeight {
         && (ledger.height() != firstHeight || follower.hasSeenLargeBlock())) {
       beginAsking();
     }
+    settleIfIdle();
     if (request != null) {
       request.check(ports.now());
     }
     proceed();
+  }
+
+  /** An orderer that is reachable, and does not report the next block, has no new blocks. */
+  private void settleIfIdle() {
+    if (isWatchConnected
+        && phase == Phase.WATCHING
+        && ledger.height() == firstHeight
+        && !isCutOff()) {
+      phase = Phase.SETTLED;
+      isWaiting = false;
+      ports.loop().execute(watchScope::close);
+    }
   }
 
   /** A leader begins with the orderer that it uses. */
@@ -227,18 +243,13 @@ public final class OrdererHeight {
             && !now.hasPassed(MAX_WAIT, startedNanos);
   }
 
-  /**
-   * Keeps an outage from passing for an answer. Silence during an outage shows neither that the
-   * channel is idle, nor that the orderers do not report heights.
-   */
+  /** Keeps an outage from using up the time that a leader waits for its first answer. */
   private void observeOutage(Now now) {
     boolean wasUnableToAsk = isUnableToAsk;
     boolean hasGivenUp = wasNotUnderstood || (phase == Phase.ASKING && !isWaiting);
     isUnableToAsk = answers == 0 && !hasGivenUp && isCutOff();
     if (isUnableToAsk && phase == Phase.ASKING) {
       waitingNanos = now.elapsedNanos();
-    } else if (isUnableToAsk && ledger.height() == firstHeight) {
-      phase = Phase.WATCHING;
     } else if (wasUnableToAsk && !isUnableToAsk) {
       selector = newSelector(ports); // Its retry pauses could outlast the wait for an answer.
     }
@@ -330,11 +341,8 @@ public final class OrdererHeight {
 
     @Override
     public void connected(boolean isConnected) {
-      if (isConnected && phase == Phase.WATCHING && ledger.height() == firstHeight && !isCutOff()) {
-        phase = Phase.SETTLED;
-        isWaiting = false;
-        ports.loop().execute(watchScope::close);
-      }
+      isWatchConnected = isConnected;
+      settleIfIdle();
     }
   }
 

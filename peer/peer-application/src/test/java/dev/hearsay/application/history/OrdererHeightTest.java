@@ -406,6 +406,23 @@ class OrdererHeightTest extends ChannelFixture {
     assertThat(newest.asked).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 3, 5, 600})
+  void outageOfAnIdleChannelCausesNoQuestion(int beginSeconds) {
+    newest.heights = host -> ledger.height();
+    start(Leadership.STATIC);
+    loop.advance(beginSeconds);
+    orderer.isUnreachable = true;
+    orderer.end(DeliveryEnd.UNREACHABLE);
+    loop.advance(8);
+    orderer.isUnreachable = false;
+    loop.advance(20);
+
+    receive(3, 1);
+
+    assertThat(newest.asked).isEmpty();
+  }
+
   @Test
   void nodeThatIsLevelLeavesNoRequestOpen() {
     newest.heights = host -> 1L;
