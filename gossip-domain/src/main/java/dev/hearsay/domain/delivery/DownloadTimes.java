@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * How long the bytes of each partial block have taken to arrive, without the outages in between.
- * Earlier attempts at a block count too. Otherwise, regular outages could restart it forever.
+ * How long the bytes of each partial block have taken to arrive, including the outages that its
+ * connection has survived. Earlier attempts at a block count too. Otherwise, regular outages could
+ * restart it forever.
  */
 final class DownloadTimes {
   private static final int MAX_BLOCKS = 1_000;
@@ -19,12 +20,6 @@ final class DownloadTimes {
   private record Download(long nanos, long usedNanos, long heardNanos) {}
 
   private final Map<DeliverRequest, Download> downloads = BoundedCollections.map(MAX_BLOCKS);
-  private final long maxGapNanos;
-
-  /** Creates an instance that counts at most {@code maxGapNanos} of each silence. */
-  DownloadTimes(long maxGapNanos) {
-    this.maxGapNanos = maxGapNanos;
-  }
 
   /** Adds the time for which a connection has been receiving bytes since the previous call. */
   void observe(Connection connection) {
@@ -37,7 +32,7 @@ final class DownloadTimes {
     boolean isSameAttempt = known.usedNanos() == current.usedNanos();
     long gap =
         isSameAttempt
-            ? Math.min(current.heardNanos() - known.heardNanos(), maxGapNanos)
+            ? current.heardNanos() - known.heardNanos()
             : SilentConnections.INTERVAL.toNanos();
     return new Download(known.nanos() + gap, current.usedNanos(), current.heardNanos());
   }

@@ -83,7 +83,7 @@ public final class SilentConnections {
   }
 
   private final long connectTimeoutNanos;
-  private final DownloadTimes downloads = new DownloadTimes(QUIET_NANOS);
+  private final DownloadTimes downloads = new DownloadTimes();
 
   /** The unanswered probes. */
   private final Map<Connection, Probe> probes = new HashMap<>();
