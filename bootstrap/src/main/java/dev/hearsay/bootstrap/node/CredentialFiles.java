@@ -15,6 +15,7 @@ import dev.hearsay.grpc.TransportSecurity.ClientAuth;
 import dev.hearsay.grpc.TransportSecurity.MutualTls;
 import dev.hearsay.wire.HashFunction;
 import dev.hearsay.wire.der.PemFile;
+import dev.hearsay.wire.tls.ChainOrder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,9 +120,11 @@ final class CredentialFiles {
 
   /** Returns the first certificate in a file. The file may contain a key before the certificate. */
   private static Optional<LocalCertificate> forTls(LocalCertificate.Use use, Path file) {
-    return PemFile.blocks(PemFile.read(file)).stream()
-        .flatMap(block -> Certificate.parse(block.content()).stream())
-        .findFirst()
+    List<Certificate> chain =
+        PemFile.blocks(PemFile.read(file)).stream()
+            .flatMap(block -> Certificate.parse(block.content()).stream())
+            .toList();
+    return ChainOrder.leafOf(chain, Certificate::isCa, Certificate::subject, Certificate::issuer)
         .map(certificate -> own(use, file, certificate));
   }
 

@@ -48,9 +48,11 @@ public final class TlsFileReader {
    */
   public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {}
 
-  /** Reads a certificate chain and its key, and checks that they match. */
+  /**
+   * Reads a certificate chain, which may be in any order, and its key, and checks that they match.
+   */
   public static CertifiedKey certifiedKey(Path certificateFile, Path keyFile) {
-    List<X509Certificate> chain = certificates(certificateFile);
+    List<X509Certificate> chain = ChainOrder.leafFirst(certificates(certificateFile));
     PublicKey certified = chain.getFirst().getPublicKey();
     if (!(certified instanceof ECKey
         || certified instanceof RSAKey

@@ -31,6 +31,7 @@ import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.jspecify.annotations.Nullable;
 
 /** A certificate authority that writes issued certificates and keys to PEM files. */
 public final class TestAuthority {
@@ -63,21 +64,38 @@ public final class TestAuthority {
 
   /** An authority with a key of {@code type}. */
   public TestAuthority(Path folder, String name, KeyType type) {
-    this(folder, new X500Name("CN=" + name), type, type.newPair(), FIRST_SERIAL);
+    this(folder, new X500Name("CN=" + name), type, type.newPair(), FIRST_SERIAL, null);
   }
 
-  private TestAuthority(Path folder, X500Name name, KeyType type, KeyPair keys, int serial) {
+  private TestAuthority(
+      Path folder,
+      X500Name name,
+      KeyType type,
+      KeyPair keys,
+      int serial,
+      @Nullable TestAuthority parent) {
     this.folder = folder;
     this.type = type;
     this.name = name;
     this.keys = keys;
     this.issued = new AtomicInteger(serial);
-    this.certificate = sign(this.name, keys, true, ANYTHING);
+    this.certificate = (parent == null ? this : parent).sign(this.name, keys, true, ANYTHING);
   }
 
   /** The same authority with a new certificate for its key. */
   TestAuthority renewed() {
-    return new TestAuthority(folder, name, type, keys, issued.incrementAndGet());
+    return new TestAuthority(folder, name, type, keys, issued.incrementAndGet(), null);
+  }
+
+  /** Issues an intermediate CA with a P-256 key. */
+  public TestAuthority intermediate(String subject) {
+    return new TestAuthority(
+        folder,
+        new X500Name("CN=" + subject),
+        KeyType.P256,
+        KeyType.P256.newPair(),
+        FIRST_SERIAL,
+        this);
   }
 
   /** The PEM file of its own certificate. */
