@@ -5,8 +5,10 @@ import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.msp.Msp;
 import dev.hearsay.crypto.msp.MspConfiguration;
 import dev.hearsay.crypto.msp.MspFolder;
+import dev.hearsay.crypto.msp.PemIdentity;
 import dev.hearsay.crypto.msp.PrivateKeySource;
 import dev.hearsay.crypto.msp.SigningIdentity;
+import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.domain.provider.CryptoAdapter;
@@ -83,7 +85,34 @@ public record BcCrypto(
         settings.trusted().stream()
             .map(org -> Msp.of(MspFolder.organization(org.folder(), org.mspId()), provider))
             .toList();
-    TrustRegistry trust = new TrustRegistry(own, direct, provider, settings.maxCachedMembers());
+    return of(self, new TrustRegistry(own, direct, provider, settings.maxCachedMembers()));
+  }
+
+  /**
+   * Loads an identity from a node's TLS files instead of an MSP directory. Every certificate with a
+   * chain to the CA bundle is a member of the organization. Channels keep Fabric's rules, so they
+   * accept neither RSA members nor blocks with RSA signatures.
+   *
+   * @param mspId the organization's name, which must be the same on all of its nodes
+   * @param certificate the node's certificate and any intermediates, in any order. None of them is
+   *     trusted on its own
+   * @param key the unencrypted EC or RSA key, in PKCS #8, SEC 1 or PKCS #1 format
+   * @param caBundle the trust anchors. Peers send only their own certificates as identities, so the
+   *     bundle also needs each of their intermediates that {@code certificate} lacks
+   * @throws dev.hearsay.domain.port.CommException if a file cannot be read, or the key does not
+   *     match the certificate
+   * @throws CryptoConfigurationException if the certificate has expired, or has no valid chain
+   */
+  public static BcCrypto fromPem(String mspId, Path certificate, Path key, Path caBundle) {
+    SignatureProvider fabric = SignatureProvider.select(ProviderPreference.AUTO);
+    PemIdentity own =
+        PemIdentity.read(mspId, certificate, key, caBundle, fabric.withRsa(), Instant.now());
+    return of(
+        own.self(),
+        new TrustRegistry(own.msp(), List.of(), fabric, CryptoSettings.DEFAULT_CACHED_MEMBERS));
+  }
+
+  private static BcCrypto of(SigningIdentity self, TrustRegistry trust) {
     return new BcCrypto(
         new BcMessageCryptoService(self, trust), new BcSecurityAdvisor(trust), trust);
   }

@@ -19,7 +19,7 @@ import java.util.List;
 public record CryptoSettings(
     Path mspFolder, String mspId, List<TrustedFolder> trusted, int maxCachedMembers) {
 
-  private static final int DEFAULT_CACHED_MEMBERS = 4096;
+  static final int DEFAULT_CACHED_MEMBERS = 4096;
 
   /** Copies the list and checks that the cache size is at least 2. */
   public CryptoSettings {

@@ -2,6 +2,7 @@
 package dev.hearsay.crypto.msp;
 
 import dev.hearsay.crypto.base.CryptoConfigurationException;
+import dev.hearsay.crypto.msp.MspConfiguration.Authorities;
 import dev.hearsay.crypto.msp.MspValidation.Rejected;
 import dev.hearsay.crypto.msp.MspValidation.Step;
 import dev.hearsay.crypto.signature.HashFamily;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 
 /**
  * The membership service provider (MSP) of one organization. It validates the identities of the
@@ -58,7 +60,11 @@ public final class Msp {
    */
   private final Set<Bytes> admins = new TreeSet<>();
 
-  private Msp(MspConfiguration configuration, ChannelLevel level, SignatureProvider provider) {
+  private Msp(
+      MspConfiguration configuration,
+      ChannelLevel level,
+      SignatureProvider provider,
+      BiFunction<Authorities, MspAuthorities.Revocations, MspAuthorities> caRules) {
     String where = "MSP " + configuration.mspId();
     if (configuration.mspId().isEmpty()) {
       throw new CryptoConfigurationException(
@@ -73,7 +79,7 @@ public final class Msp {
     this.level = level;
     var signatures = new CertificateSignatureVerifier(provider);
     var revocations = MspAuthorities.Revocations.parse(configuration.revocations(), signatures);
-    this.authorities = MspAuthorities.of(configuration.authorities(), revocations);
+    this.authorities = caRules.apply(configuration.authorities(), revocations);
     var ignored =
         MspAuthorities.of(
             configuration.tlsAuthorities(), revocations); // Only validates the TLS CAs.
@@ -132,9 +138,23 @@ public final class Msp {
    */
   public static Msp of(
       MspConfiguration configuration, ChannelLevel level, SignatureProvider provider) {
-    Msp msp = new Msp(configuration, level, provider);
+    Msp msp = new Msp(configuration, level, provider, MspAuthorities::of);
     msp.checkAdmins(configuration.admins());
     return msp;
+  }
+
+  /** Creates the MSP of a {@link PemIdentity}, which has no administrators, roles or CRLs. */
+  static Msp ofBundle(String mspId, Authorities bundle, SignatureProvider provider) {
+    MspConfiguration configuration =
+        new MspConfiguration(
+            mspId,
+            bundle,
+            new Authorities(List.of(), List.of()),
+            List.of(),
+            List.of(),
+            MspConfiguration.Units.NONE,
+            MspConfiguration.Hashes.DEFAULT);
+    return new Msp(configuration, ChannelLevel.V3_0, provider, MspAuthorities::ofBundle);
   }
 
   /** Returns the organization that this MSP defines. */

@@ -41,6 +41,28 @@ final class MspAuthorities {
     }
   }
 
+  private MspAuthorities(ChainVerifier chains, Revocations revocations) {
+    this.certificates = List.of();
+    this.chains = chains;
+    this.withIntermediates = Set.of();
+    this.revocations = revocations;
+  }
+
+  /**
+   * Returns the CAs of a CA bundle. Each of them is a trust anchor and may issue identities. A CA
+   * is checked only as part of a chain, so an unrelated or expired one does no harm.
+   */
+  static MspAuthorities ofBundle(Authorities bundle, Revocations revocations) {
+    ChainVerifier chains =
+        new ChainVerifier(
+            parse(bundle.roots()), parse(bundle.intermediates()), revocations.signatures());
+    return new MspAuthorities(chains.acceptingSeveralChains(), revocations);
+  }
+
+  private static List<Certificate> parse(List<MspPart> parts) {
+    return certificates(parts.stream().map(Authority::parse).toList());
+  }
+
   /**
    * Validates the CAs of a configuration.
    *

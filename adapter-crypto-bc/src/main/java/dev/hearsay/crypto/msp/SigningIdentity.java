@@ -70,6 +70,17 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
   }
 
   private static Member validate(MspPart file, Msp msp, SignatureProvider provider, Instant now) {
+    return validate(
+        file,
+        msp,
+        provider,
+        now,
+        "use a node certificate issued by a CA in cacerts or intermediatecerts");
+  }
+
+  /** Validates a node's own certificate, and suggests {@code fix} if the MSP rejects it. */
+  static Member validate(
+      MspPart file, Msp msp, SignatureProvider provider, Instant now, String fix) {
     Certificate certificate =
         file.requireCertificate("provide the node's own certificate in PEM format");
     if (now.isAfter(certificate.notAfter())) {
@@ -90,9 +101,7 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
     return switch (msp.validate(identity)) {
       case MspValidation.Valid(Member member) -> member;
       case MspValidation.Rejected rejected ->
-          throw file.unusable(
-              "it is not a member of " + msp.org() + ": " + rejected.detail(),
-              "use a node certificate issued by a CA in cacerts or intermediatecerts");
+          throw file.unusable("it is not a member of " + msp.org() + ": " + rejected.detail(), fix);
     };
   }
 

@@ -12,7 +12,10 @@ import java.security.KeyPair;
 import java.security.Provider;
 import java.security.SecureRandom;
 import java.security.interfaces.ECKey;
+import java.util.function.Supplier;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.DERNull;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
@@ -31,6 +34,18 @@ record CustomAlgorithm(
 
   private static final Bytes MESSAGE = Bytes.utf8("a message");
   private static final Bytes OTHER_MESSAGE = Bytes.utf8("another message");
+
+  /** Returns RSA with PKCS #1 v1.5 and SHA-256. It needs no test, which would generate a key. */
+  static CustomAlgorithm rsa(Supplier<Provider> provider) {
+    SignatureAlgorithm algorithm =
+        SignatureAlgorithm.named("RSA").keys("RSA").signature("SHA256withRSA").build();
+    return new CustomAlgorithm(
+        new SupportedAlgorithm(
+            algorithm, SignatureForm.RAW, new CryptoLibrary("RSA", provider, provider)),
+        new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE),
+        PKCSObjectIdentifiers.sha256WithRSAEncryption,
+        HashFunction.SHA256);
+  }
 
   /**
    * Tests an algorithm by generating a key, creating a signature and verifying it. The test also

@@ -126,11 +126,21 @@ public final class SignatureProvider {
     if (Scheme.of(algorithm).isPresent()) {
       return this;
     }
-    CustomAlgorithm tested = CustomAlgorithm.test(algorithm, generatorFor(algorithm));
+    return adding(CustomAlgorithm.test(algorithm, generatorFor(algorithm)));
+  }
+
+  /** Returns a provider that also creates RSA keys, which Fabric refuses for identities. */
+  @InternalApi
+  public SignatureProvider withRsa() {
+    Provider jdk = Security.getProvider("SunRsaSign");
+    return adding(CustomAlgorithm.rsa(() -> jdk == null ? bouncyCastle() : jdk));
+  }
+
+  private SignatureProvider adding(CustomAlgorithm added) {
     return new SignatureProvider(
         libraries,
         selected,
-        Stream.concat(Stream.of(tested), customAlgorithms.stream()).toList(),
+        Stream.concat(Stream.of(added), customAlgorithms.stream()).toList(),
         adapterHint);
   }
 

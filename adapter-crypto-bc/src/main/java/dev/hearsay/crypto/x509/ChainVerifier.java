@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto.x509;
 
+import dev.hearsay.domain.InternalApi;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ public final class ChainVerifier {
   private final List<Certificate> roots;
   private final List<Certificate> intermediates;
   private final CertificateSignatureVerifier signatures;
+  private final boolean needsUniqueChain;
 
   /**
    * Creates a verifier for chains that lead through {@code intermediates} to one of {@code roots}.
@@ -38,9 +40,24 @@ public final class ChainVerifier {
       List<Certificate> roots,
       List<Certificate> intermediates,
       CertificateSignatureVerifier signatures) {
+    this(roots, intermediates, signatures, /* needsUniqueChain= */ true);
+  }
+
+  private ChainVerifier(
+      List<Certificate> roots,
+      List<Certificate> intermediates,
+      CertificateSignatureVerifier signatures,
+      boolean needsUniqueChain) {
+    this.needsUniqueChain = needsUniqueChain;
     this.roots = roots.stream().distinct().toList();
     this.intermediates = intermediates.stream().distinct().toList();
     this.signatures = signatures;
+  }
+
+  /** Returns a verifier that, like TLS and unlike Fabric, takes the first of several chains. */
+  @InternalApi
+  public ChainVerifier acceptingSeveralChains() {
+    return new ChainVerifier(roots, intermediates, signatures, /* needsUniqueChain= */ false);
   }
 
   /** The result of a verification. */
@@ -96,7 +113,7 @@ public final class ChainVerifier {
       } else {
         extend(List.of(leaf));
       }
-      return switch (chains.size()) {
+      return switch (needsUniqueChain ? chains.size() : Math.min(chains.size(), 1)) {
         case 0 -> new Invalid(issuerKnown, reason);
         case 1 ->
             problemWithCommonName(chains.getFirst())

@@ -141,6 +141,27 @@ public final class EmbeddedNode implements AutoCloseable {
   }
 
   /**
+   * Returns a builder for a node whose identity and TLS credentials are three PEM files, as
+   * cert-manager or Vault issue them. {@link BcCrypto#fromPem} describes the files. They are read
+   * once, so replace the node to renew its certificate.
+   *
+   * @param organization any name, which must be the same on all nodes
+   * @param caBundle the trusted CAs. <b>Every certificate that they issue can join</b>
+   */
+  public static NodeBuilder pem(String organization, Path certificate, Path key, Path caBundle) {
+    NodeBuilder.Identity identity =
+        (keys, algorithm) -> {
+          if (keys != null || algorithm != null) {
+            throw new IllegalStateException(
+                "the PEM files determine the key and its algorithm: call neither privateKey nor"
+                    + " algorithm");
+          }
+          return BcCrypto.fromPem(organization, certificate, key, caBundle).adapter();
+        };
+    return new NodeBuilder(identity).tls(certificate, key, caBundle);
+  }
+
+  /**
    * Returns a builder for a node that uses a custom crypto adapter. A single object may implement
    * all three interfaces.
    */

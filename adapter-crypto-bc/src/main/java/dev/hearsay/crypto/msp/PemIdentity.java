@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.crypto.msp;
+
+import dev.hearsay.crypto.base.CryptoConfigurationException;
+import dev.hearsay.crypto.msp.MspConfiguration.Authorities;
+import dev.hearsay.crypto.signature.SignatureProvider;
+import dev.hearsay.crypto.signature.SigningKey;
+import dev.hearsay.domain.InternalApi;
+import dev.hearsay.wire.der.PemBlock;
+import dev.hearsay.wire.tls.TlsFileReader;
+import java.nio.file.Path;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+
+/**
+ * A node's identity and its organization, read from the three files that it also uses for TLS.
+ *
+ * @param msp accepts every certificate that has a chain to the CA bundle
+ */
+@InternalApi
+public record PemIdentity(Msp msp, SigningIdentity self) {
+
+  /** Reads the files as {@link dev.hearsay.crypto.BcCrypto#fromPem} describes. */
+  public static PemIdentity read(
+      String mspId,
+      Path certificate,
+      Path key,
+      Path caBundle,
+      SignatureProvider provider,
+      Instant now) {
+    TlsFileReader.CertifiedKey pair = TlsFileReader.certifiedKey(certificate, key);
+    List<MspPart> chain = parts(certificate, pair.chain());
+    List<MspPart> anchors = parts(caBundle, TlsFileReader.certificates(caBundle));
+    Msp msp =
+        Msp.ofBundle(mspId, new Authorities(anchors, chain.subList(1, chain.size())), provider);
+
+    String fix =
+        "use a TLS server certificate from a CA in " + caBundle + ", and include its intermediates";
+    Member member = SigningIdentity.validate(chain.getFirst(), msp, provider, now, fix);
+    PrivateKeyInfo secret = PrivateKeyInfo.getInstance(pair.key().getEncoded());
+    SigningKey signer =
+        provider
+            .signingKey(secret, member.certificate().publicKey(), msp.hashFamily())
+            .orElseThrow(() ->
+                new CryptoConfigurationException(
+                    key.toString(),
+                    "the key cannot be used for signing",
+                    "convert it with 'openssl pkey'"));
+    return new PemIdentity(msp, new SigningIdentity(member.identity(), signer));
+  }
+
+  private static List<MspPart> parts(Path file, List<X509Certificate> certificates) {
+    return certificates.stream().map(each -> part(file, each)).toList();
+  }
+
+  private static MspPart part(Path file, X509Certificate certificate) {
+    try {
+      return new MspPart(
+          file.toString(), PemBlock.encode(PemBlock.CERTIFICATE, certificate.getEncoded()));
+    } catch (CertificateEncodingException e) {
+      throw new IllegalStateException("a parsed certificate has no encoding", e);
+    }
+  }
+}
