@@ -9,6 +9,7 @@ import dev.hearsay.application.admin.HttpAddress;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.ChannelLifecycle;
+import dev.hearsay.application.log.ExpiryReminder;
 import dev.hearsay.application.loop.SystemTime;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.service.HeapLimits;
@@ -90,7 +91,13 @@ final class NodeMonitor implements AutoCloseable {
         // This initializes logging, which must not happen on two threads concurrently.
         new LogModule("hearsay.node"),
         new ListenerModule(options.tails()),
-        new ListenerModule(List.of(observer, signing, stallDetector, readiness)));
+        new ListenerModule(
+            List.of(
+                observer,
+                signing,
+                stallDetector,
+                readiness,
+                ExpiryReminder.LOGGED_BY_THE_PROCESS)));
   }
 
   /** Observes a node that is about to start, until the result is closed. */

@@ -4,6 +4,7 @@ package dev.hearsay.application.service;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.Deadline;
 import dev.hearsay.application.base.Shutdown;
+import dev.hearsay.application.log.ExpiryReminder;
 import dev.hearsay.application.loop.InputQueue;
 import dev.hearsay.application.loop.SystemTime;
 import dev.hearsay.application.node.DrivenNode;
@@ -24,6 +25,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.port.SecurityCheck;
+import dev.hearsay.domain.time.Now;
 import dev.hearsay.platform.TaskLimit;
 import dev.hearsay.platform.Threads;
 import java.time.Duration;
@@ -77,6 +79,7 @@ public final class RunningNode extends NodeApi implements GossipService {
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final CompletionStage<Void> termination = ended.minimalCompletionStage();
   private final EventListeners listeners;
+  private final ExpiryReminder expiry;
   private final Shutdown shutdown = new Shutdown(closingSteps(), ended);
   private volatile Runnable lastStep = () -> {};
   private volatile boolean closed;
@@ -98,7 +101,8 @@ public final class RunningNode extends NodeApi implements GossipService {
    * by the name in the node's certificate. Dots in that name become hyphens, because log formats
    * abbreviate everything before the last dot.
    *
-   * <p>A warning is always logged for each {@link SecurityCheck} that the crypto adapter omits.
+   * <p>A warning is always logged for each {@link SecurityCheck} that the crypto adapter omits, and
+   * when the node's identity is about to expire.
    *
    * <p>The node owns the transport in {@code ports}, and also closes it if the start fails.
    *
@@ -211,6 +215,7 @@ public final class RunningNode extends NodeApi implements GossipService {
     super(settings, listeners.installIn(adapters), CLOCK);
     this.listeners = listeners;
     this.runtime = runtime;
+    this.expiry = ExpiryReminder.of(self.identity(), adapters.crypto(), adapters.metrics());
     NodeInbox inbox = new Inbox(self.identity().pkiId());
     NodeEnvironment environment =
         new NodeEnvironment(
@@ -257,7 +262,9 @@ public final class RunningNode extends NodeApi implements GossipService {
     batch = new CompletableFuture<>();
     Input next = first;
     for (int steps = 1; next != null && !node.view().stopped(); steps++) {
-      node.step(externalFailure == null ? next : STOP, CLOCK.get());
+      Now now = CLOCK.get();
+      expiry.check(now.wall());
+      node.step(externalFailure == null ? next : STOP, now);
       if (next instanceof Input.Commanded handled) {
         backlog.remove(handled.command());
       }

@@ -2,8 +2,8 @@
 
 package dev.hearsay.cli.node;
 
+import dev.hearsay.application.log.ExpiryReminder;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -14,7 +14,6 @@ import java.time.Instant;
  * @param end the end of its validity period (inclusive)
  */
 public record LocalCertificate(Use use, Path file, Instant end) {
-  private static final Duration NOTICE = Duration.ofDays(7);
 
   /** The purpose of a certificate. */
   public enum Use {
@@ -53,7 +52,7 @@ public record LocalCertificate(Use use, Path file, Instant end) {
 
   /** Returns the time at which to start warning about expiration, which is one week in advance. */
   public Instant noticeDate() {
-    return end.minus(NOTICE);
+    return end.minus(ExpiryReminder.NOTICE);
   }
 
   /**
