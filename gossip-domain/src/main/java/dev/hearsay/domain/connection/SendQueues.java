@@ -38,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Every dropped message is counted.
  */
 final class SendQueues {
+  private static final String DATA_DROPPED =
+      "too many blocks or direct messages are queued; peers fetch a dropped block later, but a"
+          + " direct message is lost, so send fewer at once";
 
   private static final int MAX_FULL_QUEUES = 8;
 
@@ -96,7 +99,7 @@ final class SendQueues {
     Queue queue = queues.computeIfAbsent(Slot.of(lane, isResponse), slot -> new Queue());
     if (lane == Lane.BLOCKS
         && !(fits(queue, envelope, limits.blockBytes()) && isWithinTotal(queue, envelope))) {
-      countDrop(metrics, peer, lane, Rejection.LANE_FULL, "the lane is " + lane);
+      countDrop(metrics, peer, lane, Rejection.LANE_FULL, DATA_DROPPED);
       return false;
     }
     while (lane != Lane.BLOCKS && !fits(queue, envelope, limits.lightBytes())) {
