@@ -3,6 +3,7 @@
 package dev.hearsay.bootstrap.lab;
 
 import com.google.inject.Module;
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.bootstrap.gossip.BouncyCastleModule;
 import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
@@ -17,7 +18,7 @@ public final class BcCryptoSource implements CryptoSource {
   }
 
   @Override
-  public Module moduleFor(NodeSlot slot) {
+  public Module moduleFor(NodeSlot slot, Closer owner) {
     CryptoSettings settings = CryptoSettings.of(slot.member().mspFolder(), slot.org().mspId());
     return binder -> {
       binder.install(new BouncyCastleModule());

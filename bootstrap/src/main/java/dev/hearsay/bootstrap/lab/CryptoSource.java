@@ -3,6 +3,7 @@
 package dev.hearsay.bootstrap.lab;
 
 import com.google.inject.Module;
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.testkit.lab.network.NodeSlot;
 
@@ -14,6 +15,8 @@ public interface CryptoSource {
   /**
    * Returns a module that binds a node's {@code CryptoAdapter}. The node trusts its own
    * organization and the organizations in its channels.
+   *
+   * @param owner releases the adapter
    */
-  Module moduleFor(NodeSlot slot);
+  Module moduleFor(NodeSlot slot, Closer owner);
 }

@@ -20,17 +20,21 @@ import dev.hearsay.testkit.lab.network.NodeSlot;
 import dev.hearsay.testkit.lab.network.NodeWiring;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /** Wires the nodes of a local network with {@link HearsayModule}. */
 public final class LocalWiring implements NodeWiring {
   private final Closer closer = new Closer();
+  private final Queue<Closer> cryptoOwners = new ConcurrentLinkedQueue<>();
   private final LinkSource links;
   private final CryptoSource crypto;
   private final NodeRuntime runtime;
 
   /** Creates the wiring for one network. Closing the wiring also closes {@code links}. */
   public LocalWiring(LinkSource links, CryptoSource crypto) {
+    closer.register(() -> cryptoOwners.forEach(Closer::close));
     this.links = closer.register(links);
     this.crypto = crypto;
     this.runtime = closer.register(new NodeRuntime());
@@ -60,7 +64,7 @@ public final class LocalWiring implements NodeWiring {
       List<GossipMetrics> listeners) {
     List<Module> adapters =
         List.of(
-            crypto.moduleFor(slot),
+            cryptoOf(slot),
             new CryptoPortsModule(),
             links.moduleFor(slot),
             new TransportPortsModule(),
@@ -69,6 +73,12 @@ public final class LocalWiring implements NodeWiring {
     NodePlan node = new NodePlan(settings, slot.internalEndpoint(), slot.externalEndpoint());
     return Assembly.injector(new HearsayModule(node, plan, runtime, adapters))
         .getInstance(NodeStartup.class);
+  }
+
+  private Module cryptoOf(NodeSlot slot) {
+    Closer owner = new Closer();
+    cryptoOwners.add(owner);
+    return crypto.moduleFor(slot, owner);
   }
 
   @Override

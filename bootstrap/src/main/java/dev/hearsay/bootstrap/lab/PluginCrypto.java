@@ -2,10 +2,10 @@
 package dev.hearsay.bootstrap.lab;
 
 import com.google.inject.Module;
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.bootstrap.plugin.CryptoPlugins;
 import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
-import dev.hearsay.bootstrap.plugin.Plugins;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
-import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.domain.provider.CryptoProvider;
 import dev.hearsay.testkit.lab.network.NodeSlot;
 
@@ -17,8 +17,7 @@ record PluginCrypto(CryptoProvider provider) implements CryptoSource {
   }
 
   @Override
-  public Module moduleFor(NodeSlot slot) {
-    CryptoAdapter adapter = Plugins.create(provider, Lab.configured(slot));
-    return binder -> binder.bind(CryptoAdapter.class).toInstance(adapter);
+  public Module moduleFor(NodeSlot slot, Closer owner) {
+    return CryptoPlugins.open(provider, Lab.configured(slot), owner);
   }
 }

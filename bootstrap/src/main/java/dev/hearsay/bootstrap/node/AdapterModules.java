@@ -23,6 +23,7 @@ import dev.hearsay.bootstrap.gossip.TransportPortsModule;
 import dev.hearsay.bootstrap.plugin.AdapterCatalog;
 import dev.hearsay.bootstrap.plugin.AdapterCatalog.Chosen;
 import dev.hearsay.bootstrap.plugin.BlockStrategies;
+import dev.hearsay.bootstrap.plugin.CryptoPlugins;
 import dev.hearsay.bootstrap.plugin.PluginContext;
 import dev.hearsay.bootstrap.plugin.PluginMetrics;
 import dev.hearsay.bootstrap.plugin.Plugins;
@@ -39,7 +40,6 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.TransientStore;
 import dev.hearsay.domain.provider.ConfiguredNode;
-import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.domain.provider.CryptoProvider;
 import dev.hearsay.domain.provider.TransientStoreProvider;
 import dev.hearsay.domain.provider.TransportAdapter;
@@ -60,6 +60,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -79,7 +80,7 @@ final class AdapterModules {
   /** The transport plugin, or null if the transport is gRPC. */
   private final @Nullable TransportProvider transportPlugin;
 
-  private final Chosen<Module> crypto;
+  private final Chosen<Function<Closer, Module>> crypto;
   private final StrategyProvider strategies;
 
   /** The modules that do not depend on a node's keys. */
@@ -132,11 +133,12 @@ final class AdapterModules {
    * unusable, creating the adapter fails with an exception that identifies the file.
    *
    * @param port the port to listen on, or 0 for any free port
+   * @param owner releases a plugin's crypto adapter
    */
-  List<Module> forNode(int port) {
+  List<Module> forNode(int port, Closer owner) {
     List<Module> modules = new ArrayList<>(shared);
     modules.add(new ListenerModule(metrics.get()));
-    modules.add(crypto.create());
+    modules.add(crypto.create().apply(owner));
     modules.add(new CryptoPortsModule());
     modules.add(transport(settings.listen().host(), port));
     modules.add(new TransportPortsModule());
@@ -240,10 +242,10 @@ final class AdapterModules {
 
   // ---- Cryptography
 
-  private Chosen<Module> findCrypto(String name) {
-    Chosen<Module> chosen =
+  private Chosen<Function<Closer, Module>> findCrypto(String name) {
+    Chosen<Function<Closer, Module>> chosen =
         AdapterCatalog.of(CryptoProvider.class, this::cryptoOf)
-            .or(AdapterNames.DEFAULTS.crypto(), this::bouncyCastle)
+            .or(AdapterNames.DEFAULTS.crypto(), () -> ignored -> bouncyCastle())
             .find("hearsay.crypto", name);
     if (!chosen.isBuiltIn() && settings.msp().module() != null) {
       throw new SetupException(
@@ -253,9 +255,8 @@ final class AdapterModules {
     return chosen;
   }
 
-  private Module cryptoOf(CryptoProvider plugin) {
-    CryptoAdapter adapter = Plugins.create(plugin, node());
-    return binder -> binder.bind(CryptoAdapter.class).toInstance(adapter);
+  private Function<Closer, Module> cryptoOf(CryptoProvider plugin) {
+    return owner -> CryptoPlugins.open(plugin, node(), owner);
   }
 
   private Module bouncyCastle() {

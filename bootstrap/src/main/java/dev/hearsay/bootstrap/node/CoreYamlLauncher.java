@@ -123,7 +123,7 @@ public final class CoreYamlLauncher implements NodeLauncher {
                     settings,
                     new ChannelManager(List.of()),
                     runtime,
-                    adapters.forNode(settings.listen().port())));
+                    adapters.forNode(settings.listen().port(), closer)));
         NodePorts ports = node.getInstance(NodePorts.class);
         closer.register(ports.comm());
         checkFiles(settings.operations().security());

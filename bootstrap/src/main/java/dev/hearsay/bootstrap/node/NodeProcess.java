@@ -56,6 +56,13 @@ public final class NodeProcess implements NodeLauncher.Launched {
   private final NodeRuntime runtime;
   private final NodeMonitor monitor;
   private final AdapterModules adapters;
+
+  /** Releases the running node's crypto adapter, which the channels use until they have another. */
+  private volatile Closer cryptoInUse = new Closer();
+
+  /** Releases the adapter of a replacement that has been prepared, but has not started. */
+  private volatile Closer nextCrypto = new Closer();
+
   private final CredentialWatcher credentials;
 
   @SuppressWarnings("NullAway.Init") // Set by serve() while the keys are loading.
@@ -117,8 +124,10 @@ public final class NodeProcess implements NodeLauncher.Launched {
   /** Starts the servers, the first node and the background checks. */
   private void serve(NodeOptions options) {
     data.claim();
+    closer.register(() -> cryptoInUse.close());
+    closer.register(() -> nextCrypto.close());
     // The keys start loading here, in parallel with the next steps.
-    List<Module> modules = adapters.forNode(settings.listen().port());
+    List<Module> modules = adapters.forNode(settings.listen().port(), cryptoInUse);
     channels = closer.register(new ProcessChannels(settings, options, monitor));
     Injector first = assemble(modules);
     monitor.serveOperations(credentials).ifPresent(closer::register);
@@ -187,7 +196,8 @@ public final class NodeProcess implements NodeLauncher.Launched {
   }
 
   private Runnable prepareReplacement() {
-    Injector next = assemble(adapters.forNode(current.get().port()));
+    nextCrypto.close();
+    Injector next = assemble(adapters.forNode(current.get().port(), nextCrypto));
     return () -> replaceWith(next);
   }
 
@@ -205,6 +215,9 @@ public final class NodeProcess implements NodeLauncher.Launched {
         throw e;
       }
     });
+    cryptoInUse.close();
+    cryptoInUse = nextCrypto;
+    nextCrypto = new Closer();
     data.claim();
     LOG.info("new keys and certificates are in use: {}", introduction());
   }

@@ -19,4 +19,14 @@ public interface CryptoProvider extends AdapterProvider<CryptoAdapter> {
   default String keyAlgorithm() {
     return "p256";
   }
+
+  /**
+   * Releases whatever {@link #create} has opened for an adapter, such as a KMS client. Called once
+   * for each call of {@code create}, when Hearsay no longer uses that result. During a renewal, the
+   * next adapter already exists by then. An exception is only logged.
+   *
+   * <p>The default implementation does nothing, even if the adapter is {@link AutoCloseable},
+   * because a provider may return the same adapter every time.
+   */
+  default void release(CryptoAdapter adapter) {}
 }
