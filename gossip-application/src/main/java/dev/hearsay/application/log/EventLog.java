@@ -304,7 +304,9 @@ public final class EventLog implements InlineListener {
         WARN,
         "duplicate",
         event.endpoint(),
-        "another node at %s uses this node's identity".formatted(printable(event.endpoint())));
+        "another node at %s uses this node's identity"
+            .formatted(
+                event.endpoint().isNone() ? "an unknown address" : printable(event.endpoint())));
   }
 
   private String at(PkiId peer, Endpoint endpoint) {

@@ -92,6 +92,7 @@ final class Link {
   private final LinkId id;
   private final Purpose purpose;
   private final ReceiveWindow receiveWindow;
+  private final long acceptedBefore;
   private final Progress progress = new Progress();
   private State state = new State.Dialing();
   private boolean handshakeSent;
@@ -101,7 +102,8 @@ final class Link {
   private int unsentBytes;
   private List<BlockId> unsentBlocks = List.of();
 
-  Link(LinkId id, Purpose purpose, ReceiveWindow receiveWindow) {
+  Link(LinkId id, Purpose purpose, ReceiveWindow receiveWindow, long acceptedBefore) {
+    this.acceptedBefore = acceptedBefore;
     this.id = id;
     this.purpose = purpose;
     this.receiveWindow = receiveWindow;
@@ -113,6 +115,11 @@ final class Link {
 
   Purpose purpose() {
     return purpose;
+  }
+
+  /** Returns how many links this node had accepted when this link was created. */
+  long acceptedBefore() {
+    return acceptedBefore;
   }
 
   ReceiveWindow receiveWindow() {

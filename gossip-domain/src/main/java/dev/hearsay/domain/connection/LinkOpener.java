@@ -32,6 +32,7 @@ final class LinkOpener {
   private final EndpointProbes probes;
   private final MessageSender sender;
   private final LinkCloser closing;
+  private final SelfDials selfDials;
 
   LinkOpener(
       ConnectionContext context,
@@ -44,6 +45,7 @@ final class LinkOpener {
     this.probes = probes;
     this.sender = sender;
     this.closing = closing;
+    this.selfDials = new SelfDials(context);
   }
 
   /**
@@ -52,6 +54,9 @@ final class LinkOpener {
   void accepted(Link link, LinkInfo info, Accepted accepted, Now now) {
     ValidatedIdentity peer = accepted.peer();
     boolean self = context.isSelf(peer.pkiId());
+    if (self && !accepted.probe() && link.purpose() instanceof Purpose.Dial dial) {
+      selfDials.foundOwnIdentity(link, dial.endpoint());
+    }
     switch (link.purpose()) {
       case Purpose.Inbound ignored when accepted.probe() -> handleInboundProbe(link, peer, now);
       case Purpose ignored when self -> closing.reject(link, Rejection.SELF_CONNECTION, "", now);

@@ -32,6 +32,7 @@ final class LinkTable {
   private final Map<PkiId, Peer> peers = new LinkedHashMap<>();
   private final Map<LinkId, Transfer> transfers = new LinkedHashMap<>();
   private int openLinks;
+  private long acceptedLinks;
   private int sweepAt = MIN_SWEEP;
 
   LinkTable(ConnectionSettings settings, GossipMetrics metrics) {
@@ -50,12 +51,19 @@ final class LinkTable {
 
   /** Adds a link that is about to be established. */
   Link add(LinkId id, Link.Purpose purpose) {
-    Link link = new Link(id, purpose, new ReceiveWindow(settings.links(), receiveBudget));
+    Link link =
+        new Link(id, purpose, new ReceiveWindow(settings.links(), receiveBudget), acceptedLinks);
     links.put(id, link);
     if (id.isInbound()) {
+      acceptedLinks++;
       pendingHandshakes.add(id);
     }
     return link;
+  }
+
+  /** Returns how many inbound links have ever been added. */
+  long acceptedLinks() {
+    return acceptedLinks;
   }
 
   /** Returns the link with the given ID, or empty if it has been removed. */

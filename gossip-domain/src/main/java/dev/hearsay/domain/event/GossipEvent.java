@@ -144,7 +144,10 @@ public sealed interface GossipEvent {
   /** A member was removed from the membership table. */
   record MemberForgotten(PkiId peer, ForgetCause cause) implements GossipEvent {}
 
-  /** Another node is using this node's PKI-ID, usually at a different endpoint. */
+  /**
+   * Another node is using this node's PKI-ID, usually at a different endpoint. The endpoint is
+   * {@link Endpoint#NONE} if it is unknown.
+   */
   record DuplicateIdentity(Endpoint endpoint) implements GossipEvent {}
 
   /** This node has no external endpoint, so it is invisible to other organizations. */
