@@ -117,8 +117,8 @@ public final class MvTransientStore implements TransientStore, ThreadConfined, U
     store.thread.execute(() -> {
       try {
         store.openFile();
-      } catch (UncheckedIOException failure) {
-        failed.accept(String.valueOf(failure.getMessage()));
+      } catch (UncheckedIOException | LinkageError failure) {
+        failed.accept(String.valueOf(store.reported(failure).getMessage()));
       }
     });
     return store;
@@ -295,11 +295,16 @@ public final class MvTransientStore implements TransientStore, ThreadConfined, U
   }
 
   private UncheckedIOException reported(Throwable failure) {
-    return failure instanceof UncheckedIOException known
-        ? known
-        : new UncheckedIOException(
-            "cannot use transient store " + path + ": " + StoreFile.reason(failure),
-            new IOException(failure));
+    if (failure instanceof UncheckedIOException known) {
+      return known;
+    }
+    // StoreFile cannot even be loaded without H2.
+    String reason =
+        failure instanceof LinkageError
+            ? failure + "; add com.h2database:h2-mvstore to the class path"
+            : StoreFile.reason(failure);
+    return new UncheckedIOException(
+        "cannot use transient store " + path + ": " + reason, new IOException(failure));
   }
 
   private void abandon() {
