@@ -13,9 +13,12 @@ import java.time.Duration;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 
 /** Keeps a channel's blocks in memory, and passes each one to the application once and in order. */
 public final class Replica {
@@ -26,7 +29,10 @@ public final class Replica {
   private final Consumer<Bytes> application;
   private final NavigableMap<Long, Bytes> blocks = new ConcurrentSkipListMap<>();
 
-  /** The lowest missing block number. The genesis block is number 0. */
+  /** Calls the application, because the node closes a subscription whose consumer is stuck. */
+  private final ScheduledExecutorService applier = Executors.newSingleThreadScheduledExecutor();
+
+  /** The first block that the application lacks. The genesis block is number 0. */
   private volatile long height = 1;
 
   public Replica(GossipService node, ChannelConfig config, Consumer<Bytes> application)
@@ -40,22 +46,34 @@ public final class Replica {
     Await.result(node.joinChan(config), TIMEOUT);
     node.updateLedgerHeight(height, channel);
     news.consume(this::receive);
+    var ignored = applier.scheduleWithFixedDelay(this::tryToApply, 1, 1, TimeUnit.SECONDS);
+    node.termination().whenComplete((stopped, failure) -> applier.shutdownNow());
   }
 
-  private synchronized void receive(ChainNews news) {
+  private void receive(ChainNews news) {
     switch (news) {
       case BlockDelivery delivery -> {
-        add(delivery.number(), delivery.block());
+        blocks.putIfAbsent(delivery.number(), delivery.block());
         delivery.done();
+        if (delivery.number() == height) {
+          applier.execute(this::tryToApply);
+        }
       }
       case ChainNews.Withdrawn fork -> blocks.subMap(fork.from(), fork.to()).clear();
       case BlockNews.GivenUp gap -> throw new IllegalStateException("unexpected " + gap);
     }
   }
 
-  private synchronized void add(long number, Bytes block) {
-    blocks.putIfAbsent(number, block);
-    while (blocks.containsKey(height)) {
+  private void tryToApply() {
+    try {
+      apply();
+    } catch (RuntimeException | Error failure) {
+      LoggerFactory.getLogger(Replica.class).warn("will retry block {}", height, failure);
+    }
+  }
+
+  private synchronized void apply() {
+    while (blocks.containsKey(height) && !applier.isShutdown()) {
       application.accept(blocks.get(height));
       node.updateLedgerHeight(++height, channel);
     }
@@ -64,10 +82,13 @@ public final class Replica {
   /** Publishes a block, no faster than the network forwards it. The block may not have left yet. */
   public void publish(long number, Bytes block) throws InterruptedException, TimeoutException {
     Await.result(node.gossipBlock(channel, number, block), TIMEOUT);
-    add(number, block);
+    blocks.putIfAbsent(number, block);
+    if (!Thread.holdsLock(this)) { // The application may publish while it handles a block.
+      apply();
+    }
   }
 
-  /** Waits until this many other nodes have reported that they have this node's blocks. */
+  /** Waits until this many other nodes report this node's height. It compares no blocks. */
   public void awaitCopies(int count) throws InterruptedException, TimeoutException {
     long wanted = blocks.isEmpty() ? height : blocks.lastKey() + 1;
     for (long waited = 0; copies(wanted) < count; waited += 100) {

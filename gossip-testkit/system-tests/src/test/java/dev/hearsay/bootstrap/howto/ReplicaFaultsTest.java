@@ -2,11 +2,10 @@
 package dev.hearsay.bootstrap.howto;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
-import com.google.inject.Guice;
-import com.google.inject.Module;
-import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.node.Load;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.Await;
 import dev.hearsay.application.service.BlockNews;
@@ -14,9 +13,9 @@ import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.IncomingMessage;
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.SendCriteria;
-import dev.hearsay.bootstrap.gossip.ServiceModule;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.discovery.Seed;
+import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
@@ -24,17 +23,14 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.message.Content.PrivateDataMessage;
 import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.message.GossipMessage;
-import dev.hearsay.domain.provider.CryptoAdapter;
-import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
-import dev.hearsay.testkit.memory.Delivery;
-import dev.hearsay.testkit.memory.MemoryNetwork;
 import example.Replica;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -43,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The code in {@code docs/howto/use-the-service.md}, under the conditions of real use. */
 @Timeout(300)
@@ -51,25 +48,10 @@ class ReplicaFaultsTest {
   private static final OrgId ORG = new OrgId("Org1MSP");
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  private final MemoryNetwork network = new MemoryNetwork(Delivery.immediate());
-  private final KeylessAuthority authority = new KeylessAuthority("test");
+  @AutoClose private final MemoryNodes nodes = new MemoryNodes();
+  private final KeylessAuthority authority = nodes.authority;
   private final ChannelConfig config = authority.newChannel(CHANNEL, ORG, new OrgId("Org2MSP"));
   private final List<Bytes> received = new CopyOnWriteArrayList<>();
-
-  @AutoClose private final Closer closer = new Closer();
-
-  private GossipService start(String name, OrgId org) {
-    var endpoint = Endpoint.of(name, 7051);
-    var transport = TransportAdapter.withoutTls(network.join(name, endpoint), endpoint::port);
-    Module adapters =
-        binder -> {
-          binder.bind(TransportAdapter.class).toInstance(transport);
-          binder.bind(CryptoAdapter.class).toInstance(authority.newCrypto(org, name));
-        };
-    var service = new ServiceModule(endpoint.text()).settings(NodeSettings.defaults().faster(10));
-    return closer.register(
-        Guice.createInjector(service, adapters).getInstance(GossipService.class));
-  }
 
   private static void connectToA(GossipService node) {
     node.connect(new Seed.Anchor(Endpoint.of("a", 7051), ORG));
@@ -95,14 +77,14 @@ class ReplicaFaultsTest {
   @CsvSource({"100, Org1MSP", "100, Org2MSP", "400, Org1MSP"})
   void lateNodeGetsEveryBlockWhileMoreAreBeingPublished(int count, String org) throws Exception {
     List<Bytes> chain = chain(count, "entry");
-    GossipService first = start("a", ORG);
+    GossipService first = nodes.start("a", ORG);
     first.limitStoredBlocks(4_000);
     Replica publisher = new Replica(first, config, block -> {});
     for (int number = 1; number <= count - 10; number++) {
       publisher.publish(number, chain.get(number - 1));
     }
 
-    GossipService late = start("late", new OrgId(org));
+    GossipService late = nodes.start("late", new OrgId(org));
     new Replica(late, config, received::add);
     connectToA(late);
     await().atMost(TIMEOUT).until(() -> !late.peersOfChannel(CHANNEL).isEmpty());
@@ -118,12 +100,12 @@ class ReplicaFaultsTest {
   @Test
   void replicaWaitsWhileTheOnlyHolderOfOlderBlocksIsUnreachable() throws Exception {
     List<Bytes> chain = chain(3, "entry");
-    Replica holder = new Replica(start("a", ORG), config, block -> {});
+    Replica holder = new Replica(nodes.start("a", ORG), config, block -> {});
     holder.publish(1, chain.get(0));
     holder.publish(2, chain.get(1));
-    GossipService writer = start("writer", ORG);
-    GossipService reader = start("reader", ORG);
-    GossipService impatient = start("impatient", ORG);
+    GossipService writer = nodes.start("writer", ORG);
+    GossipService reader = nodes.start("reader", ORG);
+    GossipService impatient = nodes.start("impatient", ORG);
     Replica publisher = new Replica(writer, config, block -> {});
     new Replica(reader, config, received::add);
     List<BlockNews> news = new CopyOnWriteArrayList<>();
@@ -145,10 +127,10 @@ class ReplicaFaultsTest {
 
   /** Returns a node that pushes to a replica, but has no replica itself. */
   private GossipService pusher() throws Exception {
-    GossipService pusher = start("a", ORG);
+    GossipService pusher = nodes.start("a", ORG);
     Await.result(pusher.joinChan(config), TIMEOUT);
     pusher.updateLedgerHeight(1, CHANNEL);
-    GossipService reader = start("reader", ORG);
+    GossipService reader = nodes.start("reader", ORG);
     new Replica(reader, config, received::add);
     connectToA(reader);
     await().atMost(TIMEOUT).until(() -> !pusher.peersOfChannel(CHANNEL).isEmpty());
@@ -176,7 +158,7 @@ class ReplicaFaultsTest {
     Await.result(pusher.gossipBlock(CHANNEL, 2, chain(2, "fork").getLast()), TIMEOUT);
     pusher.close();
 
-    Replica publisher = new Replica(start("a", ORG), config, block -> {});
+    Replica publisher = new Replica(nodes.start("a", ORG), config, block -> {});
     publisher.publish(1, chain.get(0));
     publisher.publish(2, chain.get(1));
 
@@ -186,10 +168,10 @@ class ReplicaFaultsTest {
   @Test
   void publisherThatKnowsNoPeerYetLosesNothingIfItAwaitsACopyBeforeItCloses() throws Exception {
     List<Bytes> chain = chain(1, "entry");
-    GossipService reader = start("reader", ORG);
+    GossipService reader = nodes.start("reader", ORG);
     new Replica(reader, config, received::add);
 
-    try (GossipService node = start("a", ORG)) {
+    try (GossipService node = nodes.start("a", ORG)) {
       Replica publisher = new Replica(node, config, block -> {});
       publisher.publish(1, chain.getFirst());
       connectToA(reader);
@@ -199,17 +181,141 @@ class ReplicaFaultsTest {
     }
   }
 
+  private void publishAtA(List<Bytes> chain) throws Exception {
+    Replica publisher = new Replica(nodes.start("a", ORG), config, block -> {});
+    for (int number = 1; number <= chain.size(); number++) {
+      publisher.publish(number, chain.get(number - 1));
+    }
+  }
+
+  @Test
+  void lastBlockIsOfferedAgainAlthoughNoOtherOneArrives() throws Exception {
+    List<Bytes> chain = chain(1, "entry");
+    publishAtA(chain);
+    AtomicInteger attempts = new AtomicInteger();
+    GossipService reader = nodes.start("reader", ORG);
+    new Replica(
+        reader,
+        config,
+        block -> {
+          switch (attempts.incrementAndGet()) {
+            case 1 -> throw new IllegalStateException("the database is down");
+            case 2 -> throw new NoClassDefFoundError("driver");
+            default -> received.add(block);
+          }
+        });
+
+    connectToA(reader);
+
+    assertReceives(chain);
+  }
+
+  /** The application waits until the node has cut off another subscription that nobody reads. */
+  @Test
+  void applicationThatWaitsLongerThanASubscriberMayStillGetsEveryBlock() throws Exception {
+    List<Bytes> chain = chain(300, "entry");
+    NodeSettings fast = NodeSettings.defaults().faster(10);
+    NodeSettings impatient =
+        fast.with(
+            fast.service()
+                .with(limits -> {
+                  limits.unreadBlocks = new Load(5, 1 << 20);
+                  limits.readerPatience = Duration.ofMillis(500);
+                }));
+    CompletableFuture<Void> cutOff = new CompletableFuture<>();
+    GossipService reader =
+        nodes.start(
+            "reader",
+            ORG,
+            impatient,
+            event -> {
+              if (event instanceof GossipEvent.SubscriberCutOff) {
+                cutOff.complete(null);
+              }
+            });
+    new Replica(
+        reader,
+        config,
+        block -> {
+          cutOff.join();
+          received.add(block);
+        });
+    var ignored = reader.acceptBlocks(CHANNEL);
+    publishAtA(chain);
+
+    connectToA(reader);
+
+    assertReceives(chain);
+  }
+
+  /** The only peer that the restarted writer finds is empty, so no height could guide it. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void restartedWriterContinuesAfterTheBlockThatItHasStored(boolean wasLastPublished)
+      throws Exception {
+    List<Bytes> chain = chain(3, "entry");
+    Bytes stored = chain.get(1);
+    GossipService reader = nodes.start("reader", ORG);
+    new Replica(reader, config, received::add);
+    try (GossipService node = nodes.start("a", ORG)) {
+      Replica writer = new Replica(node, config, block -> {});
+      connectToA(reader);
+      writer.publish(1, chain.getFirst());
+      if (wasLastPublished) {
+        writer.publish(2, stored);
+      }
+      writer.awaitCopies(1);
+    }
+    nodes.network.separate("a", "reader");
+    GossipService restarted = nodes.start("a", ORG);
+    Replica writer = new Replica(restarted, config, block -> {});
+    GossipService empty = nodes.start("empty", ORG);
+    new Replica(empty, config, block -> {});
+    connectToA(empty);
+    await().atMost(TIMEOUT).until(() -> !restarted.peersOfChannel(CHANNEL).isEmpty());
+
+    writer.publish(2, stored);
+    writer.publish(3, chain.get(2));
+    nodes.network.rejoinAll();
+    writer.awaitCopies(2);
+    writer.publish(2, stored);
+
+    assertThat(received).isEqualTo(chain);
+  }
+
+  @Test
+  void applicationMayPublishWhileItHandlesABlock() throws Exception {
+    List<Bytes> chain = chain(2, "entry");
+    CompletableFuture<Replica> self = new CompletableFuture<>();
+    self.complete(
+        new Replica(
+            nodes.start("a", ORG),
+            config,
+            block -> {
+              received.add(block);
+              if (received.size() == 1) {
+                assertThatCode(() -> self.join().publish(2, chain.getLast()))
+                    .doesNotThrowAnyException();
+              }
+            }));
+
+    self.join().publish(1, chain.getFirst());
+
+    assertThat(received).isEqualTo(chain);
+  }
+
   @Test
   void senderThatAwaitsEachAcknowledgmentLosesNoMessageOfABurst() throws Exception {
     AtomicInteger handled = new AtomicInteger();
-    start("a", ORG)
+    nodes
+        .start("a", ORG)
         .acceptPassThrough(
             MessageFilter.<IncomingMessage>everything().saying(PrivateDataMessage.class))
         .consume(message -> {
           handled.incrementAndGet();
           message.acknowledge(null);
         });
-    GossipService sender = start("sender", ORG);
+    GossipService sender = nodes.start("sender", ORG);
     sender.connect(new Seed.Bootstrap(Endpoint.of("a", 7051)));
     await().atMost(TIMEOUT).until(() -> !sender.peers().isEmpty());
     var data = new PrivatePayload("notes", "app", "tx", Bytes.wrap(new byte[1000]), 0, Bytes.EMPTY);
