@@ -7,6 +7,7 @@ import static dev.hearsay.domain.connection.ConnectionsFixture.ZOE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.event.GossipEvent.DialFailed;
+import dev.hearsay.domain.event.GossipEvent.DuplicateIdentity;
 import dev.hearsay.domain.handshake.HandshakeMessages;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
@@ -14,7 +15,10 @@ import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.LinkEnd;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EndpointProbesTest {
 
@@ -107,6 +111,24 @@ class EndpointProbesTest {
 
     assertThat(node.listener.reports)
         .containsExactly("not identified " + THERE + " SELF_CONNECTION");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, '[first, second]'", "1, [unknown]", "2, []"})
+  void eachAcceptedLinkExplainsOneDialThatFindsThisNodesIdentity(int accepted, String reported) {
+    node.acceptHandshake(SELF, true); // Too early to explain any of the dials.
+    node.connections.identify(Endpoint.of("first", 1), node.now());
+    LinkId first = node.lastDial();
+    node.connections.identify(Endpoint.of("second", 1), node.now());
+    LinkId second = node.lastDial();
+    IntStream.range(0, accepted).forEach(ignored -> node.acceptHandshake(SELF, true));
+
+    node.answerDial(first, SELF, false);
+    node.answerDial(second, SELF, false);
+
+    assertThat(node.events(DuplicateIdentity.class))
+        .extracting(event -> event.endpoint().isNone() ? "unknown" : event.endpoint().host())
+        .hasToString(reported);
   }
 
   @Test

@@ -5,9 +5,15 @@ package dev.hearsay.testkit.simulation;
 import static dev.hearsay.testkit.simulation.Networks.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.application.node.Input.Command;
+import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.event.GossipEvent.DuplicateIdentity;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.message.Rejection;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +45,7 @@ final class SharedCertificateTest {
         .containsExactly(new DuplicateIdentity(nodes.getFirst().self().internalEndpoint()));
   }
 
-  /** Each node dials both addresses of every node, including its own, at the same time. */
+  /** Each node dials all addresses of a shared bootstrap name at once, including its own. */
   @ParameterizedTest
   @CsvSource({"1, false, 0", "5, false, 0", "5, false, 1000", "2, true, 1000", "5, true, 1000"})
   void concurrentDialsRevealASharedCertificateAndNothingElse(
@@ -47,9 +53,13 @@ final class SharedCertificateTest {
     for (long seed = 1; seed <= 5; seed++) {
       Simulation simulation = Networks.empty(seed);
       List<SimulatedNode> nodes = replicas(simulation, count, share);
+      Endpoint name = Endpoint.of("replicas", 7051);
+      Map<String, Endpoint> addresses = new TreeMap<>();
+      nodes.forEach(node ->
+          addresses.put("10.0.0." + (addresses.size() + 1), node.self().internalEndpoint()));
+      simulation.network().setAddresses(name, addresses);
       for (SimulatedNode node : nodes) {
-        nodes.forEach(other -> simulation.bootstrap(node, other));
-        nodes.forEach(other -> simulation.anchor(node, other));
+        node.command(new Command.Connect(new Seed.Bootstrap(name)));
         simulation.run(Duration.ofMillis(pauseMillis));
       }
       simulation.run(Duration.ofSeconds(2));
@@ -57,10 +67,8 @@ final class SharedCertificateTest {
       for (SimulatedNode node : nodes) {
         List<DuplicateIdentity> reports = Networks.events(node, DuplicateIdentity.class);
         assertThat(!reports.isEmpty()).as("%s warns", node.name()).isEqualTo(share);
-        assertThat(reports)
-            .extracting(DuplicateIdentity::endpoint)
-            .doesNotContain(node.self().internalEndpoint(), node.self().externalEndpoint());
       }
+      assertThat(nodes).flatMap(Networks::rejections).contains(Rejection.SELF_CONNECTION);
     }
   }
 }

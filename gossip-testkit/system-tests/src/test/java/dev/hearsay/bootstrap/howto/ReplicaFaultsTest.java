@@ -210,7 +210,7 @@ class ReplicaFaultsTest {
     assertReceives(chain);
   }
 
-  /** The application waits until the node has cut off another subscription that nobody reads. */
+  /** The application waits until far more blocks have arrived than a subscription may hold. */
   @Test
   void applicationThatWaitsLongerThanASubscriberMayStillGetsEveryBlock() throws Exception {
     List<Bytes> chain = chain(300, "entry");
@@ -222,25 +222,24 @@ class ReplicaFaultsTest {
                   limits.unreadBlocks = new Load(5, 1 << 20);
                   limits.readerPatience = Duration.ofMillis(500);
                 }));
-    CompletableFuture<Void> cutOff = new CompletableFuture<>();
+    CompletableFuture<Void> farBehind = new CompletableFuture<>();
     GossipService reader =
         nodes.start(
             "reader",
             ORG,
             impatient,
             event -> {
-              if (event instanceof GossipEvent.SubscriberCutOff) {
-                cutOff.complete(null);
+              if (event instanceof GossipEvent.BlockDelivered block && block.number() == 150) {
+                farBehind.complete(null);
               }
             });
     new Replica(
         reader,
         config,
         block -> {
-          cutOff.join();
+          farBehind.join();
           received.add(block);
         });
-    var ignored = reader.acceptBlocks(CHANNEL);
     publishAtA(chain);
 
     connectToA(reader);
