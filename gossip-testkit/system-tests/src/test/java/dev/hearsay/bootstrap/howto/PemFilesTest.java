@@ -109,7 +109,7 @@ class PemFilesTest {
     "RSA, leaf issuer root, root",
     "P256, root issuer leaf, root issuer",
     "P384, issuer leaf root, stranger issuer",
-    "RSA, leaf, issuer root"
+    "RSA, stranger root leaf, issuer root"
   })
   void nodesInvalidateACache(KeyType type, String chain, String bundle) throws Exception {
     var one = issuer.issue(type, "one", "localhost");

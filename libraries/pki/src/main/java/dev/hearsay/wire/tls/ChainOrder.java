@@ -18,7 +18,7 @@ public final class ChainOrder {
 
   private ChainOrder() {}
 
-  /** Returns the first certificate that is not a CA of the others. */
+  /** Returns the first certificate that is not a CA, or else the first that issued no other. */
   public static <C> Optional<C> leafOf(
       List<C> all, Predicate<C> mayBeCa, Function<C, Object> subject, Function<C, Object> issuer) {
     Set<Object> issuers =
@@ -27,8 +27,9 @@ public final class ChainOrder {
             .map(issuer)
             .collect(Collectors.toSet());
     return all.stream()
-        .filter(each -> !mayBeCa.test(each) || !issuers.contains(subject.apply(each)))
+        .filter(mayBeCa.negate())
         .findFirst()
+        .or(() -> all.stream().filter(each -> !issuers.contains(subject.apply(each))).findFirst())
         .or(() -> all.stream().findFirst());
   }
 
