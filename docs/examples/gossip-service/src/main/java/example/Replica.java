@@ -55,9 +55,7 @@ public final class Replica {
       case BlockDelivery delivery -> {
         blocks.putIfAbsent(delivery.number(), delivery.block());
         delivery.done();
-        if (delivery.number() == height) {
-          applier.execute(this::tryToApply);
-        }
+        applier.execute(this::tryToApply);
       }
       case ChainNews.Withdrawn fork -> blocks.subMap(fork.from(), fork.to()).clear();
       case BlockNews.GivenUp gap -> throw new IllegalStateException("unexpected " + gap);
@@ -67,7 +65,7 @@ public final class Replica {
   private void tryToApply() {
     try {
       apply();
-    } catch (RuntimeException | Error failure) {
+    } catch (Throwable failure) { // Anything uncaught would end the retries.
       LoggerFactory.getLogger(Replica.class).warn("will retry block {}", height, failure);
     }
   }

@@ -25,6 +25,7 @@ import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
 import example.Replica;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.commons.util.ExceptionUtils;
 
 /** The code in {@code docs/howto/use-the-service.md}, under the conditions of real use. */
 @Timeout(300)
@@ -199,7 +201,7 @@ class ReplicaFaultsTest {
         config,
         block -> {
           switch (attempts.incrementAndGet()) {
-            case 1 -> throw new IllegalStateException("the database is down");
+            case 1 -> ExceptionUtils.throwAsUncheckedException(new IOException("as from Kotlin"));
             case 2 -> throw new NoClassDefFoundError("driver");
             default -> received.add(block);
           }
