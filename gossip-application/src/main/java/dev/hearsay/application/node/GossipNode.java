@@ -39,7 +39,7 @@ public final class GossipNode implements DrivenNode {
 
   private final NodeComponents components;
   private final CommandHandler commands;
-  private final GracefulStop stop;
+  private final Stop stop;
   private Function<ChannelId, BlockReader> ledgers = channel -> number -> Optional.empty();
   private final NodePorts ports;
   private final NodeEnvironment environment;
@@ -159,9 +159,9 @@ public final class GossipNode implements DrivenNode {
     if (stop.areComponentsRunning()) {
       components.verifications.deliverReady(now);
       components.blockVerifications.deliverReady(now);
-      components.departures.advance(now);
+      components.leave.advance(now);
     }
-    components.backpressure.release();
+    components.publish.advance();
     stop.advance(now);
     if (stop.hasStopped() || !components.outputs.isEmpty()) {
       show();
@@ -204,15 +204,13 @@ public final class GossipNode implements DrivenNode {
           components.discovery.resolved(name, addresses, now);
       case Input.CompressionDone(var completed) -> components.compression.complete(completed, now);
       case Input.MessageSigned(var completed) -> components.signatures.complete(completed, now);
-      case Input.Revalidated(var identity, var verdict) -> {
-        components.identities.revalidated(identity, verdict, now);
-        components.revalidations.completed(identity.pkiId());
-      }
+      case Input.Revalidated(var identity, var verdict) ->
+          components.revalidate.completed(identity, verdict, now);
       case Input.ConfigAccepted(long ticket, var config) ->
-          commands.configAccepted(ticket, config, now);
+          components.join.accepted(ticket, config, now);
       case Input.ConfigRefused(long ticket, var config, String detail) ->
-          commands.configRefused(ticket, config, detail, now);
-      case Input.TrustEnded(var channel) -> commands.trustEnded(channel, now);
+          components.join.refused(ticket, config, detail, now);
+      case Input.TrustEnded(var channel) -> components.leave.trustEnded(channel, now);
       case Input.Commanded(long ticket, Command command) -> commands.handle(ticket, command, now);
     }
   }

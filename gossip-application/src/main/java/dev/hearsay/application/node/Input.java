@@ -183,6 +183,9 @@ public sealed interface Input {
     /** A command that always succeeds, within the step that receives it. */
     sealed interface Immediate extends Command {}
 
+    /** A command that only the peer sends. */
+    sealed interface OfPeer extends Command {}
+
     /** A command that takes effect after the earlier commands for its channel. */
     sealed interface InChannel extends Command {
 
@@ -423,23 +426,23 @@ public sealed interface Input {
      * responds. The node does not have to be in the channel.
      */
     record FetchBlocks(ChannelId channel, PeerAddress peer, Content.RemoteStateRequest range)
-        implements Command {}
+        implements OfPeer {}
 
     /** Lists the peers that may be sending a large response to a request of the given age. */
-    record ListResponding(Duration requestAge) implements Command {}
+    record ListResponding(Duration requestAge) implements OfPeer {}
 
     /** Tells peers that this node stands in for failed leaders. */
-    record StandBy() implements Immediate {}
+    record StandBy() implements OfPeer {}
 
     /**
      * Replies with a block's {@link dev.hearsay.domain.channel.BlockSupply}.
      *
      * @param exists whether an orderer has the block
      */
-    record InspectSupply(ChannelId channel, long number, boolean exists) implements Command {}
+    record InspectSupply(ChannelId channel, long number, boolean exists) implements OfPeer {}
 
     /** Replies once a channel's leader is no longer alive, or another leader is watched instead. */
-    record WatchLeader(ChannelId channel, PkiId leader) implements Command {}
+    record WatchLeader(ChannelId channel, PkiId leader) implements OfPeer {}
 
     /**
      * Stops the node and closes its links. The reply means that the node has begun to stop.

@@ -47,13 +47,13 @@ import java.util.function.Supplier;
  *
  * <p>If a component needs to call another component that is created after it, the call goes through
  * {@link NodeEvents} or {@link MessageRouter}. These two listeners work only after the constructor
- * has returned.
+ * has returned. Only they and {@link GossipNode} may hold this object. Every other class lists what
+ * it needs in its constructor.
  */
 final class NodeComponents {
 
   final OrgId ownOrg;
   final IdentityMapper identities;
-  final Revalidations revalidations;
   final MessageVerificationQueue verifications;
   final SigningQueue signatures;
   final CompressionQueue compression;
@@ -64,20 +64,22 @@ final class NodeComponents {
   final BlockVerificationQueue blockVerifications;
   final StateTransferResponder transferResponder;
   final ChannelState channels;
-  final MessageRouter router;
   final NegativeAnswers negativeAnswers;
-  final ChannelOrder order;
-  final Departures departures;
   final OutputBuffer outputs;
   final Subscribers subscribers;
   final PassThroughSubscribers passThrough;
   final AcknowledgedSends acknowledgedSends;
   final BlockFetches blockFetches;
   final WatchedLeaders leaders;
-  final PublishBackpressure backpressure;
 
+  // The use cases that continue in later steps, and the dispatcher of all commands.
+  final JoinChannel join;
+  final LeaveChannel leave;
+  final Publish publish;
+  final Subscribe subscribe;
+  final Revalidate revalidate;
+  final Stop stop;
   final CommandHandler commands;
-  final GracefulStop stop;
 
   NodeComponents(
       NodeSettings settings,
@@ -96,7 +98,7 @@ final class NodeComponents {
     MessageVerifier verifier = new MessageVerifier(ports.crypto(), ports.codec());
     Rejections rejections = new Rejections(ports.metrics());
     NodeEvents events = new NodeEvents(this);
-    router = new MessageRouter(this, rejections);
+    MessageRouter router = new MessageRouter(this, rejections);
     outputs = new OutputBuffer(environment.replies()::accept);
     subscribers =
         new Subscribers(
@@ -116,7 +118,7 @@ final class NodeComponents {
             environment.timers().mapping(Input.IdentityDue::new),
             ports.metrics(),
             events);
-    revalidations = new Revalidations(ports.crypto(), environment.offload());
+    Revalidations revalidations = new Revalidations(ports.crypto(), environment.offload());
     verifications =
         new MessageVerificationQueue(
             verifier,
@@ -228,21 +230,21 @@ final class NodeComponents {
                 events,
                 push.strategy().isPrefixTree()));
     channels.listInServiceDiscovery(internal.startsListed(), created);
-    backpressure =
+    PublishBackpressure backpressure =
         new PublishBackpressure(
             settings.service(), unpushed(push, connections), unsplit(channels), now, outputs);
     leaders = new WatchedLeaders(discovery, outputs);
-    order =
+    ChannelOrder order =
         new ChannelOrder(
             new Load(
                 settings.service().maxWaitingPublishers(), settings.service().unpushed().bytes()));
     negativeAnswers =
         new NegativeAnswers(
             channel -> channels.view(channel).isPresent(), connections, router::reject);
-    departures = new Departures(order, push, channels, leaders, discovery, outputs);
-    commands = new CommandHandler(this, ports, environment);
+    TrustUpdates trust = new TrustUpdates(ports.channels(), ports.tls(), environment.offload());
+
     stop =
-        new GracefulStop(
+        new Stop(
             order,
             channels,
             discovery,
@@ -251,6 +253,38 @@ final class NodeComponents {
             push,
             connections,
             environment.timers());
+    revalidate =
+        new Revalidate(identities, revalidations, verifications, blockVerifications, connections);
+    subscribe = new Subscribe(subscribers, passThrough, negativeAnswers, channels, order);
+    leave = new LeaveChannel(order, push, channels, leaders, discovery, trust, revalidate, outputs);
+    join =
+        new JoinChannel(
+            channels,
+            order,
+            trust,
+            discovery,
+            revalidate,
+            subscribe,
+            leave,
+            outputs,
+            ports.metrics());
+    publish = new Publish(channels, push, backpressure, stop, outputs);
+    commands =
+        new CommandHandler(
+            join,
+            leave,
+            publish,
+            new Send(connections, channels, acknowledgedSends, stop, outputs),
+            subscribe,
+            revalidate,
+            stop,
+            new LimitMemory(blockFetches, connections, channels, subscribers),
+            new PeerCommands(discovery, channels, leaders, blockFetches, outputs),
+            discovery,
+            channels,
+            connections,
+            order,
+            outputs);
     push.start(discovery, channels);
   }
 

@@ -3,18 +3,13 @@ package dev.hearsay.application.node;
 
 import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.channel.ChannelListener;
-import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.discovery.DiscoveryListener;
-import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.event.GossipEvent.PurgeCause;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.identity.IdentityListener;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.trust.VerifiedMessage;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Dispatches discovery, identity, channel and subscriber events to the affected components. */
 final class NodeEvents implements DiscoveryListener, IdentityListener, ChannelListener {
@@ -67,21 +62,9 @@ final class NodeEvents implements DiscoveryListener, IdentityListener, ChannelLi
     components.subscribers.onBlocks(channel, event, now);
   }
 
-  /** Replaces the channel's anchor peers with those listed in the configuration. */
-  @Override
-  public void configured(ChannelConfig config, Now now) {
-    List<Seed.Anchor> anchors = new ArrayList<>();
-    for (ChannelConfig.Organization organization : config.applicationOrgs()) {
-      for (Endpoint anchor : organization.anchors()) {
-        anchors.add(new Seed.Anchor(anchor, organization.org()));
-      }
-    }
-    components.discovery.replaceAnchors(config.channel(), anchors, now);
-  }
-
   @Override
   public void released(ChannelId channel, Now now) {
-    components.commands.endTrustUnlessJoined(channel, now);
+    components.leave.endTrustUnlessJoined(channel, now);
   }
 
   @Override
@@ -92,6 +75,6 @@ final class NodeEvents implements DiscoveryListener, IdentityListener, ChannelLi
   // ---- Subscribers
 
   void admissionChanged(Now now) {
-    components.commands.admissionChanged(now);
+    components.subscribe.admissionChanged(now);
   }
 }

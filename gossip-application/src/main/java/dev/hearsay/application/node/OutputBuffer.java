@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
+import dev.hearsay.domain.id.ChannelId;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.Consumer;
@@ -29,6 +30,16 @@ final class OutputBuffer implements Consumer<Output> {
   /** Adds the reply to a command. */
   void reply(long ticket, Reply reply) {
     accept(new Output.Replied(ticket, reply));
+  }
+
+  /** Replies that a command has been executed. */
+  void done(long ticket) {
+    reply(ticket, new Reply.Done());
+  }
+
+  /** Replies that the node is not in a command's channel. */
+  void unknownChannel(long ticket, ChannelId channel) {
+    reply(ticket, new Reply.UnknownChannel(channel));
   }
 
   boolean isEmpty() {

@@ -1,7 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The node, which combines the domain's components and dispatches each input to them.
+ * The gossip service's use cases, and the node that runs them.
+ *
+ * <p><b>Use cases.</b> Each one is a package-private class, confined to the node loop, whose
+ * constructor lists what it needs. {@code CommandHandler} dispatches to them:
+ *
+ * <ul>
+ *   <li>{@code JoinChannel} and {@code LeaveChannel}
+ *   <li>{@code Publish}, for blocks and leadership messages
+ *   <li>{@code Send}, for messages to particular peers
+ *   <li>{@code Subscribe}
+ *   <li>{@code Revalidate}, for identities
+ *   <li>{@code Stop}
+ * </ul>
  *
  * <p>{@link dev.hearsay.application.node.GossipNode#step} handles an {@link
  * dev.hearsay.application.node.Input} by updating the state and sending messages through the ports.
@@ -31,7 +43,7 @@
  * <p><b>Internal.</b> The package-private classes, and the types and members that are marked {@code
  * InternalApi}, such as {@code Ingress}, {@code Output} and {@code Reply}, can change in any
  * release. {@code NodeComponents} creates the components, {@code MessageRouter} dispatches the
- * messages from peers, and {@code CommandHandler} executes the application's commands.
+ * messages from peers, and {@code PeerCommands} has the commands that only the peer uses.
  *
  * <p><b>Only for compatibility.</b> The signature of {@code NodeMaker} is API and cannot gain
  * parameters, so the internal {@code BuiltInMaker} supplies the compressor and the internal

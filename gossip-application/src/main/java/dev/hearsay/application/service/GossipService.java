@@ -46,6 +46,10 @@ import org.slf4j.LoggerFactory;
  * {@link IllegalArgumentException} that names the parameter. Predicates, consumers, {@linkplain
  * GossipMetrics listeners} and ledgers never run on the node's own thread. They may block, throw
  * and call the node.
+ *
+ * <p><b>Wrappers.</b> A wrapper hides the internal {@code CommitService}. In a hand-assembled node,
+ * {@code ElectedDelivery} then notices a dead leader only by a timeout, and its followers do not
+ * coordinate standing in.
  */
 public interface GossipService extends FabricGossipApi, AutoCloseable {
 

@@ -3,7 +3,6 @@ package dev.hearsay.domain.channel;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockEvent;
-import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.time.Now;
@@ -27,12 +26,6 @@ public interface ChannelListener {
 
   /** Called for each block event in a channel. */
   void onBlocks(ChannelId channel, BlockEvent event, Now now);
-
-  /**
-   * Called after a configuration is applied, so that the node can connect to the anchor peers that
-   * the configuration lists.
-   */
-  void configured(ChannelConfig config, Now now);
 
   /**
    * Called when this node has left a channel and peers have had time to notice. From then on, the

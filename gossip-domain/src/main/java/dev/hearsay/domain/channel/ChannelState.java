@@ -156,7 +156,6 @@ public final class ChannelState implements ChannelAudience.Lookup {
         .ifPresentOrElse(
             channel -> channel.reconfigure(config, now), () -> join(config, known, now));
     metrics.on(new GossipEvent.ChannelConfigured(config.channel(), config.sequence()));
-    node.listener().configured(config, now);
   }
 
   private void join(ChannelConfig config, Optional<GossipChannel> earlier, Now now) {
@@ -399,6 +398,11 @@ public final class ChannelState implements ChannelAudience.Lookup {
         .find(info.pkiId(), info.channelMac())
         .filter(channel -> !channel.isReleased() || node.isSelf(info.pkiId()))
         .map(found -> found);
+  }
+
+  /** Returns whether this node has joined a channel, and has not left it. */
+  public boolean isJoined(ChannelId channel) {
+    return directory.find(channel).filter(known -> !known.hasLeft()).isPresent();
   }
 
   /** Returns the current state of a channel, or empty if this node never joined it. */

@@ -30,8 +30,6 @@ final class ChannelStateTest {
   void acceptedConfigurationIsReported() {
     fixture.joined();
 
-    assertThat(fixture.configured)
-        .containsExactly(config(1, TestIdentities.ORG1, TestIdentities.ORG2));
     assertThat(fixture.events(GossipEvent.ChannelConfigured.class))
         .containsExactly(new GossipEvent.ChannelConfigured(CHANNEL, 1));
     assertThat(fixture.view().config())

@@ -153,11 +153,7 @@ enum Bug {
 
   /** A node goes on after it was stopped. */
   TIMERS_AFTER_STOP(
-      "application.node.GracefulStop",
-      "stopNow",
-      toNothing(),
-      "nothing runs after a node stops",
-      5),
+      "application.node.Stop", "stopNow", toNothing(), "nothing runs after a node stops", 5),
 
   /** Send queues have no bound. */
   LANE_WITHOUT_BOUND(

@@ -11,11 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Leaves channels. Leaving discards the blocks that a channel has not sent yet, so it waits for
- * those blocks first, for at most two seconds. The channel's later commands wait too. Owned by the
- * node loop.
+ * The use case of {@code leaveChan}. Leaving discards the blocks that a channel has not sent yet,
+ * so the node first waits for those blocks, for at most two seconds. The channel's later commands
+ * wait too. Once the peers have had time to notice, the node stops trusting the channel's
+ * organizations.
  */
-final class Departures {
+final class LeaveChannel {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -26,26 +27,36 @@ final class Departures {
   private final ChannelState channels;
   private final WatchedLeaders leaders;
   private final Discovery discovery;
+  private final TrustUpdates trust;
+  private final Revalidate revalidate;
   private final OutputBuffer outputs;
   private final List<Departure> waiting = new ArrayList<>();
 
-  Departures(
+  LeaveChannel(
       ChannelOrder order,
       PushGossip push,
       ChannelState channels,
       WatchedLeaders leaders,
       Discovery discovery,
+      TrustUpdates trust,
+      Revalidate revalidate,
       OutputBuffer outputs) {
     this.order = order;
     this.push = push;
     this.channels = channels;
     this.leaders = leaders;
     this.discovery = discovery;
+    this.trust = trust;
+    this.revalidate = revalidate;
     this.outputs = outputs;
   }
 
-  /** Begins to leave a channel that the node is in. */
+  /** Begins to leave a channel. */
   void begin(long ticket, ChannelId channel, Now now) {
+    if (!channels.isJoined(channel)) {
+      outputs.unknownChannel(ticket, channel);
+      return;
+    }
     order.pause(channel);
     waiting.add(new Departure(ticket, channel, now.elapsedNanos()));
   }
@@ -75,7 +86,30 @@ final class Departures {
     channels.leave(channel, now);
     leaders.release(channel);
     discovery.replaceAnchors(channel, List.of(), now);
-    outputs.reply(departure.ticket(), new Reply.Done());
+    outputs.done(departure.ticket());
+    order.resume(channel, now);
+  }
+
+  /**
+   * Has the adapters forget a channel's organizations, unless the node is in the channel or a
+   * running join succeeds.
+   */
+  void endTrustUnlessJoined(ChannelId channel, Now now) {
+    order.runNext(
+        channel,
+        ignored -> {
+          if (!channels.isJoined(channel)) {
+            order.pause(channel);
+            trust.forget(channel);
+          }
+        },
+        now);
+  }
+
+  /** Revalidates all identities, because the adapters have forgotten a channel's organizations. */
+  void trustEnded(ChannelId channel, Now now) {
+    trust.completed();
+    revalidate.all(now);
     order.resume(channel, now);
   }
 }

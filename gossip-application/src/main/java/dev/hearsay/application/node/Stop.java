@@ -18,14 +18,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops a node after its messages have left, or when a timeout expires.
+ * The use case of {@code close}, which stops a node after its messages have left, or when a timeout
+ * expires.
  *
  * <p>The node keeps working until its queues are empty. It then stops its components and finishes
  * its links. A transport buffers what is written to it, so only the end of a finished link shows
  * that the messages have arrived. A frozen peer never ends its link, which is why a node that has
- * sent nothing recently does not wait at all. Owned by the node loop.
+ * sent nothing recently does not wait at all.
  */
-final class GracefulStop {
+final class Stop {
 
   /** How long a message may remain in the transport's buffers after it has left the queues. */
   private static final Duration IN_TRANSIT = Duration.ofSeconds(2);
@@ -53,7 +54,7 @@ final class GracefulStop {
   private @Nullable Now lastData;
   private @Nullable Now lastLeadership;
 
-  GracefulStop(
+  Stop(
       ChannelOrder order,
       ChannelState channels,
       Discovery discovery,
