@@ -145,6 +145,15 @@ final class HexagonTest {
           .because("a class should state its dependencies, so that Guice can check them");
 
   @ArchTest
+  static final ArchRule ONLY_THE_WIRING_SEES_ALL_COMPONENTS =
+      noClasses()
+          .that()
+          .haveNameNotMatching(".*[.]node[.](NodeComponents|GossipNode|NodeEvents|MessageRouter)")
+          .should()
+          .dependOnClassesThat(named("application.node.NodeComponents"))
+          .because("a use case should list what it needs in its constructor");
+
+  @ArchTest
   static final ArchRule ADAPTERS_DO_NOT_KNOW_EACH_OTHER =
       slices()
           .matching("*.hearsay.(*)..")

@@ -64,6 +64,7 @@ class RulesCanFailTest {
         row(HexagonTest.PROTOCOL_DOES_NOT_KNOW_THE_BLOCK_EXTENSIONS, "channel.KnowsParts"),
         row(HexagonTest.ONLY_BOOTSTRAP_USES_GUICE, "com.google.inject.Guice"),
         row(HexagonTest.MODULES_LOOK_NOTHING_UP, "ServiceLocator"),
+        row(HexagonTest.ONLY_THE_WIRING_SEES_ALL_COMPONENTS, "HoldsAllComponents"),
         row(
             HexagonTest.DEPENDENCIES_POINT_INWARD,
             "fixture.hearsay.domain.id.DependsOnLibraryAndFiles",
