@@ -4,15 +4,15 @@ package dev.hearsay.bootstrap.wiring;
 
 import com.google.common.base.Suppliers;
 import com.google.inject.AbstractModule;
-import com.google.inject.util.Modules;
-import dev.hearsay.bootstrap.gossip.GrpcModule;
+import com.google.inject.Provider;
 import dev.hearsay.bootstrap.gossip.TransportPortsModule;
+import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.grpc.GrpcComm;
 import dev.hearsay.grpc.GrpcSettings;
 import dev.hearsay.grpc.GrpcTransports;
 import java.util.function.Supplier;
 
-/** Binds the transport to gRPC. This is a {@linkplain dev.hearsay.bootstrap.wiring facade}. */
+/** Binds the transport to gRPC. */
 public final class GrpcTransportModule extends AbstractModule {
   private final GrpcSettings settings;
   private final GrpcTransports transports;
@@ -30,9 +30,15 @@ public final class GrpcTransportModule extends AbstractModule {
   @Override
   protected void configure() {
     Supplier<GrpcComm> grpc = Suppliers.memoize(() -> new GrpcComm(settings, transports));
-    install(
-        Modules.override(new GrpcModule())
-            .with(binder -> binder.bind(GrpcComm.class).toProvider(grpc::get)));
+    bind(GrpcComm.class).toProvider(grpc::get);
+    // Not Guice's singleton scope, which would create even a replaced adapter in Stage.PRODUCTION.
+    Provider<GrpcComm> bound = getProvider(GrpcComm.class);
+    Supplier<TransportAdapter> adapter = Suppliers.memoize(() -> adapterOf(bound.get()));
+    bind(TransportAdapter.class).toProvider(adapter::get);
     install(new TransportPortsModule());
+  }
+
+  private static TransportAdapter adapterOf(GrpcComm grpc) {
+    return TransportAdapter.of(grpc, grpc::portOrBind);
   }
 }

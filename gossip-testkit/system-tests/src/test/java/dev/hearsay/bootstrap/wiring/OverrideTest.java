@@ -196,6 +196,14 @@ class OverrideTest {
   }
 
   @Test
+  void anInjectorHasOneTransportAdapter() {
+    Injector node = Assembly.injector(node(Leadership.NONE));
+
+    assertThat(node.getInstance(TransportAdapter.class))
+        .isSameAs(node.getInstance(TransportAdapter.class));
+  }
+
+  @Test
   void drivingPortsAreInterfacesUnlessTheyArePromisedAsClasses() throws IOException {
     List<Class<?>> driving = List.of(GossipService.class, NodeStartup.class, FullNode.class);
 
