@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /**
  * Binds the crypto ports to the Bouncy Castle implementation of Fabric's membership service
- * providers. This is a {@linkplain dev.hearsay.bootstrap.wiring facade}.
+ * providers.
  */
 public final class BcCryptoModule extends AbstractModule {
   private final Supplier<BcCrypto> crypto;

@@ -58,7 +58,8 @@ public final class HearsayModule extends AbstractModule {
    *     GrpcTransportModule}) and the ledger ({@link LedgerModule}). Optional modules add the
    *     orderer client that a leader needs ({@link GrpcOrdererModule}), private data ({@link
    *     PrivateDataModule}), and listeners ({@link MetricsModule}, {@link LogModule}, {@link
-   *     ListenerModule}).
+   *     ListenerModule}). The {@linkplain dev.hearsay.bootstrap.wiring package} lists all modules
+   *     that applications install.
    */
   public HearsayModule(
       NodePlan plan, StartupPlan startup, NodeRuntime runtime, List<? extends Module> adapters) {

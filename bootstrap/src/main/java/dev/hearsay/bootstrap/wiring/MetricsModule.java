@@ -6,10 +6,7 @@ import com.google.inject.AbstractModule;
 import dev.hearsay.bootstrap.gossip.NodePortsModule;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
 
-/**
- * Counts a node's events as Prometheus metrics. This is a {@linkplain dev.hearsay.bootstrap.wiring
- * facade}.
- */
+/** Counts a node's events as Prometheus metrics. */
 public final class MetricsModule extends AbstractModule {
   private final PrometheusGossipMetrics metrics;
 

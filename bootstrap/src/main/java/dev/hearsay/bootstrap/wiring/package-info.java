@@ -5,12 +5,31 @@
  * {@link dev.hearsay.bootstrap.wiring.HearsayModule} is the composition root, and {@link
  * dev.hearsay.bootstrap.wiring.Assembly} creates all objects before anything is started.
  *
- * <p>The modules that are marked as facades are for applications; Hearsay itself does not install
- * them, and they are not the code to copy. A facade takes its settings as arguments and adds no
- * bindings for them, so that it cannot conflict with the bindings of an existing application. For
- * the same reason, the crypto modules here bind the three ports but not {@code CryptoAdapter}. To
- * replace such an adapter as a whole, override it with a {@link
- * dev.hearsay.bootstrap.wiring.CryptoAdapterModule}.
+ * <p><b>Applications choose their adapters from these nine modules:</b>
+ *
+ * <ul>
+ *   <li>Crypto: {@link dev.hearsay.bootstrap.wiring.BcCryptoModule}, {@link
+ *       dev.hearsay.bootstrap.wiring.Ed25519CryptoModule}, {@link
+ *       dev.hearsay.bootstrap.wiring.CryptoAdapterModule}
+ *   <li>Transport: {@link dev.hearsay.bootstrap.wiring.GrpcTransportModule}, {@link
+ *       dev.hearsay.bootstrap.wiring.TlsSocketTransportModule}, {@link
+ *       dev.hearsay.bootstrap.wiring.MemoryTransportModule}, {@link
+ *       dev.hearsay.bootstrap.wiring.TransportAdapterModule}
+ *   <li>Metrics: {@link dev.hearsay.bootstrap.wiring.MetricsModule}
+ *   <li>The codec, only next to a bare {@code NodeModule}: {@link
+ *       dev.hearsay.bootstrap.wiring.CodecModule}
+ * </ul>
+ *
+ * <p>Each of them takes its settings as arguments and binds no key for them, so it cannot conflict
+ * with the application's bindings. For the same reason, the crypto modules bind the three ports but
+ * not {@code CryptoAdapter}. To replace such an adapter as a whole, override it with a {@code
+ * CryptoAdapterModule}.
+ *
+ * <p><b>{@code hearsay node} installs none of the nine.</b> It binds its settings itself, and uses
+ * {@code BouncyCastleModule}, {@code GrpcModule} and {@code PrometheusModule}, as {@code
+ * GossipModule} does. Both applications and {@code hearsay node} use {@code HearsayModule}, {@code
+ * LedgerModule}, {@code GrpcOrdererModule}, {@code PrivateDataModule}, {@code LogModule} and {@code
+ * ListenerModule}.
  */
 @NullMarked
 package dev.hearsay.bootstrap.wiring;

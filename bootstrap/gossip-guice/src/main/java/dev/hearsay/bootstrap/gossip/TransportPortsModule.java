@@ -12,7 +12,7 @@ import dev.hearsay.domain.provider.TransportAdapter;
 
 /**
  * Binds the two transport ports to the parts of the bound {@link TransportAdapter}. Applications
- * also install this module through facades, in any injector. It therefore needs no {@link
+ * also install this module through other modules, in any injector. It therefore needs no {@link
  * LifecycleModule}, and is a record, because Guice installs equal modules only once.
  */
 @InternalApi
