@@ -28,6 +28,11 @@ import java.util.function.Consumer;
  * Passes a block between two gossip nodes: first over gRPC, and then over a transport that replaces
  * gRPC. {@link GossipModule} corresponds to Fabric's {@code gossip.New}, and {@code passBlock} uses
  * the nodes as a Fabric peer uses {@code gossipSvc}.
+ *
+ * <p>A node carries out calls in order, so there is no need to wait for their results. It pushes a
+ * block only within its organization. Other organizations fetch the block by state transfer, and
+ * only if the ledger heights show that they are behind. With more than one block, the receiver must
+ * therefore report its height too; see {@code docs/howto/use-the-service.md}.
  */
 public final class Minimal {
   private static final String ORG = "Org1MSP";
@@ -49,46 +54,44 @@ public final class Minimal {
 
   static void run(Path directory, Consumer<String> out) throws InterruptedException {
     var app = new Minimal(directory);
-    out.accept(app.passBlock(app.node(0, "127.0.0.1:0"), app.node(1, "127.0.0.1:0")));
-    out.accept(app.passBlock(app.inMemory(0, "alice:7051"), app.inMemory(1, "bob:7051")));
+    out.accept(app.exchange("127.0.0.1:0", "127.0.0.1:0", /* inMemory= */ false));
+    out.accept(app.exchange("alice:7051", "bob:7051", /* inMemory= */ true));
   }
 
-  private Module node(int peer, String endpoint) {
-    return new GossipModule(ORG, network.peer(ORG, peer), endpoint);
-  }
-
-  private Module inMemory(int peer, String endpoint) {
-    Endpoint address = Endpoint.parse(endpoint);
-    var transport = TransportAdapter.withoutTls(links.join(endpoint, address), address::port);
-    return Modules.override(node(peer, endpoint))
-        .with(binder -> binder.bind(TransportAdapter.class).toInstance(transport));
-  }
-
-  private String passBlock(Module first, Module second) throws InterruptedException {
-    Injector receiver = Guice.createInjector(second);
-    try (var a = Guice.createInjector(first).getInstance(GossipService.class);
-        var b = receiver.getInstance(GossipService.class);
-        var blocks = b.accept(MessageFilter.blocksOf(CHANNEL))) {
-      // A node carries out calls in order, so there is no need to wait for their results.
-      for (GossipService node : List.of(a, b)) {
-        node.joinChan(network.channel(CHANNEL));
-        node.updateLedgerHeight(1, CHANNEL);
-      }
-      b.connect(new Seed.Bootstrap(a.selfMembershipInfo().externalEndpoint()));
-
-      // A block is pushed only within its organization. Other organizations fetch it by state
-      // transfer, and only if the ledger heights show that they are behind.
-      var block = network.orderer(CHANNEL).next("hello");
-      a.gossipBlock(CHANNEL, block.number(), block.serialized());
-      a.updateLedgerHeight(block.number() + 1, CHANNEL);
-
-      // With more than one block, b must also report its height; see docs/howto/use-the-service.md.
-      var received = (DataMessage) blocks.poll(Duration.ofSeconds(60)).orElseThrow().content();
+  private String exchange(String from, String to, boolean inMemory) throws InterruptedException {
+    Injector receiver = wire(1, to, inMemory);
+    try (var a = wire(0, from, inMemory).getInstance(GossipService.class);
+        var b = receiver.getInstance(GossipService.class)) {
       return "received block %s from %s over %s"
           .formatted(
-              received.payload().number(),
+              passBlock(a, b).payload().number(),
               b.peers().getFirst().externalEndpoint(),
               receiver.getInstance(Comm.class).getClass().getSimpleName());
     }
+  }
+
+  private Injector wire(int peer, String endpoint, boolean inMemory) {
+    Module node = new GossipModule(ORG, network.peer(ORG, peer), endpoint);
+    Module swap = binder -> binder.bind(TransportAdapter.class).toInstance(memoryLinks(endpoint));
+    return Guice.createInjector(inMemory ? Modules.override(node).with(swap) : node);
+  }
+
+  private DataMessage passBlock(GossipService a, GossipService b) throws InterruptedException {
+    var blocks = b.accept(MessageFilter.blocksOf(CHANNEL));
+    for (GossipService node : List.of(a, b)) {
+      node.joinChan(network.channel(CHANNEL));
+      node.updateLedgerHeight(1, CHANNEL);
+    }
+    b.connect(new Seed.Bootstrap(a.selfMembershipInfo().externalEndpoint()));
+
+    var block = network.orderer(CHANNEL).next("hello");
+    a.gossipBlock(CHANNEL, block.number(), block.serialized());
+    a.updateLedgerHeight(block.number() + 1, CHANNEL);
+    return (DataMessage) blocks.poll(Duration.ofSeconds(60)).orElseThrow().content();
+  }
+
+  private TransportAdapter memoryLinks(String endpoint) {
+    Endpoint address = Endpoint.parse(endpoint);
+    return TransportAdapter.withoutTls(links.join(endpoint, address), address::port);
   }
 }
