@@ -19,6 +19,9 @@ import java.util.Optional;
  *
  * <p>Not promised: that a block is valid. Signatures and hashes are checked by {@link
  * MessageCryptoService}.
+ *
+ * <p>A wrapper hides the internal {@code Headers} capability. The node then cannot read the newest
+ * header of a Fabric 3 orderer, so readiness does not wait for the orderers' height.
  */
 public interface BlockFormat {
 

@@ -33,6 +33,10 @@ import java.util.Optional;
  *
  * <p>Not promised: delivery; ordering across links; a timeout for dials; that a written envelope is
  * ever sent; that the remote side notices when a link closes while the network is failing.
+ *
+ * <p>A wrapper hides the internal {@code Resolver} capability, so a shared bootstrap name is
+ * treated as one peer, and separate groups take longer to merge. To keep the capability, extend
+ * {@link ForwardingComm}, or pass the unwrapped transport as the node's {@link TlsTrust}.
  */
 public interface Comm extends AutoCloseable {
 

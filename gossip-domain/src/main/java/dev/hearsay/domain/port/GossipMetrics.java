@@ -25,6 +25,10 @@ import java.util.List;
  *
  * <p><b>A wrapper must forward the default methods.</b> Otherwise, the wrapped listener silently
  * misses their reports. To add a listener, use {@link #all} instead of a wrapper.
+ *
+ * <p>A wrapper also hides a listener's other interfaces. A {@code CommitListener} is then not
+ * notified, a plugin's {@link AutoCloseable} listener is not closed, and {@code
+ * gossip_leader_election_standing_in} and {@code gossip_orderer_watching} stay at 0.
  */
 @FunctionalInterface
 public interface GossipMetrics {

@@ -24,6 +24,11 @@ import java.util.Optional;
  * find out. Later calls try the disk again.
  *
  * <p>Not promised: that a block is valid, or that it chains to the previous block.
+ *
+ * <p>If a wrapper hides {@link BackfillableLedger}, old blocks are not backfilled, and backfilled
+ * blocks are served even if they are unverified. A wrapped ledger that discards its blocks is
+ * treated as an empty one, so the node fetches missing blocks instead of skipping them, and an
+ * unusable disk causes only a warning.
  */
 public interface Ledger extends BlockReader, AutoCloseable {
 

@@ -22,6 +22,10 @@ import java.util.stream.Stream;
  *
  * <p>Not promised: that the data belongs to a valid transaction, or that it survives a restart.
  * Each implementation documents whether its data is persistent.
+ *
+ * <p>A wrapper hides a built-in store's internal capabilities. Each commit then waits for the store
+ * even if it is empty, but no data is affected. A wrapper that does not forward {@code purge} keeps
+ * purged data until it expires.
  */
 public interface TransientStore extends AutoCloseable {
 
