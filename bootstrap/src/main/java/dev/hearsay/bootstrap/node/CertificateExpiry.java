@@ -46,7 +46,7 @@ final class CertificateExpiry {
   private static ExpiryReminder reminderOf(LocalCertificate certificate) {
     return new ExpiryReminder(
         LOG,
-        "the %s certificate in %s".formatted(certificate.use().words(), certificate.file()),
+        "%s certificate in %s".formatted(certificate.use().words(), certificate.file()),
         certificate.end(),
         certificate.use().effectOfItsEnd(),
         "replace it with a renewed certificate, which the node picks up without a restart");

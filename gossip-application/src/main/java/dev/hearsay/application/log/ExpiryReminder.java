@@ -44,7 +44,7 @@ public final class ExpiryReminder {
   /**
    * Creates a reminder.
    *
-   * @param certificate the words that name the certificate
+   * @param certificate the words that name the certificate, without an article
    * @param end the last moment at which the certificate is valid
    * @param effect what happens once the certificate has expired
    * @param advice how to renew the certificate
@@ -66,7 +66,7 @@ public final class ExpiryReminder {
     String name = crypto.nameOf(self.pkiId()).orElseGet(self.pkiId()::toString);
     return new ExpiryReminder(
         isLogged ? NOPLogger.NOP_LOGGER : LoggerFactory.getLogger("hearsay.node"),
-        "the certificate of this node (" + PrintableText.of(name) + ")",
+        "certificate of this node (" + PrintableText.of(name) + ")",
         self.expiresAt(),
         "other peers reject this node, and it declares them dead",
         "close the node, and start a new one with a renewed certificate");
@@ -78,12 +78,12 @@ public final class ExpiryReminder {
       return;
     }
     if (now.isAfter(end)) {
-      logger.error("{} expired at {}: {}; {}", certificate, end, effect, advice);
+      logger.error("the {} expired at {}: {}; {}", certificate, end, effect, advice);
       due = now.plus(ERROR_INTERVAL);
     } else {
       Duration left = Duration.between(now, end);
       logger.warn(
-          "{} expires in {} days and {} hours, at {}: {}",
+          "the {} expires in {} days and {} hours, at {}: {}",
           certificate,
           left.toDays(),
           left.toHoursPart(),
