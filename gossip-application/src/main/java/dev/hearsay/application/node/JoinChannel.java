@@ -22,8 +22,8 @@ import java.util.Set;
  *
  * <p>The crypto and transport adapters must trust the channel's organizations before the channel
  * handles their messages. They parse certificates on another thread, so a join takes two steps of
- * the node loop: {@link #begin}, and then {@link #accepted} or {@link #refused}. In between, the
- * channel's later commands wait.
+ * the node loop: {@link #begin}, and then {@link #accepted} or {@link #refused}, which {@link
+ * GossipNode} calls with their answer. In between, the channel's later commands wait.
  */
 final class JoinChannel {
   private final ChannelState channels;

@@ -54,7 +54,7 @@ final class Publish {
         return;
       }
     }
-    stop.gossiped(message.content(), now);
+    stop.gossiped(message.content(), now); // A stopping node waits for recent messages.
     push.add(message, PkiId.NONE, now);
     backpressure.published(channel, ticket);
     if (command.acceptedTicket() != 0) {

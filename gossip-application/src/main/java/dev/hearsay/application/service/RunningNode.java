@@ -478,7 +478,7 @@ public final class RunningNode extends NodeApi implements GossipService {
             this::failWaiting,
             this::awaitCallbacks,
             () -> lastStep.run());
-    inOrder.reversed().forEach(steps::register);
+    inOrder.reversed().forEach(steps::register); // The last one registered runs first.
     return steps;
   }
 
