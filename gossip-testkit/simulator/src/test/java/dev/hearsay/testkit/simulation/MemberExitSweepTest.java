@@ -149,11 +149,11 @@ final class MemberExitSweepTest {
           List.copyOf(network.nodes.subList(cell.size() - cell.exits(), cell.size()));
       switch (cell.trigger()) {
         case JOIN -> {}
-        case INTERVAL ->
-            network
-                .simulation
-                .runUntil(() -> lastPusher.equals(leaving.getFirst().pkiId()), WITH_LINK)
-                .orElseThrow();
+        case INTERVAL -> {
+          PkiId first = leaving.getFirst().pkiId();
+          assertThat(network.simulation.runUntil(() -> lastPusher.equals(first), WITH_LINK))
+              .isPresent();
+        }
         case METADATA ->
             leaving.forEach(
                 node -> node.command(new Command.UpdateMetadata(Bytes.utf8("draining"))));
