@@ -45,6 +45,14 @@ final class LateHeartbeats {
     departures.remove(member);
   }
 
+  /**
+   * Records that a member has returned after the node had lost all of them. The node itself was cut
+   * off, so its failed dials are no evidence that the others have exited.
+   */
+  void isolationEnded() {
+    departures.clear();
+  }
+
   /** Records a verified heartbeat, and returns whether it may predate its author's exit. */
   boolean ignores(MemberEntry.Update heartbeat, HeartbeatPath path, Now now) {
     Departure departure = departures.get(heartbeat.author());

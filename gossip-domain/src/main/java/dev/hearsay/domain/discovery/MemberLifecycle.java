@@ -142,6 +142,9 @@ final class MemberLifecycle {
       return Outcome.UPDATED;
     }
     lateHeartbeats.remove(known.pkiId());
+    if (table.alive().size() == 1) {
+      lateHeartbeats.isolationEnded();
+    }
     announceAlive(renewed, AliveCause.RESURRECTED, now);
     return Outcome.BECAME_ALIVE;
   }

@@ -77,6 +77,17 @@ class LateHeartbeatsTest {
   }
 
   @Test
+  void nodeThatHadLostAllMembersIgnoresNoHeartbeatOnceOneReturns() {
+    node.push(node.alive(other, 1, 1));
+    node.discovery.presumedDead(other.pkiId(), node.now());
+    node.push(node.alive(other, 1, 2));
+
+    forward(1, 2);
+
+    assertThat(node.alive()).containsExactlyInAnyOrder("peer", "other");
+  }
+
+  @Test
   void restartedMemberReturnsAtOnce() {
     forward(2, 1);
 
