@@ -135,6 +135,7 @@ final class MemberLifecycle {
       return Outcome.POSSIBLY_LATE;
     }
     boolean wasAlive = table.isAlive(known.pkiId());
+    boolean wasIsolated = table.isAlone();
     long earliestNanos = path == HeartbeatPath.LISTED ? known.heardNanos() : now.elapsedNanos();
     MemberEntry renewed = table.update(known, update, earliestNanos, now.elapsedNanos());
     if (wasAlive) {
@@ -142,7 +143,7 @@ final class MemberLifecycle {
       return Outcome.UPDATED;
     }
     lateHeartbeats.remove(known.pkiId());
-    if (table.alive().size() == 1) {
+    if (wasIsolated) {
       lateHeartbeats.isolationEnded();
     }
     announceAlive(renewed, AliveCause.RESURRECTED, now);
