@@ -93,6 +93,11 @@ final class ChannelDirectory {
     return Optional.ofNullable(byName.get(name));
   }
 
+  /** Returns a channel unless the node has left it. */
+  Optional<GossipChannel> findJoined(ChannelId name) {
+    return find(name).filter(channel -> !channel.hasLeft());
+  }
+
   /** Returns the channel for which {@code peer} uses the given {@code mac}. */
   Optional<GossipChannel> find(PkiId peer, Bytes mac) {
     PeerMac key = new PeerMac(peer, mac);

@@ -280,7 +280,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
   }
 
   private Optional<GossipChannel> joined(ChannelId channel) {
-    return stopped ? Optional.empty() : directory.find(channel).filter(found -> !found.hasLeft());
+    return stopped ? Optional.empty() : directory.findJoined(channel);
   }
 
   // ---- inputs
@@ -402,7 +402,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
 
   /** Returns whether this node has joined a channel, and has not left it. */
   public boolean isJoined(ChannelId channel) {
-    return directory.find(channel).filter(known -> !known.hasLeft()).isPresent();
+    return directory.findJoined(channel).isPresent();
   }
 
   /** Returns the current state of a channel, or empty if this node never joined it. */
