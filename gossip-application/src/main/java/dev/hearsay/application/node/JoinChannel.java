@@ -77,11 +77,12 @@ final class JoinChannel {
   /** Applies a configuration that the adapters have accepted. It may have revoked identities. */
   void accepted(long ticket, ChannelConfig config, Now now) {
     revalidate.all(now);
+    // Validate again, because the node has handled other inputs since the join began.
     Optional<String> error = channels.validate(config);
     if (error.isEmpty()) {
       channels.configure(config, now);
       discovery.replaceAnchors(config.channel(), anchorPeersOf(config), now);
-      subscribe.updateAdmission(config.channel(), now);
+      subscribe.applyBackpressure(config.channel(), now);
       outputs.done(ticket);
     } else {
       reject(ticket, config, error.get());

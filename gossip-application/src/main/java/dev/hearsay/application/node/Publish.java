@@ -44,7 +44,7 @@ final class Publish {
       outputs.unknownChannel(ticket, channel);
       return;
     }
-    if (!backpressure.admits(ticket)) {
+    if (!backpressure.admitOrReject(ticket)) {
       return; // The caller has been told that too many publishers are waiting.
     }
     if (message.content() instanceof Content.DataMessage(Content.Payload block)) {

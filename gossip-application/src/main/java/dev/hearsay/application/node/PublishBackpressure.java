@@ -59,7 +59,7 @@ final class PublishBackpressure {
   }
 
   /** Returns whether another publisher may wait, and rejects the publisher if not. */
-  boolean admits(long ticket) {
+  boolean admitOrReject(long ticket) {
     if (waiting < settings.maxWaitingPublishers()) {
       return true;
     }

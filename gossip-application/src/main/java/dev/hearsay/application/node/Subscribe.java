@@ -67,11 +67,11 @@ final class Subscribe {
 
   /** Updates which blocks the channels accept after a subscriber has fallen behind or caught up. */
   void admissionChanged(Now now) {
-    channels.views().forEach(view -> updateAdmission(view.channel(), now));
+    channels.views().forEach(view -> applyBackpressure(view.channel(), now));
   }
 
   /** Tells a channel which blocks its subscribers have room for. */
-  void updateAdmission(ChannelId channel, Now now) {
+  void applyBackpressure(ChannelId channel, Now now) {
     channels.blockAdmission(channel, subscribers.admission(channel), now);
   }
 

@@ -151,12 +151,12 @@ class PublishBackpressureTest {
     publish(1);
     publish(2);
 
-    assertThat(backpressure.admits(3)).isFalse();
+    assertThat(backpressure.admitOrReject(3)).isFalse();
     assertThat(recorded.replies()).containsExactly(new Replied(3, new Reply.TooManyWaiting(2)));
   }
 
   private void publish(long ticket) {
-    assertThat(backpressure.admits(ticket)).isTrue();
+    assertThat(backpressure.admitOrReject(ticket)).isTrue();
     backpressure.published(BUSY, ticket);
     backpressure.release();
   }
