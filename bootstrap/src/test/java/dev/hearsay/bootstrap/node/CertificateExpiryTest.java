@@ -64,6 +64,13 @@ class CertificateExpiryTest {
   }
 
   @Test
+  void lastHourIsNotRoundedToZero() {
+    replace(END, Duration.ofMinutes(59));
+
+    assertThat(log.contains("expires in less than an hour, at " + END, 1)).isTrue();
+  }
+
+  @Test
   void endedCertificateIsAnErrorEachHour() {
     replace(END, Duration.ofMinutes(30));
     pass(Duration.ofMinutes(30), Duration.ofHours(-3));

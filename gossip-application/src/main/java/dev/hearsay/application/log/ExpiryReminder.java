@@ -82,14 +82,14 @@ public final class ExpiryReminder {
       due = now.plus(ERROR_INTERVAL);
     } else {
       Duration left = Duration.between(now, end);
-      logger.warn(
-          "the {} expires in {} days and {} hours, at {}: {}",
-          certificate,
-          left.toDays(),
-          left.toHoursPart(),
-          end,
-          advice);
+      logger.warn("the {} expires in {}, at {}: {}", certificate, describe(left), end, advice);
       due = left.compareTo(WARNING_INTERVAL) < 0 ? end.plusNanos(1) : now.plus(WARNING_INTERVAL);
     }
+  }
+
+  private static String describe(Duration left) {
+    return left.toHours() == 0
+        ? "less than an hour"
+        : left.toDays() + " days and " + left.toHoursPart() + " hours";
   }
 }
