@@ -45,8 +45,8 @@ class OperatorsManualTest {
   private static final Pattern STRING = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"");
   private static final Pattern STATEMENT =
       Pattern.compile(
-          "\\b(?:LOG|logger|getLogger\\([^)]*\\))\\s*\\.(info|warn|error)\\(\\s*(%1$s(?:\\s*\\+\\s*%1$s)*)"
-              .formatted(STRING));
+          "\\b(?:LOG|logger|getLogger\\([^)]*\\))"
+              + "\\s*\\.(info|warn|error)\\(\\s*(%1$s(?:\\s*\\+\\s*%1$s)*)".formatted(STRING));
   private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)(?s:.*?)runbook: (\\S+)");
 
   private static final Pattern METRIC =
