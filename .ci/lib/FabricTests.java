@@ -2,7 +2,9 @@
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectPackage;
 
+import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Timeout;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.TagFilter;
@@ -31,6 +33,9 @@ public final class FabricTests {
           "junit.jupiter.execution.parallel.mode.classes.default", "concurrent",
           "junit.jupiter.execution.parallel.config.dynamic.max-pool-size-factor", "1");
 
+  /** The timeout of each test, in addition to the requested duration of the chaos test. */
+  private static final Duration TIMEOUT = Duration.ofHours(4);
+
   /** Prints each failure immediately, because a run can take half an hour. */
   private static final class FailurePrinter implements TestExecutionListener {
     @Override
@@ -45,11 +50,16 @@ public final class FabricTests {
   private FabricTests() {}
 
   public static void main(String[] args) {
+    long timeoutSeconds =
+        TIMEOUT.toSeconds() + Long.parseLong(System.getenv().getOrDefault("CHAOS_SECONDS", "0"));
     LauncherDiscoveryRequest request =
         LauncherDiscoveryRequestBuilder.request()
             .selectors(selectPackage("dev.hearsay.bootstrap.interop"))
             .filters(TagFilter.includeTags(args[1]))
             .configurationParameters(PARALLEL)
+            .configurationParameter(Timeout.DEFAULT_TIMEOUT_PROPERTY_NAME, timeoutSeconds + " s")
+            .configurationParameter(
+                Timeout.DEFAULT_TIMEOUT_THREAD_MODE_PROPERTY_NAME, "separate_thread")
             .build();
     SummaryGeneratingListener listener = new SummaryGeneratingListener();
     LauncherFactory.create().execute(request, listener, new FailurePrinter());

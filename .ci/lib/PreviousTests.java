@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Timeout;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TagFilter;
 import org.junit.platform.launcher.TestIdentifier;
@@ -38,6 +39,9 @@ public final class PreviousTests {
             LauncherDiscoveryRequestBuilder.request()
                 .selectors(selectClass(type))
                 .filters(TagFilter.excludeTags("nightly"))
+                .configurationParameter(Timeout.DEFAULT_TIMEOUT_PROPERTY_NAME, "15 m")
+                .configurationParameter(
+                    Timeout.DEFAULT_TIMEOUT_THREAD_MODE_PROPERTY_NAME, "separate_thread")
                 .build(),
             listener);
     TestExecutionSummary summary = listener.getSummary();

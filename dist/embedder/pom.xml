@@ -91,6 +91,7 @@
           <properties>
             <hearsay.version>${project.version}</hearsay.version>
             <hearsay.contracts.timeoutSeconds>${hearsay.contracts.timeoutSeconds}</hearsay.contracts.timeoutSeconds>
+            <surefire.timeout>${surefire.timeout}</surefire.timeout>
           </properties>
           <quiet>true</quiet>
           <parallelThreads>1C</parallelThreads>
