@@ -40,7 +40,9 @@ class BindTest {
     CommStation node = nodes.node(on(0));
     int port = TestNodes.grpc(node).bind();
     GrpcComm second = TestNodes.grpc(nodes.node(on(port)));
-    assertThatThrownBy(second::bind).isInstanceOf(CommException.class).hasMessageContaining("use");
+    assertThatThrownBy(second::bind)
+        .isInstanceOf(CommException.class)
+        .hasMessageContainingAll("cannot listen", ":" + port);
 
     node.comm().close();
 

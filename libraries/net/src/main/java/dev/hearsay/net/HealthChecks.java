@@ -3,6 +3,7 @@ package dev.hearsay.net;
 
 import dev.hearsay.wire.tls.FailureText;
 import java.io.EOFException;
+import java.io.IOException;
 import java.net.SocketException;
 import java.nio.channels.ClosedChannelException;
 import java.util.regex.Pattern;
@@ -14,7 +15,7 @@ import java.util.regex.Pattern;
  */
 public final class HealthChecks {
 
-  /** Matches a reset that has no exception type of its own, and the alerts of an orderly close. */
+  /** Matches a reset that an adapter reports only as text, and the alerts of an orderly close. */
   private static final Pattern DISCONNECTED =
       Pattern.compile("Connection reset|Broken pipe|close_notify|user_canceled");
 
@@ -30,7 +31,21 @@ public final class HealthChecks {
     return root instanceof EOFException
         || root instanceof SocketException
         || root instanceof ClosedChannelException
+        || isSocketError(root)
         || DISCONNECTED.matcher(String.valueOf(root.getMessage())).find();
+  }
+
+  /**
+   * Returns whether the operating system failed a read or write. Where a {@code Socket} throws a
+   * {@link SocketException}, a channel throws a plain {@link IOException} in the user's language,
+   * so only the exception's origin identifies it. Netty's native transports have their own type.
+   */
+  private static boolean isSocketError(Throwable failure) {
+    StackTraceElement[] frames = failure.getStackTrace();
+    return failure.getClass().getSimpleName().equals("NativeIoException")
+        || (failure instanceof IOException
+            && frames.length > 0
+            && frames[0].getClassName().equals("sun.nio.ch.SocketDispatcher"));
   }
 
   /** Returns whether a TLS handshake failed because the client presented no certificate. */

@@ -84,16 +84,27 @@ public final class DurableFiles {
     }
     String text = String.valueOf(failure.getMessage());
     return UNSUPPORTED.stream().anyMatch(text.toLowerCase(Locale.ROOT)::contains)
-        || text.equals(translatedUnsupported());
+        || text.equals(translatedInvalidArgument())
+        || translatedNotSupported().endsWith(": " + text);
   }
 
   /** Provokes the usual error, because the operating system may translate its text. */
-  private static @Nullable String translatedUnsupported() {
+  private static @Nullable String translatedInvalidArgument() {
     try {
       forceReadOnly(Path.of("/dev/null"));
       return null;
     } catch (IOException unsupported) {
       return unsupported.getMessage();
+    }
+  }
+
+  /** Provokes the other error that Linux returns. Java puts a prefix before the system's text. */
+  private static String translatedNotSupported() {
+    try {
+      var ignored = Files.getAttribute(Path.of("/proc/version"), "user:none");
+      return "";
+    } catch (IOException | UnsupportedOperationException unsupported) {
+      return String.valueOf(unsupported.getMessage());
     }
   }
 

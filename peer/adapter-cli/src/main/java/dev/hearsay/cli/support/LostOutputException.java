@@ -4,7 +4,6 @@ package dev.hearsay.cli.support;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.Locale;
 
 /**
  * Thrown when standard output cannot be written, because its reader has exited or the disk is full.
@@ -20,7 +19,7 @@ public final class LostOutputException extends RuntimeException {
    * Returns whether the reader has closed the pipe, as {@code | head} does when it has read enough.
    */
   public boolean isReaderGone() {
-    return String.valueOf(getMessage()).toLowerCase(Locale.ROOT).contains("pipe");
+    return getCause() instanceof IOException failure && ClosedPipe.caused(failure);
   }
 
   /**
