@@ -236,6 +236,7 @@ public final class HearsayImage {
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:TieredStopAtLevel=1",
+            "-Dstderr.encoding=UTF-8",
             source.resolve(ASSEMBLER).toString(),
             source.toString(),
             target.toString());

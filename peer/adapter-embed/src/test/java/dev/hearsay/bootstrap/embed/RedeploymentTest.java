@@ -4,17 +4,16 @@ package dev.hearsay.bootstrap.embed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.fixtures.process.ChildProcess;
 import java.io.File;
 import java.lang.ref.WeakReference;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,29 +26,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class RedeploymentTest {
   @Test
-  void closedNodesLeaveNoThreadPortOrLockBehind(@TempDir Path directory) throws Exception {
-    Path output = directory.resolve("output");
-    Process server =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:SoftRefLRUPolicyMSPerMB=0",
-                "-cp",
-                System.getProperty("java.class.path"),
-                RedeploymentTest.class.getName(),
-                directory.toString(),
-                System.getProperty("embed.seed", "1"))
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    try {
-      boolean hasPassed = server.waitFor(4, TimeUnit.MINUTES) && server.exitValue() == 0;
-
-      assertThat(hasPassed).as("%s", Files.readString(output)).isTrue();
-    } finally {
-      server.destroyForcibly();
-    }
+  void closedNodesLeaveNoThreadPortOrLockBehind(@TempDir Path directory) {
+    ChildProcess.jvm(RedeploymentTest.class, "-Xmx256m", "-XX:SoftRefLRUPolicyMSPerMB=0")
+        .arguments(directory.toString(), System.getProperty("embed.seed", "1"))
+        .timeout(Duration.ofMinutes(4))
+        .run()
+        .expectSuccess();
   }
 
   /** Plays the servlet container. The arguments are a directory and a seed. */

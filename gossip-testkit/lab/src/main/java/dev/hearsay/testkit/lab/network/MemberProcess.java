@@ -145,7 +145,10 @@ public final class MemberProcess implements AutoCloseable {
   /** Returns the last line that the member logged, or an empty string if there is none. */
   public String lastWords() {
     try {
-      return Files.readString(log).lines().reduce("", (before, line) -> line);
+      // Unlike Files.readString, this tolerates a message in the encoding of the console.
+      return new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
+          .lines()
+          .reduce("", (before, line) -> line);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
