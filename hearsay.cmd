@@ -18,5 +18,5 @@ exit /b %errorlevel%
 
 :failed
 "%bin%javac.exe" --release 21 --version >nul 2>&1
-if errorlevel 1 echo hearsay: set JAVA_HOME to the directory of JDK 21 or newer; it is "%JAVA_HOME%" 1>&2
+if errorlevel 1 echo hearsay: install JDK 21 or newer, and set JAVA_HOME to its directory; JAVA_HOME is "%JAVA_HOME%" 1>&2
 exit /b 2

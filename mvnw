@@ -22,6 +22,7 @@ digest() {
 
 fetch() {
   if [ -n "${MVNW_REPOURL-}" ]; then
+    command -v curl >/dev/null 2>&1 || fail "install curl, which is needed to download Maven"
     curl -fsSL -o "$1/$zip" \
       "${MVNW_REPOURL%/}/org/apache/maven/apache-maven/$version/$zip" || fail "cannot fetch $zip"
   elif command -v mvn >/dev/null 2>&1; then
@@ -29,17 +30,19 @@ fetch() {
       -Dartifact="org.apache.maven:apache-maven:$version:zip:bin" -DoutputDirectory="$1") >&2 ||
       fail "mvn cannot fetch Maven $version"
   else
-    fail "requires MVNW_REPOURL (the root of a Maven repository) or an installed mvn to fetch Maven $version"
+    fail "mvn is not on the PATH: install Maven 3.8.6 or newer, or set MVNW_REPOURL to the root URL of a Maven repository"
   fi
 }
 
 if [ ! -x "$maven/bin/mvn" ]; then
+  jar=${JAVA_HOME:+$JAVA_HOME/bin/}jar
+  command -v "$jar" >/dev/null 2>&1 || fail "cannot find $jar: install JDK 21 or newer, and set JAVA_HOME to its directory"
   mkdir -p "$dists"
   work=$(mktemp -d "$dists/fetch.XXXXXX")
   trap 'rm -rf "$work"' EXIT
   fetch "$work"
   [ "$(digest "$work/$zip")" = "$sha512" ] || fail "$zip does not match the expected checksum"
-  (cd "$work" && "${JAVA_HOME:+$JAVA_HOME/bin/}jar" xf "$zip")
+  (cd "$work" && "$jar" xf "$zip")
   chmod +x "$work/apache-maven-$version/bin/mvn"
   [ -x "$maven/bin/mvn" ] || mv "$work/apache-maven-$version" "$maven"
   rm -rf "$work"

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
@@ -133,12 +132,13 @@ public final class BuildIfStale {
 
   /** Prints Maven's errors. If there are none, Maven did not start, and the log says why. */
   private static void printErrors(Path log) throws IOException {
-    List<String> lines = new String(Files.readAllBytes(log), UTF_8).lines().toList();
+    List<String> lines =
+        new String(Files.readAllBytes(log), System.getProperty("native.encoding")).lines().toList();
     List<String> errors = lines.stream().filter(line -> line.contains("ERROR")).toList();
     (errors.isEmpty() ? lines : errors).stream().limit(20).forEach(System.err::println);
     System.err.println(
         errors.isEmpty()
-            ? "hearsay: check that Maven is installed and on the PATH"
+            ? "hearsay: Maven did not start: install Maven 3.8.6 or newer, and put it on the PATH"
             : "hearsay: if a file is in use, stop the Hearsay processes that are running");
   }
 

@@ -13,5 +13,5 @@ if errorlevel 1 goto noJdk
 exit /b %errorlevel%
 
 :noJdk
->&2 echo check: set JAVA_HOME to the directory of JDK 21 or newer
+>&2 echo check: install JDK 21 or newer, and set JAVA_HOME to its directory
 exit /b 2

@@ -35,7 +35,7 @@ exit /b %errorlevel%
 exit /b 2
 
 :wrongJavaHome
->&2 echo hearsay: JAVA_HOME is "%JAVA_HOME%", but that directory does not contain bin\java.exe
+>&2 echo hearsay: JAVA_HOME is "%JAVA_HOME%", but that directory does not contain bin\java.exe: set it to the directory of Java 21 or newer
 exit /b 2
 
 :noJava

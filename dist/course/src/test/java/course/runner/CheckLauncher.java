@@ -4,6 +4,7 @@ package course.runner;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,9 +78,13 @@ public final class CheckLauncher {
     }
     maven.directory(project.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
     if (maven.start().waitFor() != 0) {
-      throw new IllegalStateException(
-          "Maven cannot find the libraries. Did you install Hearsay, as the setup describes? See "
-              + log);
+      String output = Files.readString(log, StandardCharsets.ISO_8859_1);
+      String problem =
+          output.contains("ERROR") && !output.contains("requires Maven version")
+              ? "Maven cannot find the libraries. Did you install Hearsay, as the setup describes?"
+              : "Maven is missing or too old: install Maven 3.8.6 or newer, and put it on the"
+                    + " PATH.";
+      throw new IllegalStateException(problem + " See " + log);
     }
   }
 

@@ -77,7 +77,8 @@ class BuildIfStaleTest {
 
     assertThat(List.of(first, launch()))
         .allSatisfy(result -> {
-          assertThat(result.text()).contains("from Maven", "the build failed");
+          assertThat(result.text())
+              .contains("from Maven", "install Maven 3.8.6", "the build failed");
           assertThat(result.exitCode()).isEqualTo(2);
         });
   }

@@ -113,6 +113,14 @@ class CheckoutLauncherTest {
   }
 
   @Test
+  void mavenThatDoesNotStartIsExplained() throws Exception {
+    Files.delete(jar);
+    write("bin/mvn", "#!/bin/sh\necho 'Unrecognized option: -ntp'\nexit 1\n");
+
+    assertThat(run("hearsay")).contains("Unrecognized option", "install Maven 3.8.6 or newer");
+  }
+
+  @Test
   void linkToTheScriptFindsTheCheckout() throws Exception {
     Files.createSymbolicLink(root.resolve("bin/my link"), Path.of("../hearsay"));
 
