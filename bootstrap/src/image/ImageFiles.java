@@ -449,7 +449,9 @@ public final class ImageFiles {
     boolean elsewhere =
         (name.matches("META-INF/native/.+") && !name.endsWith(ARM ? "aarch_64.so" : "x86_64.so"))
             || (name.matches("com/sun/jna/[^/]+-[^/]+/.+")
-                && !name.startsWith("com/sun/jna/linux-" + (ARM ? "aarch64/" : "x86-64/")));
+                && !name.startsWith("com/sun/jna/linux-" + (ARM ? "aarch64/" : "x86-64/")))
+            // Hearsay ships only the x86-64 build of Corretto.
+            || (ARM && name.endsWith("/libamazonCorrettoCryptoProvider.so"));
     boolean unused = signature || elsewhere || UNUSED_CLASSES.matcher(name).matches();
     return !entry.isDirectory() && !unused && !name.equals(JarFile.MANIFEST_NAME);
   }
