@@ -6,6 +6,9 @@ on:
   push:
     branches: [main]
   pull_request:
+  # A JDK update can break the build without any commit.
+  schedule:
+    - cron: "17 4 * * 1"
 
 permissions:
   contents: read
@@ -15,6 +18,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+        # The supported LTS releases, and the newest release.
+        java: [21, 25, 27]
         include:
           - {os: ubuntu-latest, shell: bash}
           - {os: macos-latest, shell: "zsh -e {0}"}
@@ -32,7 +38,8 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 21
+          java-version: ${{ matrix.java }}
+          check-latest: true
           cache: maven
       - run: ./hearsay demo
       - run: mvn -B verify
