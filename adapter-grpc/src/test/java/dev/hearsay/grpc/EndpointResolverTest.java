@@ -2,6 +2,7 @@
 package dev.hearsay.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchIOException;
 
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
@@ -108,7 +110,7 @@ class EndpointResolverTest {
     client.comm().dial(LINK, named.pinnedTo(TestNodes.HOST));
 
     client.recorder().awaitUp(LINK);
-    assertThat(nodes.failedDial(client, named.pinnedTo(SILENT))).contains("refused");
+    assertThat(nodes.failedDial(client, named.pinnedTo(SILENT))).contains(refusal());
     assertThat(nodes.failedDial(client, unnamed.pinnedTo(TestNodes.HOST)))
         .contains("two.addresses");
   }
@@ -130,7 +132,13 @@ class EndpointResolverTest {
   void reasonIsReportedIfNoAddressAcceptsTheConnection() {
     CommStation client = nodes.startedPlaintext();
 
-    assertThat(nodes.failedDial(client, Endpoint.of("two.addresses", 1))).contains("refused");
+    assertThat(nodes.failedDial(client, Endpoint.of("two.addresses", 1))).contains(refusal());
+  }
+
+  /** Returns the operating system's message for a refused connection, in the user's language. */
+  private static String refusal() {
+    return String.valueOf(
+        catchIOException(() -> new Socket(TestNodes.HOST, 1).close()).getMessage());
   }
 
   @ParameterizedTest

@@ -405,7 +405,8 @@ class EmbeddedNodeTest {
               .endpoint("localhost:0"),
           "no.crt");
       assertStartFails(
-          EmbeddedNode.member("Org1MSP", network.peer(1)).endpoint(running.endpoint()), "use");
+          EmbeddedNode.member("Org1MSP", network.peer(1)).endpoint(running.endpoint()),
+          "cannot listen on " + running.endpoint());
       assertStartFails(
           network.first().channel(network.genesis()).channel(network.genesis()), "specified twice");
       assertStartFails(
