@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.ByteBuffer;
 import java.nio.channels.Pipe;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -44,19 +45,21 @@ final class ClosedPipe {
 
   /**
    * On Windows, a {@link Pipe} is a pair of sockets, so only a child process has a real pipe. The
-   * message depends on whether the reader exits during the write or before it.
+   * message depends on whether the reader exits during the write or before it. This reader exits
+   * after one line, so two writes produce both messages.
    */
   private static List<String> windowsMessages() throws IOException {
     Process reader =
-        new ProcessBuilder("cmd.exe", "/d", "/c", "exit")
+        new ProcessBuilder("cmd.exe", "/d", "/c", "set", "/p", "line=")
             .redirectErrorStream(true)
             .redirectOutput(Redirect.DISCARD)
             .start();
+    byte[] lines = "\r\n".repeat(MORE_THAN_A_PIPE_HOLDS).getBytes(StandardCharsets.US_ASCII);
     List<String> messages = new ArrayList<>();
     try (OutputStream pipe = reader.getOutputStream()) {
       for (int write = 0; write < 2; write++) {
         try {
-          pipe.write(new byte[MORE_THAN_A_PIPE_HOLDS]);
+          pipe.write(lines);
         } catch (IOException expected) {
           messages.add(String.valueOf(expected.getMessage()));
         }
