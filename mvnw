@@ -28,7 +28,7 @@ fetch() {
   elif command -v mvn >/dev/null 2>&1; then
     (cd "$1" && mvn -B -q "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy" \
       -Dartifact="org.apache.maven:apache-maven:$version:zip:bin" -DoutputDirectory="$1") >&2 ||
-      fail "mvn cannot fetch Maven $version"
+      fail "mvn cannot fetch Maven $version: install Maven 3.8.6 or newer, or set MVNW_REPOURL"
   else
     fail "mvn is not on the PATH: install Maven 3.8.6 or newer, or set MVNW_REPOURL to the root URL of a Maven repository"
   fi

@@ -134,6 +134,9 @@ public final class BuildIfStale {
   private static void printErrors(Path log) throws IOException {
     List<String> lines =
         new String(Files.readAllBytes(log), System.getProperty("native.encoding")).lines().toList();
+    if (lines.stream().anyMatch(line -> line.contains("requires Maven version"))) {
+      fail("Maven is too old: install Maven 3.8.6 or newer, and put it on the PATH");
+    }
     List<String> errors = lines.stream().filter(line -> line.contains("ERROR")).toList();
     (errors.isEmpty() ? lines : errors).stream().limit(20).forEach(System.err::println);
     System.err.println(

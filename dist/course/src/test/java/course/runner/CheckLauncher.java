@@ -4,7 +4,6 @@ package course.runner;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -78,13 +77,17 @@ public final class CheckLauncher {
     }
     maven.directory(project.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
     if (maven.start().waitFor() != 0) {
-      String output = Files.readString(log, StandardCharsets.ISO_8859_1);
-      String problem =
-          output.contains("ERROR") && !output.contains("requires Maven version")
-              ? "Maven cannot find the libraries. Did you install Hearsay, as the setup describes?"
-              : "Maven is missing or too old: install Maven 3.8.6 or newer, and put it on the"
-                    + " PATH.";
-      throw new IllegalStateException(problem + " See " + log);
+      String output = new String(Files.readAllBytes(log), System.getProperty("native.encoding"));
+      if (!output.contains("ERROR") || output.contains("requires Maven version")) {
+        output.lines().limit(5).forEach(System.err::println);
+        throw new IllegalStateException(
+            "Maven did not start, or is too old: install Maven 3.8.6 or newer, and put it on the"
+                + " PATH. See "
+                + log);
+      }
+      throw new IllegalStateException(
+          "Maven cannot find the libraries. Did you install Hearsay, as the setup describes? See "
+              + log);
     }
   }
 

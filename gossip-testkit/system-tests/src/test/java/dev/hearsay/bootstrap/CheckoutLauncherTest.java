@@ -121,6 +121,14 @@ class CheckoutLauncherTest {
   }
 
   @Test
+  void mavenThatIsTooOldForAPluginIsToldTheVersionThatTheBuildNeeds() throws Exception {
+    Files.delete(jar);
+    write("bin/mvn", "#!/bin/sh\necho '[ERROR] requires Maven version 3.6.3'\nexit 1\n");
+
+    assertThat(run("hearsay")).contains("install Maven 3.8.6 or newer").doesNotContain("3.6.3");
+  }
+
+  @Test
   void linkToTheScriptFindsTheCheckout() throws Exception {
     Files.createSymbolicLink(root.resolve("bin/my link"), Path.of("../hearsay"));
 
