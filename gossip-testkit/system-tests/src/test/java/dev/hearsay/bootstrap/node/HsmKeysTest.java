@@ -30,8 +30,12 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -206,24 +210,43 @@ class HsmKeysTest extends NodeFixture {
     }
   }
 
-  /** SoftHSM blocks in {@code C_Initialize} while its configuration file is an empty pipe. */
+  /**
+   * SoftHSM blocks in {@code C_Initialize} while another process has locked a token's file. Its
+   * configuration file is a pipe, which shows when that call has begun. SoftHSM must not block on
+   * the pipe itself, because with a recent glibc, no process can exit while it is in {@code fgets}.
+   */
   @Test
-  @SuppressWarnings("try") // the pipe only has to stay open
   @EnabledOnOs(
       value = {OS.LINUX, OS.MAC},
       disabledReason = "needs mkfifo")
   void nodeCanBeStoppedWhileItsHsmBlocksTheStart() throws Exception {
     Path pipe = temporary.resolve("softhsm2.conf");
     ChildProcess.of("mkfifo", pipe.toString()).run().expectSuccess();
-    try (ChildProcess node =
+    Path tokens = temporary.resolve("tokens");
+    Path file = Files.createDirectories(tokens.resolve("locked")).resolve("generation");
+    try (FileChannel token = FileChannel.open(Files.createFile(file), StandardOpenOption.WRITE);
+        FileLock ignored = token.lock();
+        ChildProcess node =
             Cli.process("node", "--config", config())
                 .environment(Map.of("SOFTHSM2_CONF", pipe.toString()))
-                .start();
-        OutputStream ignored = openOnceItIsRead(pipe)) {
+                .start()) {
+      try (OutputStream configuration = openOnceItIsRead(pipe)) {
+        configuration.write(
+            ("directories.tokendir = " + tokens + "\n").getBytes(StandardCharsets.UTF_8));
+      }
+      if (OS.LINUX.isCurrentOs()) {
+        await().atMost(TIMEOUT).until(() -> isWaitingForALock(node));
+      }
+
       node.terminate();
 
       assertThat(node.awaitExit()).as(node.output()).isZero();
     }
+  }
+
+  private static boolean isWaitingForALock(ChildProcess process) throws IOException {
+    return Files.readAllLines(Path.of("/proc/locks")).stream()
+        .anyMatch(line -> line.contains("->") && line.contains(" " + process.handle().pid() + " "));
   }
 
   private static OutputStream openOnceItIsRead(Path pipe) throws Exception {
