@@ -7,6 +7,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -133,7 +134,9 @@ public final class BuildIfStale {
   /** Prints Maven's errors. If there are none, Maven did not start, and the log says why. */
   private static void printErrors(Path log) throws IOException {
     List<String> lines =
-        new String(Files.readAllBytes(log), System.getProperty("native.encoding")).lines().toList();
+        new String(Files.readAllBytes(log), Charset.forName(System.getProperty("native.encoding")))
+            .lines()
+            .toList();
     if (lines.stream().anyMatch(line -> line.contains("requires Maven version"))) {
       fail("Maven is too old: install Maven 3.8.6 or newer, and put it on the PATH");
     }

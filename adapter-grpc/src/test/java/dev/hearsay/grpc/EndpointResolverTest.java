@@ -138,7 +138,8 @@ class EndpointResolverTest {
   /** Returns the operating system's message for a refused connection, in the user's language. */
   private static String refusal() {
     return String.valueOf(
-        catchIOException(() -> new Socket(TestNodes.HOST, 1).close()).getMessage());
+        catchIOException(() -> new Socket(InetAddress.getLoopbackAddress(), 1).close())
+            .getMessage());
   }
 
   @ParameterizedTest

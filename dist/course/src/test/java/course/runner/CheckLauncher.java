@@ -4,6 +4,7 @@ package course.runner;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,7 +78,9 @@ public final class CheckLauncher {
     }
     maven.directory(project.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
     if (maven.start().waitFor() != 0) {
-      String output = new String(Files.readAllBytes(log), System.getProperty("native.encoding"));
+      String output =
+          new String(
+              Files.readAllBytes(log), Charset.forName(System.getProperty("native.encoding")));
       if (!output.contains("ERROR") || output.contains("requires Maven version")) {
         output.lines().limit(5).forEach(System.err::println);
         throw new IllegalStateException(
