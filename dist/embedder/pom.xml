@@ -83,6 +83,17 @@
             <!-- .ci/packaged builds and runs this example. -->
             <pomExclude>docs/examples/spring-boot/pom.xml</pomExclude>
           </pomExcludes>
+          <!-- The projects to copy. Otherwise, the plugin follows each ../pom.xml and copies the whole checkout, which
+               fails if another module's build deletes a file in the meantime. -->
+          <collectedProjects>
+            <collectedProject>dist/embedder/program/pom.xml</collectedProject>
+            <collectedProject>dist/course/pom.xml</collectedProject>
+            <collectedProject>docs/examples/embedded-node/pom.xml</collectedProject>
+            <collectedProject>docs/examples/fabric-client-test/pom.xml</collectedProject>
+            <collectedProject>docs/examples/gossip-service/pom.xml</collectedProject>
+            <collectedProject>docs/examples/metrics-plugin/pom.xml</collectedProject>
+            <collectedProject>docs/examples/unix-socket-transport/pom.xml</collectedProject>
+          </collectedProjects>
           <cloneProjectsTo>${project.build.directory}/programs</cloneProjectsTo>
           <cloneClean>true</cloneClean>
           <goals>
