@@ -24,11 +24,19 @@ final class ClosedPipe {
 
   static boolean caused(IOException failure) {
     String message = String.valueOf(failure.getMessage());
+    return message.toLowerCase(Locale.ROOT).contains("pipe") || Provoked.MESSAGES.contains(message);
+  }
+
+  /** Provokes the failure once, on first use. On a full disk, a node fails to print every line. */
+  private static final class Provoked {
+    static final List<String> MESSAGES = List.copyOf(messages());
+  }
+
+  private static List<String> messages() {
     try {
-      return message.toLowerCase(Locale.ROOT).contains("pipe")
-          || (File.separatorChar == '\\' ? windowsMessages() : unixMessages()).contains(message);
+      return File.separatorChar == '\\' ? windowsMessages() : unixMessages();
     } catch (IOException cannotCreatePipe) {
-      return false;
+      return List.of();
     }
   }
 
