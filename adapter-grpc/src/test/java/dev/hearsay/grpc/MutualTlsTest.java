@@ -86,9 +86,8 @@ class MutualTlsTest {
     String failure = nodes.failedDial(client, node.endpoint());
 
     // A TLS 1.3 client sends data before it learns of the rejection, so the server resets the
-    // connection. Windows then discards the alert if the client has not read it yet, and may
-    // describe the reset in the user's language.
-    if (!OS.WINDOWS.isCurrentOs()) {
+    // connection. Windows then discards the alert if the client has not read it yet.
+    if (!(OS.WINDOWS.isCurrentOs() && failure.contains("Connection reset"))) {
       assertThat(failure).contains("does not accept this node's TLS certificate");
     }
     CommReport.Refused refused = awaitRefused(node);
