@@ -10,11 +10,13 @@ import dev.hearsay.crypto.msp.PrivateKeySource;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureProvider;
+import dev.hearsay.crypto.signature.SigningFunction;
 import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,6 +88,30 @@ public record BcCrypto(
             .map(org -> Msp.of(MspFolder.organization(org.folder(), org.mspId()), provider))
             .toList();
     return of(self, new TrustRegistry(own, direct, provider, settings.maxCachedMembers()));
+  }
+
+  /**
+   * Loads an MSP directory that needs no private key, because a function signs for the node. The
+   * function is called once to check that its key matches the certificate.
+   *
+   * @throws CryptoConfigurationException if the directory cannot be used, or that check fails
+   */
+  public static BcCrypto withSigner(CryptoSettings settings, SigningFunction signer) {
+    return withSigner(
+        settings, signer, SignatureProvider.select(ProviderPreference.AUTO), Instant.now());
+  }
+
+  /**
+   * Works like {@link #withSigner(CryptoSettings, SigningFunction)}, with the provider that
+   * verifies signatures and the current time.
+   */
+  public static BcCrypto withSigner(
+      CryptoSettings settings, SigningFunction signer, SignatureProvider provider, Instant now) {
+    Objects.requireNonNull(signer, "signer");
+    MspFolder folder = MspFolder.withoutKey(settings.mspFolder(), settings.mspId());
+    Msp own = Msp.of(folder.configuration(), provider);
+    SigningIdentity self = SigningIdentity.withSigner(folder, own, signer, provider, now);
+    return open(folder, own, self, settings, provider, now);
   }
 
   /**

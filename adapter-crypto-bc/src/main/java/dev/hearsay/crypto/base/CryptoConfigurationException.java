@@ -4,6 +4,9 @@ package dev.hearsay.crypto.base;
 /**
  * Thrown when a node's certificates, keys or settings cannot be used. The message is a single line
  * that tells the operator where the problem is, what is wrong and how to fix it.
+ *
+ * <p>If the cause is a {@link dev.hearsay.domain.port.SigningException}, a key outside the process
+ * was unavailable, and the same settings may work later.
  */
 public final class CryptoConfigurationException extends RuntimeException {
 

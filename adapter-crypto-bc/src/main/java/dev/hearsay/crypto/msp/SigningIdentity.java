@@ -3,15 +3,25 @@ package dev.hearsay.crypto.msp;
 
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.signature.SignatureProvider;
+import dev.hearsay.crypto.signature.SigningFunction;
 import dev.hearsay.crypto.signature.SigningKey;
 import dev.hearsay.crypto.x509.Certificate;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.port.SigningException;
 import dev.hearsay.wire.HashFunction;
 import java.nio.file.Path;
+import java.security.KeyException;
+import java.security.NoSuchAlgorithmException;
+import java.security.NoSuchProviderException;
+import java.security.UnrecoverableKeyException;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.security.auth.login.LoginException;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
 /**
@@ -22,6 +32,7 @@ import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
  * @param key the private key
  */
 public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
+  private static final int MAX_CAUSE_DEPTH = 32;
 
   /**
    * Loads a signing identity from a member's MSP directory.
@@ -65,8 +76,24 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
   public static SigningIdentity of(
       MspFolder folder, Msp msp, PrivateKeySource keys, SignatureProvider provider, Instant now) {
     Member member = validate(folder.certificate(), msp, provider, now);
-    SigningKey key = externalKey(member.certificate(), folder.certificate(), msp, keys, provider);
-    return new SigningIdentity(member.identity(), key);
+    SubjectPublicKeyInfo certified = member.certificate().publicKey();
+    PrivateKeySource.Found found =
+        keys.find(HashFunction.SHA256.hash(Bytes.wrap(certified.getPublicKeyData().getOctets())));
+    return withExternalKey(
+        member,
+        folder.certificate(),
+        () -> provider.signingKey(found.key(), found.signer(), certified, msp.hashFamily()));
+  }
+
+  /** Works like {@link #of(MspFolder, Msp, SignatureProvider, Instant)}, but with a function. */
+  @InternalApi
+  public static SigningIdentity withSigner(
+      MspFolder folder, Msp msp, SigningFunction signer, SignatureProvider provider, Instant now) {
+    Member member = validate(folder.certificate(), msp, provider, now);
+    return withExternalKey(
+        member,
+        folder.certificate(),
+        () -> provider.remoteKey(signer, member.certificate().publicKey(), msp.hashFamily()));
   }
 
   private static Member validate(MspPart file, Msp msp, SignatureProvider provider, Instant now) {
@@ -115,27 +142,41 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
         .orElseThrow(() -> keyMissing(folder, certificate));
   }
 
-  private static SigningKey externalKey(
-      Certificate certificate,
-      MspPart file,
-      Msp msp,
-      PrivateKeySource keys,
-      SignatureProvider provider) {
-    SubjectPublicKeyInfo certified = certificate.publicKey();
-    PrivateKeySource.Found found =
-        keys.find(HashFunction.SHA256.hash(Bytes.wrap(certified.getPublicKeyData().getOctets())));
+  private static SigningIdentity withExternalKey(
+      Member member, MspPart file, Supplier<Optional<SigningKey>> key) {
+    Certificate certificate = member.certificate();
     try {
-      return provider
-          .signingKey(found.key(), found.signer(), certified, msp.hashFamily())
+      return key.get()
+          .map(matching -> new SigningIdentity(member.identity(), matching))
           .orElseThrow(() ->
               file.unusable(
                   "this node's private key does not match the certificate " + certificate,
                   "use a key and a certificate from the same enrollment"));
-    } catch (SigningException unusable) {
-      throw file.unusable(
-          "the private key of " + certificate + " cannot be used: " + unusable.getMessage(),
-          "use a key that can sign, and a provider that accepts it");
+    } catch (SigningException failure) {
+      String reason =
+          "the private key of " + certificate + " cannot be used: " + failure.getMessage();
+      if (isMisconfiguration(failure)) {
+        throw file.unusable(reason, "use a key that can sign, and a provider that accepts it");
+      }
+      CryptoConfigurationException temporary =
+          file.unusable(reason, "check the signer and the connection to it");
+      temporary.initCause(failure);
+      throw temporary;
     }
+  }
+
+  /** Recognizes a wrong key, provider or PIN. Retrying cannot help, and could lock the PIN. */
+  private static boolean isMisconfiguration(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .limit(MAX_CAUSE_DEPTH)
+        .anyMatch(cause ->
+            cause instanceof KeyException
+                || cause instanceof UnrecoverableKeyException
+                || cause instanceof NoSuchAlgorithmException
+                || cause instanceof NoSuchProviderException
+                || cause instanceof LoginException
+                // PKCS #11 providers, including the JDK's, have no public exception type for this.
+                || String.valueOf(cause.getMessage()).contains("CKR_PIN_"));
   }
 
   private static CryptoConfigurationException keyMissing(

@@ -378,6 +378,17 @@ public final class SignatureProvider {
         .flatMap(key -> SigningKey.external(key, secret, signer, hash()));
   }
 
+  /**
+   * Returns a key that signs with a function, or empty if its signatures do not match {@code info}.
+   *
+   * @throws dev.hearsay.domain.port.SigningException if the function fails
+   */
+  @InternalApi
+  public Optional<SigningKey> remoteKey(
+      SigningFunction function, SubjectPublicKeyInfo info, HashFamily family) {
+    return verificationKey(info, family).flatMap(key -> SigningKey.external(key, function, hash()));
+  }
+
   private Optional<SigningKey> signingKey(PrivateKeyInfo secret, VerificationKey key) {
     try {
       PrivateKey parsed = key.library().privateKey(key.algorithm(), secret.getEncoded());

@@ -4,6 +4,7 @@ package dev.hearsay.crypto.signature;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PeerIdentity;
 import java.security.GeneralSecurityException;
+import java.security.KeyException;
 import java.security.PublicKey;
 
 /** The public key of an identity, used to verify signatures. Immutable and thread-safe. */
@@ -64,11 +65,11 @@ public final class VerificationKey {
   }
 
   /** Converts a signature created by the library to its canonical form. */
-  Bytes canonical(Bytes raw) {
+  Bytes canonical(Bytes raw) throws KeyException {
     return supported
         .form()
         .of(raw)
-        .orElseThrow(
-            () -> new IllegalStateException(library().name() + " created an invalid signature"));
+        .orElseThrow(() ->
+            new KeyException("the key created an invalid signature; ECDSA requires ASN.1 DER"));
   }
 }

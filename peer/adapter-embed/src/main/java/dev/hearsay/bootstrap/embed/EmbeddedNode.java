@@ -14,7 +14,6 @@ import dev.hearsay.application.startup.FullNode;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.block.BlockHeadline;
-import dev.hearsay.crypto.msp.PrivateKeySource;
 import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.crypto.signature.SignatureProvider;
@@ -125,7 +124,7 @@ public final class EmbeddedNode implements AutoCloseable {
   private static CryptoAdapter bouncyCastle(
       String mspId,
       Path folder,
-      @Nullable PrivateKeySource keys,
+      NodeBuilder.@Nullable ExternalKey keys,
       @Nullable SignatureAlgorithm algorithm) {
     CryptoSettings settings = CryptoSettings.of(folder, mspId);
     SignatureProvider fabricProvider =
@@ -136,7 +135,7 @@ public final class EmbeddedNode implements AutoCloseable {
     BcCrypto crypto =
         keys == null
             ? BcCrypto.open(settings, provider, Instant.now())
-            : BcCrypto.open(settings, keys, provider, Instant.now());
+            : keys.open(settings, provider, Instant.now());
     return crypto.adapter();
   }
 
@@ -154,7 +153,7 @@ public final class EmbeddedNode implements AutoCloseable {
           if (keys != null || algorithm != null) {
             throw new IllegalStateException(
                 "the PEM files determine the key and its algorithm: call neither privateKey nor"
-                    + " algorithm");
+                    + " algorithm nor signer");
           }
           return BcCrypto.fromPem(organization, certificate, key, caBundle).adapter();
         };

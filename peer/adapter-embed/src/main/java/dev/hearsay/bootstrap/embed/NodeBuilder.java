@@ -23,8 +23,12 @@ import dev.hearsay.application.startup.FullNode;
 import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.application.startup.StartupPlan;
 import dev.hearsay.bootstrap.settings.ConfigurationException;
+import dev.hearsay.crypto.BcCrypto;
+import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.msp.PrivateKeySource;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
+import dev.hearsay.crypto.signature.SignatureProvider;
+import dev.hearsay.crypto.signature.SigningFunction;
 import dev.hearsay.domain.InternalSettings;
 import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.discovery.SelfDescription;
@@ -56,6 +60,7 @@ import dev.hearsay.wire.config.FabricBlockFormat;
 import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.Provider;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -85,7 +90,7 @@ public final class NodeBuilder {
   private NodeSettings settings = NodeSettings.defaults();
   private Function<NodeSettings, StrategyProvider> strategies =
       node -> node.push().strategyProvider();
-  private @Nullable PrivateKeySource keys;
+  private @Nullable ExternalKey keys;
   private @Nullable SignatureAlgorithm algorithm;
   private @Nullable TransportSecurity security;
   private @Nullable ListenAddress endpoint;
@@ -125,7 +130,13 @@ public final class NodeBuilder {
      * @param keys the source of the private key, or null to use the MSP directory
      * @param algorithm the key algorithm, or null for one that Fabric supports
      */
-    CryptoAdapter open(@Nullable PrivateKeySource keys, @Nullable SignatureAlgorithm algorithm);
+    CryptoAdapter open(@Nullable ExternalKey keys, @Nullable SignatureAlgorithm algorithm);
+  }
+
+  /** Opens an MSP directory whose private key is elsewhere. */
+  @FunctionalInterface
+  interface ExternalKey {
+    BcCrypto open(CryptoSettings msp, SignatureProvider provider, Instant now);
   }
 
   /** Creates a builder for a node with the given identity. */
@@ -398,8 +409,7 @@ public final class NodeBuilder {
    * registered security provider that supports the key.
    */
   public NodeBuilder privateKey(PrivateKey key) {
-    keys = ski -> new PrivateKeySource.Found(key, null);
-    return this;
+    return keySource(ski -> new PrivateKeySource.Found(key, null));
   }
 
   /**
@@ -407,7 +417,17 @@ public final class NodeBuilder {
    * does not have to be registered.
    */
   public NodeBuilder privateKey(PrivateKey key, Provider signer) {
-    keys = ski -> new PrivateKeySource.Found(key, signer);
+    return keySource(ski -> new PrivateKeySource.Found(key, signer));
+  }
+
+  private NodeBuilder keySource(PrivateKeySource source) {
+    keys = (msp, provider, now) -> BcCrypto.open(msp, source, provider, now);
+    return this;
+  }
+
+  /** Signs with a function instead of a private key, for example in a key management service. */
+  public NodeBuilder signer(SigningFunction signer) {
+    keys = (msp, provider, now) -> BcCrypto.withSigner(msp, signer, provider, now);
     return this;
   }
 
