@@ -91,11 +91,21 @@ abstract class CryptoMessageContract extends CryptoRoleContract {
         valid,
         starts.apply(self.with(same -> same.withIssuerKey(algorithm.newKey()))));
     assertRejected(
-        "a private key that does not match the local certificate",
-        valid,
-        starts.apply(self.sibling().withPem(self.pem())));
+        "a private key that does not match the local certificate", valid, startsWithWrongKey());
     assertRejected(
         "a local certificate that is revoked", valid, starts(local.revoking(self), self));
+  }
+
+  /** A remote adapter ignores the key file, and may sign with the right key all the same. */
+  private Answers startsWithWrongKey() {
+    TestNode started;
+    try {
+      started = newNode(local, self.sibling().withPem(self.pem()));
+    } catch (RuntimeException refused) {
+      return Answers.refusal("create()", refused);
+    }
+    return new Answers()
+        .ask("create()", () -> !self.key().hasSigned(MESSAGE, started.crypto().sign(MESSAGE)));
   }
 
   private Answers starts(TestMsp msp, TestMember identity) {

@@ -10,12 +10,14 @@ import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import dev.hearsay.domain.provider.CryptoProvider;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +58,7 @@ abstract class CryptoTestBed {
   TestNode node;
 
   private Path directory;
+  private final List<TestNode> nodes = new ArrayList<>();
 
   /** The optional features that the current test's valid input needs. */
   private final Set<CryptoFeature> needed = EnumSet.noneOf(CryptoFeature.class);
@@ -93,6 +96,12 @@ abstract class CryptoTestBed {
     node.join(channel);
   }
 
+  @AfterEach
+  void releaseAdapters() {
+    nodes.forEach(TestNode::release);
+    nodes.clear();
+  }
+
   // ---- fixtures
 
   /** All root CAs have the same name, so only their keys tell them apart. */
@@ -106,7 +115,9 @@ abstract class CryptoTestBed {
   }
 
   TestNode newNode(TestMsp msp, TestMember self) {
-    return TestNode.create(provider(), directory, msp, self);
+    TestNode created = TestNode.create(provider(), directory, msp, self);
+    nodes.add(created);
+    return created;
   }
 
   Bytes transaction(ChannelId channel, String data) {

@@ -37,6 +37,7 @@ import java.util.function.Predicate;
  */
 final class TestNode {
 
+  private final CryptoProvider provider;
   private final CryptoAdapter adapter;
   private final MessageCryptoService crypto;
   private final Map<ChannelId, ChannelConfig> channels = new HashMap<>();
@@ -46,7 +47,8 @@ final class TestNode {
 
   private long sequence = 100;
 
-  private TestNode(CryptoAdapter adapter) {
+  private TestNode(CryptoProvider provider, CryptoAdapter adapter) {
+    this.provider = provider;
     this.adapter = adapter;
     this.crypto = adapter.service();
   }
@@ -57,9 +59,19 @@ final class TestNode {
       Path directory = Files.createTempDirectory(parent, "node");
       TestConfig config = new TestConfig(msp.org(), directory, 0, null, 100 << 20);
       msp.write(config.mspFolder(), self, config.keystore());
-      return new TestNode(provider.create(config));
+      return new TestNode(provider, provider.create(config));
     } catch (IOException e) {
       throw new AssertionError("the contract cannot write to " + parent, e);
+    }
+  }
+
+  /** Releases the adapter. As in a node, a failure is only logged. */
+  void release() {
+    try {
+      provider.release(adapter);
+    } catch (Exception | LinkageError | AssertionError failure) {
+      System.getLogger(CryptoContract.class.getName())
+          .log(System.Logger.Level.WARNING, "release() failed: {0}", failure.toString());
     }
   }
 

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.contracts;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.policy.Principal.Role;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
@@ -15,6 +17,8 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -161,5 +165,41 @@ final class CryptoContractTest {
   void unknownKeyAlgorithmNamesTheMethodToOverride() {
     assertThatThrownBy(() -> TestAlgorithm.named("sm2"))
         .hasMessageContaining("override algorithm()");
+  }
+
+  /** Like a key service, keeps the first key of each certificate. Releasing always fails. */
+  private static final class Remote implements CryptoProvider {
+    private final Map<PkiId, CryptoAdapter> byCertificate = new HashMap<>();
+    private int unreleased;
+
+    @Override
+    public String name() {
+      return "remote";
+    }
+
+    @Override
+    public CryptoAdapter create(ConfiguredNode node) {
+      CryptoAdapter loaded = new Provider(Omission.OWN_KEY).create(node);
+      unreleased++;
+      return byCertificate.computeIfAbsent(loaded.service().self().pkiId(), first -> loaded);
+    }
+
+    @Override
+    public void release(CryptoAdapter adapter) {
+      unreleased--;
+      throw new IllegalStateException("the service is gone");
+    }
+  }
+
+  @Test
+  void remoteAdapterPassesAndIsReleased(@TempDir Path directory) {
+    Remote remote = new Remote();
+    CryptoContract contract = contract(remote, Set.of(), directory);
+
+    contract.nodeDoesNotStartWithUnusableCredentials();
+    assertThat(remote.unreleased).isGreaterThan(1);
+    contract.releaseAdapters();
+
+    assertThat(remote.unreleased).isZero();
   }
 }
