@@ -91,7 +91,19 @@ public final class StreamComm implements Comm, Comm.Resolver, TlsTrust {
   @Override
   public void start(CommListener listener) {
     events.open(listener);
-    acceptor = Acceptor.start(transport, host, port, settings, this::onRejected, this::serve);
+    acceptor =
+        Acceptor.start(
+            transport, host, port, settings, this::onRejected, this::onAcceptFailed, this::serve);
+  }
+
+  private void onAcceptFailed(String detail) {
+    events.report(node -> {
+      if (node instanceof CommListener.AcceptFailures failures) {
+        failures.acceptFailed(detail);
+      } else {
+        node.refused(Rejection.OVERLOADED, "any host", detail);
+      }
+    });
   }
 
   private void onRejected(Rejection reason, String remoteHost, String detail) {

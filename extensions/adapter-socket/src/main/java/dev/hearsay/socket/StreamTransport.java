@@ -23,7 +23,8 @@ import java.nio.channels.SocketChannel;
 public interface StreamTransport extends TransportProvider {
 
   /**
-   * Starts listening.
+   * Starts listening. If {@link Server#accept} fails several times in a row, the node closes that
+   * server and calls this method again with the same address, until a call succeeds.
    *
    * @param address the local host and port. The port is never 0: for a node that can use any free
    *     port, this method is called with random ports until a call succeeds

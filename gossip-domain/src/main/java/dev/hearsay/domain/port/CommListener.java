@@ -85,4 +85,20 @@ public interface CommListener {
    * @param remoteHost the remote socket address without its port
    */
   default void deliverCalled(String remoteHost) {}
+
+  /**
+   * A listener that also learns when the transport cannot accept connections. If a wrapper hides
+   * this capability, the transport reports a {@linkplain #refused rejection} instead.
+   */
+  @InternalApi
+  interface AcceptFailures {
+
+    /**
+     * Reports a failure after which the transport will try again. An implementation must rate-limit
+     * its logging.
+     *
+     * @param detail a one-line description for the log
+     */
+    void acceptFailed(String detail);
+  }
 }
