@@ -47,6 +47,9 @@ public final class EventListeners extends ForwardingMetrics {
   private final List<Delivery> deliveries = new CopyOnWriteArrayList<>();
   private final CompletableFuture<Throwable> overflow = new CompletableFuture<>();
 
+  private final FinalEvents finalEvents = new FinalEvents();
+  private volatile boolean hasSuccessor;
+
   /** For each listener, completes when it has returned from its backlog. Used only for closing. */
   private final Map<Delivery, CompletableFuture<?>> closing = new LinkedHashMap<>();
 
@@ -111,6 +114,7 @@ public final class EventListeners extends ForwardingMetrics {
   @Override
   public void on(GossipEvent event) {
     Arguments.requirePresent("event", event);
+    finalEvents.observe(event);
     super.on(event);
   }
 
@@ -161,8 +165,16 @@ public final class EventListeners extends ForwardingMetrics {
     });
   }
 
+  /** Records that another node will use the same listeners, which need the {@link FinalEvents}. */
+  public void expectSuccessor() {
+    hasSuccessor = true;
+  }
+
   /** Delivers the events that stopping the node has caused, and ends the listeners' threads. */
   void close() {
+    if (hasSuccessor) {
+      finalEvents.toList().forEach(this::on);
+    }
     List<Delivery> open = deliveries.stream().filter(each -> !each.queue().isClosed()).toList();
     queues.forEach(ListenerQueue::closeWhenDelivered);
     Deadline deadline = Deadline.after(LAST_EVENTS_TIMEOUT);
