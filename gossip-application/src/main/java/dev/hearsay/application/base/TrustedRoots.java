@@ -37,8 +37,9 @@ public final class TrustedRoots {
     next.put(channel, certificates);
     next.remove(channel, List.of());
     Stream<Bytes> roots = next.values().stream().flatMap(List::stream);
-    transport.replaceTrusted(
-        Stream.concat(transport.configured().stream(), roots).distinct().toList());
+    List<Bytes> configured = AdapterException.call(transport, "configured", transport::configured);
+    List<Bytes> all = Stream.concat(configured.stream(), roots).distinct().toList();
+    AdapterException.runRefusable(transport, "replaceTrusted", () -> transport.replaceTrusted(all));
     byChannel = next;
     return previous;
   }

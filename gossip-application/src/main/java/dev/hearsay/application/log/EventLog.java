@@ -328,19 +328,8 @@ public final class EventLog implements InlineListener {
     if (logger.isEnabledForLevel(level)) {
       repeats
           .tryPass(new Subject(what, printable(who)), elapsedNanos.getAsLong())
-          .ifPresent(before -> log(level, line + repetitions(before)));
+          .ifPresent(before -> log(level, line + before.asSuffix()));
     }
-  }
-
-  private static String repetitions(RepeatFilter.Suppressed before) {
-    StringBuilder text = new StringBuilder();
-    if (before.same() > 0) {
-      text.append(" [repeated ").append(before.same()).append(" more times]");
-    }
-    if (before.others() > 0) {
-      text.append(" [").append(before.others()).append(" similar lines omitted]");
-    }
-    return text.toString();
   }
 
   /**

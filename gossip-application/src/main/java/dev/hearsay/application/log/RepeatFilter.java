@@ -2,6 +2,7 @@
 
 package dev.hearsay.application.log;
 
+import dev.hearsay.domain.InternalApi;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -51,7 +52,15 @@ public final class RepeatFilter<K> {
    * @param others the occurrences of subjects that the filter had no room to track, counted since
    *     any subject last passed
    */
-  public record Suppressed(long same, long others) {}
+  public record Suppressed(long same, long others) {
+
+    /** Returns the text to append to the line that has passed, which is empty if both are 0. */
+    @InternalApi
+    public String asSuffix() {
+      return (same > 0 ? " [repeated " + same + " more times]" : "")
+          + (others > 0 ? " [" + others + " similar lines omitted]" : "");
+    }
+  }
 
   private static final class LastPass {
     private final long atNanos;

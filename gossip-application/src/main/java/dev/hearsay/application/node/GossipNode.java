@@ -208,8 +208,7 @@ public final class GossipNode implements DrivenNode {
           components.revalidate.completed(identity, verdict, now);
       case Input.ConfigAccepted(long ticket, var config) ->
           components.join.accepted(ticket, config, now);
-      case Input.ConfigRefused(long ticket, var config, String detail) ->
-          components.join.refused(ticket, config, detail, now);
+      case Input.ConfigRefused refused -> components.join.refused(refused, now);
       case Input.TrustEnded(var channel) -> components.leave.trustEnded(channel, now);
       case Input.Commanded(long ticket, Command command) -> commands.handle(ticket, command, now);
     }

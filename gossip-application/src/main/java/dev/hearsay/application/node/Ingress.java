@@ -18,12 +18,13 @@ import java.util.function.Consumer;
  * threads.
  */
 @InternalApi
-public final class Ingress implements CommListener {
+public final class Ingress implements CommListener, CommListener.AcceptFailures {
 
   private final MessageCodec codec;
   private final Consumer<? super Input> inputs;
   private final Rejections rejections;
   private final Consumer<String> deliverCalls;
+  private final Consumer<String> acceptFailures;
 
   /**
    * Creates a listener for one node's transport.
@@ -33,15 +34,20 @@ public final class Ingress implements CommListener {
    *     the input queue so that a flood of rejected connections cannot fill it
    */
   public Ingress(MessageCodec codec, Consumer<? super Input> inputs, GossipMetrics metrics) {
-    this(codec, inputs, metrics, remoteHost -> {});
+    this(codec, inputs, metrics, remoteHost -> {}, detail -> {});
   }
 
-  /** Creates a listener that also reports the remote host of each Deliver call. */
+  /**
+   * Creates a listener that also reports the remote host of each Deliver call, and each failure to
+   * accept connections.
+   */
   public Ingress(
       MessageCodec codec,
       Consumer<? super Input> inputs,
       GossipMetrics metrics,
-      Consumer<String> deliverCalls) {
+      Consumer<String> deliverCalls,
+      Consumer<String> acceptFailures) {
+    this.acceptFailures = acceptFailures;
     this.deliverCalls = deliverCalls;
     this.codec = codec;
     this.inputs = inputs;
@@ -86,5 +92,10 @@ public final class Ingress implements CommListener {
   @Override
   public void deliverCalled(String remoteHost) {
     deliverCalls.accept(remoteHost);
+  }
+
+  @Override
+  public void acceptFailed(String detail) {
+    acceptFailures.accept(detail);
   }
 }

@@ -125,8 +125,16 @@ public sealed interface Input {
    * The crypto or transport adapter has rejected a configuration.
    *
    * @param ticket the ticket of the join command
+   * @param isAdapterFailure whether an adapter has failed, so that the configuration may be valid
    */
-  record ConfigRefused(long ticket, ChannelConfig config, String detail) implements Input {}
+  record ConfigRefused(long ticket, ChannelConfig config, String detail, boolean isAdapterFailure)
+      implements Input {
+
+    /** Creates the input for an unusable configuration. */
+    public ConfigRefused(long ticket, ChannelConfig config, String detail) {
+      this(ticket, config, detail, false);
+    }
+  }
 
   /** The crypto and transport adapters have removed a channel's configuration. */
   record TrustEnded(ChannelId channel) implements Input {}

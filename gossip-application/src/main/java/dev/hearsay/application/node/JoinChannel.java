@@ -91,9 +91,15 @@ final class JoinChannel {
     end(config.channel(), now);
   }
 
-  /** Ends a join whose configuration an adapter has refused. */
-  void refused(long ticket, ChannelConfig config, String detail, Now now) {
-    reject(ticket, config, detail);
+  /** Ends a join whose configuration an adapter has refused, or has failed to apply. */
+  void refused(Input.ConfigRefused refusal, Now now) {
+    ChannelConfig config = refusal.config();
+    if (refusal.isAdapterFailure()) {
+      report(config, refusal.detail());
+      outputs.reply(refusal.ticket(), new Reply.TrustUnchanged(config.channel(), refusal.detail()));
+    } else {
+      reject(refusal.ticket(), config, refusal.detail());
+    }
     end(config.channel(), now);
   }
 
@@ -104,8 +110,12 @@ final class JoinChannel {
   }
 
   private void reject(long ticket, ChannelConfig config, String detail) {
-    metrics.on(new GossipEvent.ChannelConfigRefused(config.channel(), config.sequence(), detail));
+    report(config, detail);
     outputs.reply(ticket, new Reply.UnusableConfig(config.channel(), detail));
+  }
+
+  private void report(ChannelConfig config, String detail) {
+    metrics.on(new GossipEvent.ChannelConfigRefused(config.channel(), config.sequence(), detail));
   }
 
   /** Returns the peers that discovery contacts to find the channel's organizations. */

@@ -55,6 +55,13 @@ public sealed interface Reply {
   record UnusableConfig(ChannelId channel, String detail) implements Refused {}
 
   /**
+   * An adapter has failed to apply a configuration that may be valid.
+   *
+   * @param detail a one-line description that names the adapter
+   */
+  record TrustUnchanged(ChannelId channel, String detail) implements Refused {}
+
+  /**
    * A block does not belong to its channel's chain.
    *
    * @param number the block number, unsigned

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
+import dev.hearsay.application.base.AdapterException;
 import dev.hearsay.application.base.TrustedRoots;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
@@ -54,6 +55,9 @@ final class TrustUpdates {
             return new Input.ConfigAccepted(ticket, config);
           } catch (IllegalArgumentException unusable) {
             return new Input.ConfigRefused(ticket, config, String.valueOf(unusable.getMessage()));
+          } catch (AdapterException failure) {
+            String detail = String.valueOf(failure.getMessage());
+            return new Input.ConfigRefused(ticket, config, detail, /* isAdapterFailure= */ true);
           } catch (RuntimeException unexpected) {
             // The configuration is the application's argument, so it must not stop the node.
             return new Input.ConfigRefused(ticket, config, unexpected.toString());
@@ -66,7 +70,7 @@ final class TrustUpdates {
         config.applicationOrgs().stream().flatMap(org -> org.tlsCertificates().stream()).toList();
     List<Bytes> previous = roots.replace(config.channel(), certificates);
     try {
-      crypto.accept(config);
+      AdapterException.runRefusable(crypto, "accept", () -> crypto.accept(config));
     } catch (RuntimeException refused) {
       roots.replace(config.channel(), previous);
       throw refused;
@@ -81,7 +85,7 @@ final class TrustUpdates {
     submit(
         channel,
         () -> {
-          crypto.forget(channel);
+          AdapterException.run(crypto, "forget", () -> crypto.forget(channel));
           roots.replace(channel, List.of());
           return new Input.TrustEnded(channel);
         });

@@ -2,6 +2,7 @@
 
 package dev.hearsay.application.service;
 
+import dev.hearsay.application.base.AdapterException;
 import dev.hearsay.application.base.Deadline;
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.Input.Command;
@@ -116,6 +117,10 @@ public final class CommandSender {
       case Reply.UnusableConfig(var channel, String detail) ->
           throw new IllegalArgumentException(
               "the configuration of channel '" + channel + "' cannot be used: " + detail);
+      case Reply.TrustUnchanged(var channel, String detail) ->
+          throw new IllegalArgumentException(
+              "the configuration of channel '" + channel + "' cannot be used: " + detail,
+              new AdapterException(detail));
       case Reply.ForkedBlock(var channel, long number, String detail) ->
           throw new ForkedBlockException(channel, number, detail);
       case Reply.Disconnected(var peer) ->

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
+import dev.hearsay.application.base.AdapterException;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.Deadline;
 import dev.hearsay.application.base.Shutdown;
@@ -46,7 +47,8 @@ import org.slf4j.LoggerFactory;
  * logs the failure, closes its links, and fails the pending commands. It then completes {@link
  * #termination()} with the failure, even if one of those cleanup actions has thrown an exception.
  * The node never terminates the JVM. The application's arguments and callbacks cannot cause such a
- * failure, but its adapters can.
+ * failure. An exception from the crypto or transport adapter causes one only if the node cannot
+ * safely continue, for example because it would keep trusting a channel that it has left.
  */
 public final class RunningNode extends NodeApi implements GossipService {
 
@@ -141,6 +143,7 @@ public final class RunningNode extends NodeApi implements GossipService {
       LoopPorts loop) {
     Arguments.requirePresent("ports", ports);
     Arguments.requirePresent("ports.comm", ports.comm());
+    AdapterFailures failures = new AdapterFailures(CLOCK::elapsedNanos);
     RunningNode running;
     try {
       Arguments.requirePresent("settings", settings);
@@ -149,12 +152,12 @@ public final class RunningNode extends NodeApi implements GossipService {
       Arguments.requirePresent("runtime", runtime);
       Arguments.requirePresent("maker", maker);
       Arguments.requireComplete("loop", loop);
-      running = create(settings, self, ports, runtime, maker, loop);
+      running = create(settings, self, ports, runtime, maker, loop, failures);
     } catch (RuntimeException | Error refused) {
       closeAfter(refused, ports.comm());
       throw refused;
     }
-    running.begin();
+    running.begin(failures);
     return running;
   }
 
@@ -164,25 +167,41 @@ public final class RunningNode extends NodeApi implements GossipService {
       NodePorts ports,
       NodeRuntime runtime,
       NodeMaker maker,
-      LoopPorts loop) {
+      LoopPorts loop,
+      AdapterFailures failures) {
     for (SecurityCheck missing : SecurityCheck.missingFrom(ports.crypto())) {
       LOG.warn("reduced security: {}", missing.warning());
     }
     AdapterWarnings.log(ports);
     AdvertisedEndpoints.warnAboutWildcards(self);
     HeapLimits heap = HeapLimits.ofThisProcess();
+    TimedSigner crypto =
+        new TimedSigner(new FailClosedCrypto(ports.crypto(), failures), CLOCK::elapsedNanos);
+    NodePorts guarded =
+        new NodePorts(
+            new GuardedComm(ports.comm(), failures),
+            ports.codec(),
+            crypto,
+            ports.advisor(),
+            ports.channels(),
+            ports.tls(),
+            ports.metrics());
     EventListeners listeners =
-        EventListeners.of(ports, self.identity().pkiId(), CLOCK::elapsedNanos);
+        EventListeners.of(guarded, self.identity().pkiId(), CLOCK::elapsedNanos);
     RunningNode running =
-        new RunningNode(heap.applyTo(settings), self, ports, listeners, runtime, maker, loop);
+        new RunningNode(
+            heap.applyTo(settings), self, guarded, crypto, listeners, runtime, maker, loop);
     running.commands.send(new Command.LimitStoredBlocks(heap.storedBlocks()));
     running.commands.send(heap.asCommand());
     return running;
   }
 
-  private void begin() {
+  private void begin(AdapterFailures failures) {
+    Ingress ingress =
+        new Ingress(
+            ports.codec(), this::put, listeners, this::onDeliverCall, failures::acceptFailed);
     try {
-      ports.comm().start(new Ingress(ports.codec(), this::put, listeners, this::onDeliverCall));
+      ports.comm().start(ingress);
     } catch (IllegalStateException alreadyStarted) {
       throw alreadyStarted; // The transport may belong to another node.
     } catch (RuntimeException | Error refused) {
@@ -208,6 +227,7 @@ public final class RunningNode extends NodeApi implements GossipService {
       NodeSettings settings,
       SelfDescription self,
       NodePorts adapters,
+      TimedSigner signer,
       EventListeners listeners,
       NodeRuntime runtime,
       NodeMaker maker,
@@ -216,7 +236,7 @@ public final class RunningNode extends NodeApi implements GossipService {
     this.listeners = listeners;
     this.runtime = runtime;
     this.expiry = ExpiryReminder.of(self.identity(), adapters.crypto(), adapters.metrics());
-    NodeInbox inbox = new Inbox(self.identity().pkiId());
+    NodeInbox inbox = new Inbox(self.identity().pkiId(), signer);
     NodeEnvironment environment =
         new NodeEnvironment(
             loop.offload().create(inbox),
@@ -277,9 +297,11 @@ public final class RunningNode extends NodeApi implements GossipService {
 
   private final class Inbox implements NodeInbox {
     private final PkiId self;
+    private final TimedSigner signer;
 
-    Inbox(PkiId self) {
+    Inbox(PkiId self, TimedSigner signer) {
       this.self = self;
+      this.signer = signer;
     }
 
     @Override
@@ -289,6 +311,7 @@ public final class RunningNode extends NodeApi implements GossipService {
 
     @Override
     public void put(Input input) {
+      signer.observe(input);
       RunningNode.this.put(input);
     }
 
@@ -380,6 +403,12 @@ public final class RunningNode extends NodeApi implements GossipService {
               "node {} stopped: unable to create native thread: {}",
               node.view().self().pkiId(),
               TaskLimit.ADVICE);
+        } else if (bug instanceof AdapterException) {
+          LOG.error(
+              "node {} stopped because of an adapter: {}",
+              node.view().self().pkiId(),
+              bug.getMessage(),
+              bug);
         } else {
           LOG.error("node {} stopped because of a bug", node.view().self().pkiId(), bug);
         }

@@ -141,7 +141,7 @@ class RunningNodeTest {
 
   @Test
   void bugInAStepTerminatesTheNodeWithItsCause() {
-    IllegalStateException bug = new IllegalStateException("planted");
+    AssertionError bug = new AssertionError("planted");
     RunningNode carol = nodes.node("carol").ports(throwingWhenItDials(bug)).start();
 
     CompletionStage<Void> asked = carol.connect(new Seed.Bootstrap(internal("alice")));
@@ -157,10 +157,7 @@ class RunningNodeTest {
   @Test
   void commandsFailAfterABugEndedTheNode() {
     RunningNode carol =
-        nodes
-            .node("carol")
-            .ports(throwingWhenItDials(new IllegalStateException("planted")))
-            .start();
+        nodes.node("carol").ports(throwingWhenItDials(new AssertionError("planted"))).start();
     var ignored = carol.connect(new Seed.Bootstrap(internal("alice")));
     awaitUntil(() -> carol.termination().toCompletableFuture().isDone());
 
@@ -229,7 +226,7 @@ class RunningNodeTest {
             });
   }
 
-  private static UnaryOperator<NodePorts> throwingWhenItDials(RuntimeException bug) {
+  private static UnaryOperator<NodePorts> throwingWhenItDials(Error bug) {
     return WrappedPorts.comm(comm ->
         new ForwardingComm(comm) {
           @Override

@@ -2,6 +2,7 @@
 
 package dev.hearsay.cli.node;
 
+import dev.hearsay.application.base.AdapterException;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.cli.node.NodeLauncher.Launched;
 import dev.hearsay.cli.support.BaseCommand;
@@ -152,6 +153,7 @@ public final class NodeCommand extends BaseCommand {
     return switch (failure.getCause()) {
       case UncheckedIOException disk -> OneLineErrors.oneLine(String.valueOf(disk.getMessage()));
       case SetupException channel -> String.valueOf(channel.getMessage());
+      case AdapterException adapter -> "the adapter " + adapter.getMessage();
       case null, default ->
           "this is a bug, please report it: "
               + OneLineErrors.oneLine(String.valueOf(failure.getCause()));

@@ -2,6 +2,7 @@
 
 package dev.hearsay.application.commit;
 
+import dev.hearsay.application.base.AdapterException;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.delivery.ChannelCandidate;
 import dev.hearsay.application.delivery.ChannelDelivery;
@@ -470,6 +471,10 @@ public final class ChannelLifecycle {
       if (!(reason instanceof RefusedBlockException)) {
         Follower.log(start.channel(), reason);
         onFatal.accept(reason);
+        if (reason instanceof AdapterException) {
+          // An application closes its node itself, and until then the old trust must not apply.
+          var ignored = gossip.leave();
+        }
       } else if (!follower.hasRequests()) {
         refusal.complete(reason);
       }

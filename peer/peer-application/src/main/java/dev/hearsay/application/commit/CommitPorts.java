@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.commit;
 
+import dev.hearsay.application.service.GuardedCrypto;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.MessageCryptoService;
@@ -13,4 +14,10 @@ import dev.hearsay.domain.port.MessageCryptoService;
  * @param ledgers the store that opens each channel's ledger
  */
 @InternalApi
-public record CommitPorts(MessageCryptoService crypto, BlockFormat format, LedgerStore ledgers) {}
+public record CommitPorts(MessageCryptoService crypto, BlockFormat format, LedgerStore ledgers) {
+
+  /** Returns these ports with a crypto adapter that is named in its failures. */
+  public CommitPorts guarded() {
+    return new CommitPorts(new GuardedCrypto(crypto), format, ledgers);
+  }
+}

@@ -6,6 +6,7 @@ import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import static dev.hearsay.domain.id.BlockNumbers.lower;
 
+import dev.hearsay.application.base.AdapterException;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.history.ChannelLedger;
 import dev.hearsay.application.history.VerifiedBlocks;
@@ -279,6 +280,9 @@ public final class Committer implements ChannelLedger, AutoCloseable {
             .exceptionally(failure -> {
               Throwable cause =
                   failure instanceof CompletionException ? failure.getCause() : failure;
+              if (cause != null && cause.getCause() instanceof AdapterException adapter) {
+                throw adapter; // A stalled channel would keep serving under the old configuration.
+              }
               throw cause instanceof IllegalArgumentException
                   ? refusal(number, cause.getMessage())
                   : new CompletionException(cause);

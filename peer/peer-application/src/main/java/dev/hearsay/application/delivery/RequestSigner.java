@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.delivery;
 
+import dev.hearsay.application.service.GuardedCrypto;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
@@ -19,7 +20,7 @@ public record RequestSigner(MessageCryptoService crypto, GossipMetrics metrics)
   @Override
   public Bytes apply(Bytes request) {
     try {
-      return crypto.sign(request);
+      return GuardedCrypto.signWith(crypto, request);
     } catch (SigningException failure) {
       metrics.on(new GossipEvent.SigningFailed(String.valueOf(failure.getMessage())));
       throw failure;

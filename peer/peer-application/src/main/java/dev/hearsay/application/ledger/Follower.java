@@ -4,6 +4,7 @@ package dev.hearsay.application.ledger;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.application.base.AdapterException;
 import dev.hearsay.application.eventloop.EventLoop;
 import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.ledger.ReorderBuffer.Item;
@@ -432,7 +433,15 @@ public final class Follower {
   /** Logs an unexpected failure. Never throws, even if the heap is exhausted. */
   public static void log(ChannelId channel, Throwable failure) {
     try {
-      LOG.error("the ledger of channel '{}' failed", channel, failure);
+      if (failure instanceof AdapterException) {
+        LOG.error(
+            "channel '{}' stopped because of an adapter: {}",
+            channel,
+            failure.getMessage(),
+            failure);
+      } else {
+        LOG.error("the ledger of channel '{}' failed", channel, failure);
+      }
     } catch (Throwable secondary) {
       suppress(secondary, failure);
     }
