@@ -2,6 +2,7 @@
 
 package dev.hearsay.bootstrap;
 
+import dev.hearsay.application.base.AdapterException;
 import dev.hearsay.bootstrap.commands.BcCertificateFiles;
 import dev.hearsay.bootstrap.commands.FabricBlockFiles;
 import dev.hearsay.bootstrap.commands.HttpMapHost;
@@ -9,6 +10,7 @@ import dev.hearsay.bootstrap.lab.Lab;
 import dev.hearsay.bootstrap.log.JdkLogBridge;
 import dev.hearsay.bootstrap.log.LogLibrary;
 import dev.hearsay.bootstrap.node.CoreYamlLauncher;
+import dev.hearsay.bootstrap.node.KeyOutage;
 import dev.hearsay.bootstrap.node.NodeProcess;
 import dev.hearsay.cli.channel.ChannelCommand;
 import dev.hearsay.cli.client.PublishCommand;
@@ -194,7 +196,12 @@ public final class Main extends CommandGroup {
     }
     OneLineErrors errors =
         new OneLineErrors(
-            CryptoConfigurationException.class::isInstance, TokenException.class::isInstance);
+            failure ->
+                failure instanceof CryptoConfigurationException && !KeyOutage.caused(failure),
+            failure ->
+                failure instanceof TokenException
+                    || failure instanceof AdapterException
+                    || KeyOutage.caused(failure));
     return line.registerConverter(Path.class, new PathConverter())
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setExecutionStrategy(errors)

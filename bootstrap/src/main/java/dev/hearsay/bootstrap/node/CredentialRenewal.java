@@ -3,7 +3,6 @@
 package dev.hearsay.bootstrap.node;
 
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.pkcs11.TokenException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * poll detects a change, the files are not read until the next poll, and they are adopted only if
  * they are usable together. Until then, the node keeps its current credentials. If the files remain
  * unusable for another {@value #POLLS_BEFORE_WARNING} polls, a single warning is logged. Files that
- * were unusable only because the HSM was unavailable are retried every {@value
+ * were unusable only because the HSM or remote signer was unavailable are retried every {@value
  * #POLLS_BEFORE_WARNING} polls. Not thread-safe.
  */
 final class CredentialRenewal {
@@ -39,10 +38,10 @@ final class CredentialRenewal {
   private String reason = "";
 
   /**
-   * Whether the failure was caused by the HSM, in which case the same files may become usable
-   * later.
+   * Whether the failure was caused by an unavailable key, in which case the same files may become
+   * usable later.
    */
-  private boolean hsmUnavailable;
+  private boolean isKeyUnavailable;
 
   /** The number of polls since the unusable files last changed. */
   private int unusablePolls;
@@ -82,7 +81,7 @@ final class CredentialRenewal {
       if (unusablePolls == POLLS_BEFORE_WARNING) {
         warn();
       }
-      if (hsmUnavailable && unusablePolls % POLLS_BEFORE_WARNING == 0) {
+      if (isKeyUnavailable && unusablePolls % POLLS_BEFORE_WARNING == 0) {
         adopt(current);
       }
     } else if (changed) {
@@ -127,7 +126,7 @@ final class CredentialRenewal {
       changed = false;
       unusablePolls = current.equals(unusable) ? unusablePolls : 0;
       unusable = current;
-      hsmUnavailable = failure instanceof TokenException hsm && hsm.isTemporary();
+      isKeyUnavailable = KeyOutage.caused(failure);
       reason = String.valueOf(failure.getMessage());
       return;
     }

@@ -5,7 +5,9 @@ package dev.hearsay.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.SigningException;
 import dev.hearsay.fixtures.LogCapture;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -21,6 +23,7 @@ class CredentialRenewalTest {
   /** What is in the files; the node cannot use it if it ends with a question mark. */
   private String files = "old";
 
+  private boolean isSignerDown;
   private int loads;
   private final CredentialRenewal renewal =
       new CredentialRenewal(Bytes.utf8(files), () -> Bytes.utf8(files), this::load);
@@ -30,6 +33,9 @@ class CredentialRenewalTest {
     String content = files;
     if (content.endsWith("?")) {
       throw new IllegalStateException(content + " is half written");
+    }
+    if (isSignerDown) {
+      throw new IllegalStateException(new SigningException("no answer", new IOException()));
     }
     return () -> taken.add(content);
   }
@@ -150,5 +156,18 @@ class CredentialRenewalTest {
     interrupted.poll();
 
     assertThat(taken).containsExactly("newer");
+  }
+
+  @Test
+  void filesAreAdoptedWhenTheSignerIsBack() {
+    files = "new";
+    isSignerDown = true;
+    poll(20);
+    assertThat(taken).isEmpty();
+
+    isSignerDown = false;
+    poll(CredentialRenewal.POLLS_BEFORE_WARNING);
+
+    assertThat(taken).containsExactly("new");
   }
 }
