@@ -25,6 +25,8 @@ import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.Metric;
 import dev.hearsay.testkit.contracts.GossipEvents;
 import dev.hearsay.testkit.contracts.GossipMetricsContract;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -47,6 +49,15 @@ class PrometheusGossipMetricsTest extends GossipMetricsContract {
   @Override
   protected long messagesSent(GossipMetrics listener) {
     return (long) Scrape.of((PrometheusGossipMetrics) listener).value("gossip_comm_messages_sent");
+  }
+
+  @Test
+  void anotherRegistryCanServeTheMetrics() {
+    PrometheusRegistry actuator = new PrometheusRegistry();
+
+    actuator.register((MultiCollector) metrics.registry()::scrape);
+
+    assertThat(actuator.scrape()).isNotEmpty().hasSameSizeAs(metrics.registry().scrape());
   }
 
   @Test

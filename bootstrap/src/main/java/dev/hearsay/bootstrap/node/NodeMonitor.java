@@ -12,6 +12,7 @@ import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.log.ExpiryReminder;
 import dev.hearsay.application.loop.SystemTime;
 import dev.hearsay.application.node.NodeView;
+import dev.hearsay.application.service.GuardedCrypto;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.startup.ReadinessMonitor;
 import dev.hearsay.application.startup.StallDetector;
@@ -103,13 +104,8 @@ final class NodeMonitor implements AutoCloseable {
   /** Observes a node that is about to start, until the result is closed. */
   AutoCloseable observe(AssembledNode node) {
     observer.starts(node.self(), node.crypto()::nameOf);
-    signing.watch(node.crypto()::sign);
+    signing.watch(message -> GuardedCrypto.signWith(node.crypto(), message));
     return observer::stopped;
-  }
-
-  /** Resets the gauges after a node has stopped, so that its replacement can use them. */
-  void onNodeEnded() {
-    metrics.onNodeEnded();
   }
 
   /** Finds the channels that make no progress, and decides whether the node is ready. */

@@ -205,8 +205,8 @@ public final class NodeProcess implements NodeLauncher.Launched {
     current.set(() -> {
       try {
         List<Seed> contacts = current.get().contacts();
+        current.get().full().expectSuccessor();
         current.get().close();
-        monitor.onNodeEnded();
         return startNode(next, contacts, /* isFirst= */ false);
       } catch (RuntimeException e) {
         fail(

@@ -19,10 +19,13 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.metrics.PrometheusGossipMetrics;
 import dev.hearsay.testkit.memory.RecordingMetrics;
 import dev.hearsay.wire.ProtobufCodec;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -95,6 +98,29 @@ class NodeRenewalTest extends NodeFixture {
         awaitOnly(first, other);
         assertThat(events.count(GossipEvent.MemberDead.class)).isZero();
       }
+    }
+  }
+
+  @Test
+  void gaugesDerivedFromEventsStayCorrect() throws Exception {
+    PrometheusGossipMetrics derived = new PrometheusGossipMetrics();
+    try (NodeProcess first = start(NodeOptions.joining(List.of()), derived::on)) {
+      configureFollower();
+      try (NodeProcess other = start()) {
+        awaitOnly(other, first);
+        RenewedFiles.renewTls(folder.peer(0), folder.firstOrg());
+        renew(first);
+        awaitOnly(other, first);
+      }
+      RenewedFiles.renewTls(folder.peer(0), folder.firstOrg());
+      renew(first);
+
+      Set<String> gauges =
+          Set.of("gossip_comm_links", "gossip_identities", "gossip_membership_members");
+      assertThat(derived.registry().scrape(gauges::contains))
+          .hasSameSizeAs(gauges)
+          .flatMap(gauge -> ((GaugeSnapshot) gauge).getDataPoints())
+          .allMatch(point -> point.getValue() == 0);
     }
   }
 

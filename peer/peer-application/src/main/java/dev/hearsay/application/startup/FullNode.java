@@ -97,7 +97,7 @@ public final class FullNode implements ChannelHost, AutoCloseable {
         ChannelLifecycle.Node started =
             new ChannelLifecycle.Node(
                 channel -> new ServiceGossip(service, channel),
-                startup.commit(),
+                startup.commit().guarded(),
                 startup.listeners().apply(service, services),
                 startup.plan().delivery(),
                 ordererClients(),
@@ -156,6 +156,12 @@ public final class FullNode implements ChannelHost, AutoCloseable {
         .flatMap(channel -> channel.delivery().stream())
         .sorted(Comparator.comparing(DeliveryView::channel))
         .toList();
+  }
+
+  /** Makes {@link #close} reset the listeners' gauges, so that a replacement node can use them. */
+  @InternalApi
+  public void expectSuccessor() {
+    service.listeners().expectSuccessor();
   }
 
   /**
