@@ -1,0 +1,462 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap.embed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.privatedata.InMemoryTransientStore;
+import dev.hearsay.application.privatedata.PrivateDataHandler;
+import dev.hearsay.application.service.GossipService;
+import dev.hearsay.crypto.BcCrypto;
+import dev.hearsay.crypto.CryptoSettings;
+import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.crypto.msp.SigningIdentity;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.connection.PeerAddress;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.message.TagRules;
+import dev.hearsay.domain.port.ChannelConfigurations;
+import dev.hearsay.domain.port.Comm;
+import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.SecurityAdvisor;
+import dev.hearsay.domain.port.TlsTrust;
+import dev.hearsay.fixtures.LogCapture;
+import dev.hearsay.fixtures.NewConfigurations;
+import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.FabricPrivateDataFormat;
+import dev.hearsay.testkit.memory.Delivery;
+import dev.hearsay.testkit.memory.MemoryNetwork;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/** The table of failing adapters in {@code ports.md}, with one row for each method. */
+@Tag("slow")
+final class FailingAdaptersTest {
+  private static final ChannelId CHANNEL = ChannelId.of("mychannel");
+  private static final Duration TIMEOUT = Duration.ofSeconds(25);
+
+  private static final List<Row> TABLE =
+      Stream.of(
+              rows(
+                  FailingAdaptersTest::receivesBlocksOnlyAfterTheOutage,
+                  "sign",
+                  "validate",
+                  "verify",
+                  "verifyByChannel",
+                  "verifyBlock",
+                  "verifyBlock+verifiableFrom",
+                  "dial",
+                  "request",
+                  "write",
+                  "write+abort"),
+              rows(FailingAdaptersTest::receivesBlocksDuringTheOutage, "nameOf", "on"),
+              rows(FailingAdaptersTest::findsARestartedPeer, "ping"),
+              rows(
+                  FailingAdaptersTest::dropsSuspectsAndFindsThemAgain,
+                  "validate",
+                  "validate+finish"),
+              rows(FailingAdaptersTest::servesOldBlocksOnlyAfterTheOutage, "isReader"),
+              rows(FailingAdaptersTest::backfillsAfterTheOutage, "verifyContent", "verifierOf"),
+              rows(FailingAdaptersTest::refusesARequestForPrivateData, "signer"),
+              rows(
+                  FailingAdaptersTest::joinFailsAndCanBeRepeated,
+                  "accept",
+                  "replaceTrusted",
+                  "configured"),
+              rows(
+                  FailingAdaptersTest::updateStopsTheNode,
+                  "accept",
+                  "replaceTrusted",
+                  "signers",
+                  "linkOf"),
+              rows(FailingAdaptersTest::leavingStopsTheNode, "forget", "replaceTrusted"),
+              rows(
+                  FailingAdaptersTest::catchingUpWithTheJoinBlockStopsTheNode,
+                  "verifyPast",
+                  "verifyPresent"),
+              rows(
+                  FailingAdaptersTest::isCalledOnlyAtStartup,
+                  "self",
+                  "orgOf",
+                  "start",
+                  "maxMessageBytes"),
+              rows(FailingAdaptersTest::nodeStopsAllTheSame, "close"))
+          .flatMap(rows -> rows)
+          .toList();
+
+  private interface Behavior {
+    void check(FailingAdaptersTest test) throws Exception;
+  }
+
+  /** The last method is under test. The node calls it only if the methods before it fail too. */
+  private record Row(List<String> methods, Behavior behavior) {
+    @Override
+    public String toString() {
+      return methods.getLast();
+    }
+  }
+
+  private static SampleChannel network;
+
+  @TempDir private Path folder;
+  private final Closer closer = new Closer();
+  private final LogCapture log = closer.register(new LogCapture("hearsay.node"));
+  private final MemoryNetwork links = new MemoryNetwork(Delivery.immediate());
+  private final BlockMaker orderer = network.orderer();
+  private final List<Long> received = new CopyOnWriteArrayList<>();
+  private List<String> methods = List.of();
+  private volatile boolean isDown;
+
+  private static Stream<Row> rows(Behavior behavior, String... methods) {
+    return Stream.of(methods).map(names -> new Row(List.of(names.split("\\+")), behavior));
+  }
+
+  @BeforeAll
+  static void generateKeys(@TempDir Path keys) {
+    network = SampleChannel.create(keys);
+  }
+
+  @AfterEach
+  void stopNodes() {
+    isDown = false;
+    closer.close();
+  }
+
+  @ParameterizedTest
+  @FieldSource("TABLE")
+  void methodThrowsAnUndeclaredException(Row row) throws Exception {
+    methods = row.methods();
+    row.behavior().check(this);
+  }
+
+  /**
+   * A node never calls {@code pkiIdOf}, and calls {@code verifyHeader} only with several orderers.
+   */
+  @Test
+  void tableCoversThePorts() {
+    Stream<String> untested =
+        Stream.of(
+                MessageCryptoService.class,
+                SecurityAdvisor.class,
+                ChannelConfigurations.class,
+                Comm.class,
+                TlsTrust.class)
+            .flatMap(port -> Stream.of(port.getMethods()))
+            .map(Method::getName)
+            .filter(name -> TABLE.stream().noneMatch(row -> row.methods().getLast().equals(name)));
+
+    assertThat(untested).containsExactlyInAnyOrder("pkiIdOf", "verifyHeader");
+  }
+
+  // ---- The node recovers
+
+  private void receivesBlocksOnlyAfterTheOutage() {
+    EmbeddedNode node = startReceiver();
+    isDown = true;
+    startPeer().publish(nextBlock());
+    awaitReport();
+    assertThat(received).isEmpty();
+
+    isDown = false;
+    awaitBlocks(node, 1L);
+  }
+
+  private void receivesBlocksDuringTheOutage() {
+    EmbeddedNode node = startReceiver();
+    isDown = true;
+    startPeer().publish(nextBlock());
+
+    awaitReport();
+    awaitBlocks(node, 1L);
+  }
+
+  private void findsARestartedPeer() {
+    EmbeddedNode peer = startPeer();
+    EmbeddedNode node = startReceiver();
+    awaitPeers(node, 1);
+    isDown = true;
+    peer.close();
+    awaitReport();
+
+    isDown = false;
+    startPeer().publish(nextBlock());
+    awaitBlocks(node, 1L);
+  }
+
+  private void dropsSuspectsAndFindsThemAgain() {
+    EmbeddedNode peer = startPeer();
+    EmbeddedNode node = startReceiver();
+    awaitPeers(node, 1);
+    isDown = true;
+    node.service().suspectPeers(identity -> true).toCompletableFuture().join();
+    awaitReport();
+    awaitPeers(node, 0);
+
+    isDown = false;
+    peer.publish(nextBlock());
+    awaitBlocks(node, 1L);
+  }
+
+  private void servesOldBlocksOnlyAfterTheOutage() {
+    try (EmbeddedNode earlier = startWithLedger(network.genesis())) {
+      earlier.publish(nextBlock());
+    }
+    EmbeddedNode node = startWithLedger(network.genesis());
+    isDown = true;
+    closer.register(
+        healthy().channel(network.genesis(), block -> received.add(block.number())).start());
+    awaitReport();
+    assertThat(received).isEmpty();
+
+    isDown = false;
+    awaitBlocks(node, 1L);
+  }
+
+  private void backfillsAfterTheOutage() throws IOException {
+    List<Bytes> blocks = List.of(nextBlock(), nextBlock(), update(genesis()));
+    EmbeddedNode node = startWithLedger(write(blocks.getLast()));
+    isDown = true;
+    blocks.forEach(startPeer()::publish);
+    await().atMost(TIMEOUT).until(() -> log.contains("stopped fetching old blocks", 1));
+
+    isDown = false;
+    await().atMost(TIMEOUT).until(() -> log.contains("backfill is complete", 1));
+    assertThat(node.termination().toCompletableFuture()).isNotDone();
+  }
+
+  private void refusesARequestForPrivateData() {
+    EmbeddedNode peer = startPeer();
+    BcCrypto crypto = crypto(1);
+    EmbeddedNode node = closer.register(faulty(crypto).channel(network.genesis()).start());
+    closer.register(
+        PrivateDataHandler.start(
+            node.service(),
+            failing(MessageCryptoService.class, crypto.service()),
+            new InMemoryTransientStore(1 << 20),
+            new FabricPrivateDataFormat(),
+            10));
+    awaitPeers(peer, 1);
+    isDown = true;
+    Content request = new Content.RemotePrivateDataRequest(List.of());
+    PeerAddress address =
+        new PeerAddress(crypto.service().self().pkiId(), Endpoint.parse(node.endpoint()));
+
+    peer.service()
+        .send(new GossipMessage(1, CHANNEL, TagRules.tagFor(request), request), address)
+        .toCompletableFuture()
+        .join();
+
+    awaitReport();
+    assertThat(node.termination().toCompletableFuture()).isNotDone();
+  }
+
+  private void joinFailsAndCanBeRepeated() {
+    GossipService node = closer.register(faulty(crypto(1)).start()).service();
+    ChannelConfig config = ChannelFile.read(network.genesis()).config();
+    isDown = true;
+    assertThat(node.joinChan(config))
+        .failsWithin(TIMEOUT)
+        .withThrowableThat()
+        .withMessageContaining(named());
+    assertThat(node.view().channel(CHANNEL)).isEmpty();
+
+    isDown = false;
+    assertThat(node.joinChan(config)).succeedsWithin(TIMEOUT);
+  }
+
+  private void isCalledOnlyAtStartup() throws IOException {
+    isDown = true;
+    assertThatThrownBy(this::startReceiver).hasMessageContaining(outage());
+
+    isDown = false;
+    EmbeddedNode node = startReceiver();
+    isDown = true;
+    startPeer().publish(update(genesis()));
+    awaitBlocks(node, 1L);
+  }
+
+  // ---- The node stops
+
+  private void updateStopsTheNode() throws IOException {
+    EmbeddedNode node = startReceiver();
+    isDown = true;
+    startPeer().publish(update(genesis()));
+
+    assertStopsAndNamesTheAdapter(node);
+    assertThat(received).isEmpty();
+  }
+
+  private void leavingStopsTheNode() {
+    EmbeddedNode node = startReceiver();
+    isDown = true;
+    var ignored = node.service().leaveChan(CHANNEL);
+
+    assertStopsAndNamesTheAdapter(node);
+  }
+
+  private void catchingUpWithTheJoinBlockStopsTheNode() throws IOException {
+    Bytes stored = update(genesis());
+    Bytes first = update(stored);
+    Bytes second = update(first);
+    try (EmbeddedNode earlier = startWithLedger(network.genesis())) {
+      earlier.publish(stored);
+    }
+    EmbeddedNode node = startWithLedger(write(second));
+    isDown = true;
+    List.of(stored, first, second).forEach(startPeer()::publish);
+
+    assertStopsAndNamesTheAdapter(node);
+  }
+
+  private void nodeStopsAllTheSame() {
+    EmbeddedNode node = faulty(crypto(1)).start();
+    isDown = true;
+
+    assertThatThrownBy(node::close).hasStackTraceContaining(outage());
+    assertThat(node.service().view().stopped()).isTrue();
+  }
+
+  // ---- Observing
+
+  private String outage() {
+    return "no answer to " + methods.getLast() + ".";
+  }
+
+  private String named() {
+    return ".%s failed: java.lang.IllegalStateException: %s".formatted(methods.getLast(), outage());
+  }
+
+  private void awaitReport() {
+    String text = methods.contains("on") ? "threw an exception" : outage();
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() ->
+            assertThat(log.lines())
+                .anyMatch(line -> !line.startsWith("INFO") && line.contains(text)));
+  }
+
+  private void awaitBlocks(EmbeddedNode node, Long... numbers) {
+    await().atMost(TIMEOUT).until(() -> received.equals(List.of(numbers)));
+    assertThat(node.termination().toCompletableFuture()).isNotDone();
+  }
+
+  private static void awaitPeers(EmbeddedNode node, int count) {
+    await().atMost(TIMEOUT).until(() -> node.service().peersOfChannel(CHANNEL).size() == count);
+  }
+
+  private void assertStopsAndNamesTheAdapter(EmbeddedNode node) {
+    assertThat(node.termination())
+        .failsWithin(TIMEOUT)
+        .withThrowableThat()
+        .withMessageContaining(named());
+    await()
+        .atMost(TIMEOUT)
+        .until(
+            () -> node.service().view().channel(CHANNEL).isEmpty() || node.service().hasFailed());
+  }
+
+  // ---- Nodes and blocks
+
+  private EmbeddedNode startReceiver() {
+    return closer.register(
+        faulty(crypto(1))
+            .channel(network.genesis(), block -> received.add(block.number()))
+            .start());
+  }
+
+  private EmbeddedNode startWithLedger(Path joinBlock) {
+    return closer.register(
+        faulty(crypto(1)).channel(joinBlock, folder.resolve("node.log"), block -> {}).start());
+  }
+
+  private EmbeddedNode startPeer() {
+    return closer.register(
+        healthy().channel(network.genesis(), folder.resolve("peer.log"), block -> {}).start());
+  }
+
+  private NodeBuilder healthy() {
+    return network
+        .first()
+        .settings(NodeSettings.defaults().faster(20))
+        .endpoint("peer:7051")
+        .transport(links.join("peer", Endpoint.parse("peer:7051")), certificates -> {});
+  }
+
+  private NodeBuilder faulty(BcCrypto crypto) {
+    return EmbeddedNode.crypto(
+            failing(MessageCryptoService.class, crypto.service()),
+            failing(SecurityAdvisor.class, crypto.advisor()),
+            failing(ChannelConfigurations.class, crypto.channels()))
+        .transport(
+            failing(Comm.class, links.join("node", Endpoint.parse("node:7051"))),
+            failing(TlsTrust.class, certificates -> {}))
+        .metrics(failing(GossipMetrics.class, event -> {}))
+        .settings(NodeSettings.defaults().faster(20))
+        .endpoint("node:7051")
+        .bootstrap("peer:7051");
+  }
+
+  private static BcCrypto crypto(int peer) {
+    CryptoSettings settings = CryptoSettings.of(network.peer(peer).resolve("msp"), "Org1MSP");
+    return BcCrypto.open(settings, network.keys().signatures(), Instant.now());
+  }
+
+  private <T> T failing(Class<T> port, T adapter) {
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          if (isDown && methods.contains(method.getName())) {
+            throw new IllegalStateException("no answer to " + method.getName() + ".");
+          }
+          try {
+            return method.invoke(adapter, arguments);
+          } catch (InvocationTargetException thrown) {
+            throw thrown.getCause();
+          }
+        };
+    return port.cast(Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, handler));
+  }
+
+  private Bytes nextBlock() {
+    return orderer.next("payload").serialized();
+  }
+
+  private static Bytes genesis() throws IOException {
+    return Bytes.wrap(Files.readAllBytes(network.genesis()));
+  }
+
+  private Bytes update(Bytes current) {
+    List<SigningIdentity> signers = List.of(network.administrator());
+    return orderer
+        .configuring(NewConfigurations.after(current, NewConfigurations::addPolicy, signers))
+        .serialized();
+  }
+
+  private Path write(Bytes block) throws IOException {
+    return Files.write(folder.resolve("join.block"), block.toArray());
+  }
+}
