@@ -93,6 +93,7 @@
             <collectedProject>docs/examples/gossip-service/pom.xml</collectedProject>
             <collectedProject>docs/examples/metrics-plugin/pom.xml</collectedProject>
             <collectedProject>docs/examples/unix-socket-transport/pom.xml</collectedProject>
+            <collectedProject>docs/examples/vault-signer/pom.xml</collectedProject>
           </collectedProjects>
           <cloneProjectsTo>${project.build.directory}/programs</cloneProjectsTo>
           <cloneClean>true</cloneClean>
