@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The choice of TLS library for a node: either BoringSSL, which gRPC bundles for most platforms, or
- * the JDK's TLS. BoringSSL uses less CPU time (ADR 39), but it cannot verify signatures made with
+ * the JDK's TLS. BoringSSL uses less CPU time (ADR 10), but it cannot verify signatures made with
  * Ed25519 or P-521 keys. It also cannot verify signatures if the signer's certificate has a key
  * usage that does not include digital signature.
  *
