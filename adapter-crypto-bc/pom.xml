@@ -66,6 +66,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-pki</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.hyperledger.fabric</groupId>
       <artifactId>fabric-protos</artifactId>
       <scope>test</scope>

@@ -52,6 +52,7 @@
             </goals>
             <configuration>
               <includes>
+                <include>**/DraftCertificate*</include>
                 <include>**/TestAuthority*</include>
                 <include>**/KeyType*</include>
                 <include>dev/hearsay/fixtures/**</include>

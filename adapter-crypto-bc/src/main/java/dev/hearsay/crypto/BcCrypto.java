@@ -15,6 +15,7 @@ import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -130,9 +131,13 @@ public record BcCrypto(
    * @throws CryptoConfigurationException if the certificate has expired, or has no valid chain
    */
   public static BcCrypto fromPem(String mspId, Path certificate, Path key, Path caBundle) {
+    return fromPem(mspId, certificate, key, caBundle, InstantSource.system());
+  }
+
+  static BcCrypto fromPem(
+      String mspId, Path certificate, Path key, Path caBundle, InstantSource clock) {
     SignatureProvider fabric = SignatureProvider.select(ProviderPreference.AUTO);
-    PemIdentity own =
-        PemIdentity.read(mspId, certificate, key, caBundle, fabric.withRsa(), Instant.now());
+    PemIdentity own = PemIdentity.read(mspId, certificate, key, caBundle, fabric.withRsa(), clock);
     return of(
         own.self(),
         new TrustRegistry(own.msp(), List.of(), fabric, CryptoSettings.DEFAULT_CACHED_MEMBERS));

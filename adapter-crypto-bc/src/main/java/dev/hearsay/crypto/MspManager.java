@@ -19,9 +19,8 @@ import java.util.function.BiFunction;
  * The MSPs of several organizations, with one cache for valid peer identities and another for other
  * signers, such as clients and orderers.
  *
- * <p>Cached results never become stale, because MSPs are immutable and their results do not depend
- * on the current time. Only valid identities are cached, so invalid ones cannot evict them.
- * Thread-safe.
+ * <p>MSPs are immutable, so a cached result becomes stale only if it relied on the current time.
+ * Only valid identities are cached, so invalid ones cannot evict them. Thread-safe.
  */
 final class MspManager {
 
@@ -87,17 +86,17 @@ final class MspManager {
       ParsedIdentity identity,
       BoundedCache<Bytes, Member> cache,
       BiFunction<Msp, ParsedIdentity, MspValidation> validator) {
-    Bytes serialized = identity.identity().serialized();
-    Optional<Member> cached = cache.get(serialized);
-    if (cached.isPresent()) {
-      return new MspValidation.Valid(cached.get());
-    }
     Msp msp = msps.get(identity.org());
     if (msp == null) {
       return new MspValidation.Rejected(
           MspValidation.Step.DESERIALIZATION,
           Rejection.FOREIGN_IDENTITY,
           PrintableText.name(identity.org().mspId()) + " is not trusted");
+    }
+    Bytes serialized = identity.identity().serialized();
+    Optional<Member> cached = cache.get(serialized);
+    if (cached.isPresent() && !msp.isOutdated(cached.get())) {
+      return new MspValidation.Valid(cached.get());
     }
     MspValidation validation = validator.apply(msp, identity);
     if (validation instanceof MspValidation.Valid(Member member)) {
@@ -110,7 +109,10 @@ final class MspManager {
   boolean canDeserialize(ParsedIdentity identity) {
     Msp msp = msps.get(identity.org());
     return msp != null
-        && (members.get(identity.identity().serialized()).isPresent()
+        && (members
+                .get(identity.identity().serialized())
+                .filter(member -> !msp.isOutdated(member))
+                .isPresent()
             || msp.canDeserialize(identity));
   }
 }

@@ -18,6 +18,7 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.wire.HashFunction;
 import dev.hearsay.wire.der.PemBlock;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,9 +30,10 @@ import java.util.function.BiFunction;
  * The membership service provider (MSP) of one organization. It validates the identities of the
  * organization's members, with the same results as a Fabric peer (identities §3).
  *
- * <p>Results do not depend on the current time, so they can be cached. The domain layer checks for
- * expiration separately, using {@link ValidatedIdentity#expiresAt()}. Validating an identity takes
- * a few milliseconds, and this class does no caching. Immutable and thread-safe.
+ * <p>Results do not depend on the current time, so they can be cached; {@link #isOutdated} covers
+ * the only exception. The domain layer checks for expiration separately, using {@link
+ * ValidatedIdentity#expiresAt()}. Validating an identity takes a few milliseconds, and this class
+ * does no caching. Immutable and thread-safe.
  */
 public final class Msp {
 
@@ -144,7 +146,8 @@ public final class Msp {
   }
 
   /** Creates the MSP of a {@link PemIdentity}, which has no administrators, roles or CRLs. */
-  static Msp ofBundle(String mspId, Authorities bundle, SignatureProvider provider) {
+  static Msp ofBundle(
+      String mspId, Authorities bundle, SignatureProvider provider, InstantSource clock) {
     MspConfiguration configuration =
         new MspConfiguration(
             mspId,
@@ -154,7 +157,11 @@ public final class Msp {
             List.of(),
             MspConfiguration.Units.NONE,
             MspConfiguration.Hashes.DEFAULT);
-    return new Msp(configuration, ChannelLevel.V3_0, provider, MspAuthorities::ofBundle);
+    return new Msp(
+        configuration,
+        ChannelLevel.V3_0,
+        provider,
+        (cas, revocations) -> MspAuthorities.ofBundle(cas, revocations, clock));
   }
 
   /** Returns the organization that this MSP defines. */
@@ -304,7 +311,13 @@ public final class Msp {
         org.mspId() + identityHash.hash(certificate.encoded()).toHex(),
         roles,
         roles.contains(Role.ADMIN) || admins.contains(certificate.encoded()),
-        certifiersIdentifier(chain));
+        certifiersIdentifier(chain),
+        ChainVerifier.acceptedUntil(chain));
+  }
+
+  /** Returns whether a member of a CA bundle must be validated again, because its chain expired. */
+  public boolean isOutdated(Member member) {
+    return authorities.hasPassed(member.acceptedUntil());
   }
 
   /**

@@ -10,6 +10,8 @@ import dev.hearsay.crypto.x509.RevocationList;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.wire.HashFunction;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -52,11 +54,11 @@ final class MspAuthorities {
    * Returns the CAs of a CA bundle. Each of them is a trust anchor and may issue identities. A CA
    * is checked only as part of a chain, so an unrelated or expired one does no harm.
    */
-  static MspAuthorities ofBundle(Authorities bundle, Revocations revocations) {
+  static MspAuthorities ofBundle(Authorities bundle, Revocations revocations, InstantSource clock) {
     ChainVerifier chains =
         new ChainVerifier(
             parse(bundle.roots()), parse(bundle.intermediates()), revocations.signatures());
-    return new MspAuthorities(chains.acceptingSeveralChains(), revocations);
+    return new MspAuthorities(chains.forBundle(clock), revocations);
   }
 
   private static List<Certificate> parse(List<MspPart> parts) {
@@ -133,6 +135,10 @@ final class MspAuthorities {
 
   ChainVerifier.Result verifyChain(Certificate certificate) {
     return chains.verify(certificate);
+  }
+
+  boolean hasPassed(Instant acceptedUntil) {
+    return chains.hasPassed(acceptedUntil);
   }
 
   /** Returns whether there are intermediate CAs below {@code authority}. */

@@ -12,7 +12,7 @@ import dev.hearsay.wire.tls.TlsFileReader;
 import java.nio.file.Path;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 
@@ -31,16 +31,17 @@ public record PemIdentity(Msp msp, SigningIdentity self) {
       Path key,
       Path caBundle,
       SignatureProvider provider,
-      Instant now) {
+      InstantSource clock) {
     TlsFileReader.CertifiedKey pair = TlsFileReader.certifiedKey(certificate, key);
     List<MspPart> chain = parts(certificate, pair.chain());
     List<MspPart> anchors = parts(caBundle, TlsFileReader.certificates(caBundle));
     Msp msp =
-        Msp.ofBundle(mspId, new Authorities(anchors, chain.subList(1, chain.size())), provider);
+        Msp.ofBundle(
+            mspId, new Authorities(anchors, chain.subList(1, chain.size())), provider, clock);
 
     String fix =
         "use a TLS server certificate from a CA in " + caBundle + ", and include its intermediates";
-    Member member = SigningIdentity.validate(chain.getFirst(), msp, provider, now, fix);
+    Member member = SigningIdentity.validate(chain.getFirst(), msp, provider, clock.instant(), fix);
     PrivateKeyInfo secret = PrivateKeyInfo.getInstance(pair.key().getEncoded());
     SigningKey signer =
         provider

@@ -3,10 +3,12 @@ package dev.hearsay.crypto.x509;
 
 import dev.hearsay.domain.InternalApi;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A verifier that builds and checks the chain from a certificate to a root CA, following the rules
@@ -31,7 +33,9 @@ public final class ChainVerifier {
   private final List<Certificate> roots;
   private final List<Certificate> intermediates;
   private final CertificateSignatureVerifier signatures;
-  private final boolean needsUniqueChain;
+
+  /** The clock if the roots are a CA bundle, or null for an MSP, whose results are timeless. */
+  private final @Nullable InstantSource bundleClock;
 
   /**
    * Creates a verifier for chains that lead through {@code intermediates} to one of {@code roots}.
@@ -40,24 +44,28 @@ public final class ChainVerifier {
       List<Certificate> roots,
       List<Certificate> intermediates,
       CertificateSignatureVerifier signatures) {
-    this(roots, intermediates, signatures, /* needsUniqueChain= */ true);
+    this(roots, intermediates, signatures, /* bundleClock= */ null);
   }
 
   private ChainVerifier(
       List<Certificate> roots,
       List<Certificate> intermediates,
       CertificateSignatureVerifier signatures,
-      boolean needsUniqueChain) {
-    this.needsUniqueChain = needsUniqueChain;
+      @Nullable InstantSource bundleClock) {
+    this.bundleClock = bundleClock;
     this.roots = roots.stream().distinct().toList();
     this.intermediates = intermediates.stream().distinct().toList();
     this.signatures = signatures;
   }
 
-  /** Returns a verifier that, like TLS and unlike Fabric, takes the first of several chains. */
+  /**
+   * Returns a verifier that, like TLS and unlike Fabric, takes the first of several chains, and
+   * also accepts a chain that is valid now. A CA that was renewed with the same key starts later
+   * than the certificates that it has issued, and so does a young CA that backdates them.
+   */
   @InternalApi
-  public ChainVerifier acceptingSeveralChains() {
-    return new ChainVerifier(roots, intermediates, signatures, /* needsUniqueChain= */ false);
+  public ChainVerifier forBundle(InstantSource clock) {
+    return new ChainVerifier(roots, intermediates, signatures, clock);
   }
 
   /** The result of a verification. */
@@ -87,7 +95,30 @@ public final class ChainVerifier {
 
   /** Verifies the chain of {@code certificate}. A root is its own chain. */
   public Result verify(Certificate certificate) {
-    return new Search(certificate.notBefore().plusSeconds(1)).run(certificate);
+    Result result = new Search(issuedAt(certificate)).run(certificate);
+    return bundleClock != null && result instanceof Invalid invalid && invalid.issuerKnown()
+        ? new Search(bundleClock.instant()).run(certificate)
+        : result;
+  }
+
+  private static Instant issuedAt(Certificate leaf) {
+    return leaf.notBefore().plusSeconds(1);
+  }
+
+  /**
+   * Returns the last moment at which {@link #verify} accepts a valid chain, or {@link Instant#MAX}
+   * if the result does not depend on the current time.
+   */
+  public static Instant acceptedUntil(List<Certificate> chain) {
+    Instant issued = issuedAt(chain.getFirst());
+    return chain.stream().allMatch(certificate -> problemOf(certificate, issued).isEmpty())
+        ? Instant.MAX
+        : chain.stream().map(Certificate::notAfter).min(Instant::compareTo).orElseThrow();
+  }
+
+  /** Returns whether a result of {@link #acceptedUntil} has passed. */
+  public boolean hasPassed(Instant acceptedUntil) {
+    return bundleClock != null && bundleClock.instant().isAfter(acceptedUntil);
   }
 
   /** A depth-first search for all chains. */
@@ -113,7 +144,7 @@ public final class ChainVerifier {
       } else {
         extend(List.of(leaf));
       }
-      return switch (needsUniqueChain ? chains.size() : Math.min(chains.size(), 1)) {
+      return switch (bundleClock == null ? chains.size() : Math.min(chains.size(), 1)) {
         case 0 -> new Invalid(issuerKnown, reason);
         case 1 ->
             problemWithCommonName(chains.getFirst())

@@ -186,7 +186,7 @@ class PemFilesTest {
 
     assertThatThrownBy(() ->
             PemIdentity.read(
-                "shop", leaf.certificate(), leaf.key(), root.root(), provider, Instant.MAX))
+                "shop", leaf.certificate(), leaf.key(), root.root(), provider, () -> Instant.MAX))
         .hasMessageContainingAll(leaf.certificate().toString(), "expired at");
   }
 
