@@ -12,6 +12,7 @@ import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.crypto.signature.SigningFunction;
 import dev.hearsay.crypto.x509.Certificate;
+import dev.hearsay.domain.port.CertificateDates;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -88,7 +90,10 @@ public record BcCrypto(
         settings.trusted().stream()
             .map(org -> Msp.of(MspFolder.organization(org.folder(), org.mspId()), provider))
             .toList();
-    return of(self, new TrustRegistry(own, direct, provider, settings.maxCachedMembers()));
+    return of(
+        self,
+        new TrustRegistry(own, direct, provider, settings.maxCachedMembers()),
+        /* earlierCa= */ null);
   }
 
   /**
@@ -140,12 +145,14 @@ public record BcCrypto(
     PemIdentity own = PemIdentity.read(mspId, certificate, key, caBundle, fabric.withRsa(), clock);
     return of(
         own.self(),
-        new TrustRegistry(own.msp(), List.of(), fabric, CryptoSettings.DEFAULT_CACHED_MEMBERS));
+        new TrustRegistry(own.msp(), List.of(), fabric, CryptoSettings.DEFAULT_CACHED_MEMBERS),
+        own.earlierCa());
   }
 
-  private static BcCrypto of(SigningIdentity self, TrustRegistry trust) {
+  private static BcCrypto of(
+      SigningIdentity self, TrustRegistry trust, CertificateDates.@Nullable Validity earlierCa) {
     return new BcCrypto(
-        new BcMessageCryptoService(self, trust), new BcSecurityAdvisor(trust), trust);
+        new BcMessageCryptoService(self, trust, earlierCa), new BcSecurityAdvisor(trust), trust);
   }
 
   /**

@@ -9,6 +9,7 @@ import dev.hearsay.crypto.msp.ParsedIdentity;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.crypto.x509.Certificate;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
@@ -19,21 +20,24 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.policy.Peers;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.BlockVerifier;
+import dev.hearsay.domain.port.CertificateDates;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.port.StrictCryptoService;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A crypto service that validates identities and verifies signatures and blocks against the MSPs in
  * the {@link TrustRegistry}, and signs with the node's own key. The first validation of an identity
  * takes milliseconds; valid identities are then cached. Thread-safe.
  */
-public final class BcMessageCryptoService implements StrictCryptoService {
+public final class BcMessageCryptoService implements StrictCryptoService, CertificateDates {
 
   /**
    * This cache size is enough for the signers of one block. Signers that do not fit in the cache
@@ -51,6 +55,8 @@ public final class BcMessageCryptoService implements StrictCryptoService {
 
   private final SigningIdentity self;
   private final TrustRegistry trust;
+  private final Instant validFrom;
+  private final @Nullable Validity earlierCa;
   private final BoundedCache<PkiId, String> names =
       new BoundedCache<>(
           MAX_CACHED_NAMES, MAX_CACHED_NAME_BYTES, name -> Character.BYTES * name.length());
@@ -69,11 +75,30 @@ public final class BcMessageCryptoService implements StrictCryptoService {
   private record Past(ChannelMspManager msps, long last) {}
 
   BcMessageCryptoService(SigningIdentity self, TrustRegistry trust) {
+    this(self, trust, /* earlierCa= */ null);
+  }
+
+  BcMessageCryptoService(SigningIdentity self, TrustRegistry trust, @Nullable Validity earlierCa) {
     this.self = self;
     this.trust = trust;
-    ParsedIdentity.parse(self.identity().identity())
-        .flatMap(own -> Certificate.parsePem(own.idBytes()))
-        .ifPresent(own -> names.put(self.identity().pkiId(), own.commonName()));
+    this.earlierCa = earlierCa;
+    Optional<Certificate> certificate =
+        ParsedIdentity.parse(self.identity().identity())
+            .flatMap(own -> Certificate.parsePem(own.idBytes()));
+    certificate.ifPresent(own -> names.put(self.identity().pkiId(), own.commonName()));
+    this.validFrom = certificate.map(Certificate::notBefore).orElse(Instant.MIN);
+  }
+
+  @InternalApi
+  @Override
+  public Instant validFrom() {
+    return validFrom;
+  }
+
+  @InternalApi
+  @Override
+  public Optional<Validity> earlierCa() {
+    return Optional.ofNullable(earlierCa);
   }
 
   @Override

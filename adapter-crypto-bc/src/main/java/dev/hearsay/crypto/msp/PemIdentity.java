@@ -7,7 +7,9 @@ import dev.hearsay.crypto.msp.MspConfiguration.Authorities;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.crypto.signature.SigningKey;
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.port.CertificateDates.Validity;
 import dev.hearsay.wire.der.PemBlock;
+import dev.hearsay.wire.tls.ChainExpiry;
 import dev.hearsay.wire.tls.TlsFileReader;
 import java.nio.file.Path;
 import java.security.cert.CertificateEncodingException;
@@ -15,14 +17,16 @@ import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.List;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's identity and its organization, read from the three files that it also uses for TLS.
  *
  * @param msp accepts every certificate that has a chain to the CA bundle
+ * @param earlierCa the first CA in the node's chain to expire, or null if the node expires first
  */
 @InternalApi
-public record PemIdentity(Msp msp, SigningIdentity self) {
+public record PemIdentity(Msp msp, SigningIdentity self, @Nullable Validity earlierCa) {
 
   /** Reads the files as {@link dev.hearsay.crypto.BcCrypto#fromPem} describes. */
   public static PemIdentity read(
@@ -34,7 +38,8 @@ public record PemIdentity(Msp msp, SigningIdentity self) {
       InstantSource clock) {
     TlsFileReader.CertifiedKey pair = TlsFileReader.certifiedKey(certificate, key);
     List<MspPart> chain = parts(certificate, pair.chain());
-    List<MspPart> anchors = parts(caBundle, TlsFileReader.certificates(caBundle));
+    List<X509Certificate> bundle = TlsFileReader.certificates(caBundle);
+    List<MspPart> anchors = parts(caBundle, bundle);
     Msp msp =
         Msp.ofBundle(
             mspId, new Authorities(anchors, chain.subList(1, chain.size())), provider, clock);
@@ -51,7 +56,10 @@ public record PemIdentity(Msp msp, SigningIdentity self) {
                     key.toString(),
                     "the key cannot be used for signing",
                     "convert it with 'openssl pkey'"));
-    return new PemIdentity(msp, new SigningIdentity(member.identity(), signer));
+    return new PemIdentity(
+        msp,
+        new SigningIdentity(member.identity(), signer),
+        ChainExpiry.earlierCa(pair.chain(), bundle).orElse(null));
   }
 
   private static List<MspPart> parts(Path file, List<X509Certificate> certificates) {

@@ -4,11 +4,13 @@ package dev.hearsay.bootstrap.node;
 
 import dev.hearsay.application.log.ExpiryReminder;
 import dev.hearsay.cli.node.LocalCertificate;
+import dev.hearsay.domain.port.CertificateDates.Validity;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +27,7 @@ final class CertificateExpiry {
   /** Records that the node now uses these certificates. */
   void replace(List<LocalCertificate> used, Instant now) {
     certificates = List.copyOf(used);
-    reminders = used.stream().map(CertificateExpiry::reminderOf).toList();
+    reminders = used.stream().flatMap(CertificateExpiry::remindersOf).toList();
     for (LocalCertificate certificate : used) {
       if (!certificate.isEndedAt(now)) {
         LOG.info(
@@ -43,13 +45,14 @@ final class CertificateExpiry {
     reminders.forEach(reminder -> reminder.check(now));
   }
 
-  private static ExpiryReminder reminderOf(LocalCertificate certificate) {
-    return new ExpiryReminder(
-        LOG,
-        "%s certificate in %s".formatted(certificate.use().words(), certificate.file()),
-        certificate.end(),
-        certificate.use().effectOfItsEnd(),
-        "replace it with a renewed certificate, which the node picks up without a restart");
+  private static Stream<ExpiryReminder> remindersOf(LocalCertificate certificate) {
+    String advice =
+        "replace it with a renewed certificate, which the node picks up without a restart";
+    Validity own = certificate.validity();
+    return Stream.concat(
+        Stream.of(new ExpiryReminder(LOG, own, certificate.use().effectOfItsEnd(), advice)),
+        Stream.ofNullable(certificate.earlierCa())
+            .map(ca -> ExpiryReminder.ofCa(LOG, ca, own.name(), advice)));
   }
 
   /**

@@ -9,13 +9,17 @@ import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.msp.MspFolder;
 import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.CertificateDates.Validity;
+import dev.hearsay.domain.port.CommException;
 import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.grpc.TransportSecurity;
 import dev.hearsay.grpc.TransportSecurity.ClientAuth;
 import dev.hearsay.grpc.TransportSecurity.MutualTls;
 import dev.hearsay.wire.HashFunction;
 import dev.hearsay.wire.der.PemFile;
+import dev.hearsay.wire.tls.ChainExpiry;
 import dev.hearsay.wire.tls.ChainOrder;
+import dev.hearsay.wire.tls.TlsFileReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,33 +107,45 @@ final class CredentialFiles {
         .filter(file -> file.startsWith(msp.folder().resolve("signcerts")))
         .flatMap(file ->
             Certificate.parsePem(PemFile.read(file))
-                .map(certificate -> own(LocalCertificate.Use.ENROLLMENT, file, certificate))
+                .map(certificate -> own(LocalCertificate.Use.ENROLLMENT, file, certificate, null))
                 .stream())
         .findFirst()
         .ifPresent(found::add);
     if (security instanceof MutualTls tls) {
       Path server = tls.server().certificate();
       Path client = tls.client().certificate();
-      forTls(LocalCertificate.Use.SERVER_TLS, server).ifPresent(found::add);
+      forTls(LocalCertificate.Use.SERVER_TLS, server, allRoots(tls)).ifPresent(found::add);
       if (!client.equals(server)) {
-        forTls(LocalCertificate.Use.CLIENT_TLS, client).ifPresent(found::add);
+        forTls(LocalCertificate.Use.CLIENT_TLS, client, allRoots(tls)).ifPresent(found::add);
       }
     }
     return found;
   }
 
   /** Returns the first certificate in a file. The file may contain a key before the certificate. */
-  private static Optional<LocalCertificate> forTls(LocalCertificate.Use use, Path file) {
+  private static Optional<LocalCertificate> forTls(
+      LocalCertificate.Use use, Path file, List<Path> roots) {
     List<Certificate> chain =
         PemFile.blocks(PemFile.read(file)).stream()
             .flatMap(block -> Certificate.parse(block.content()).stream())
             .toList();
     return ChainOrder.leafOf(chain, Certificate::isCa, Certificate::subject, Certificate::issuer)
-        .map(certificate -> own(use, file, certificate));
+        .map(certificate -> own(use, file, certificate, earlierCa(file, roots)));
+  }
+
+  private static @Nullable Validity earlierCa(Path file, List<Path> roots) {
+    try {
+      return ChainExpiry.earlierCa(
+              TlsFileReader.certificates(file), TlsFileReader.certificates(roots))
+          .orElse(null);
+    } catch (CommException unreadable) {
+      return null;
+    }
   }
 
   private static LocalCertificate own(
-      LocalCertificate.Use use, Path file, Certificate certificate) {
-    return new LocalCertificate(use, file, certificate.notAfter());
+      LocalCertificate.Use use, Path file, Certificate certificate, @Nullable Validity earlierCa) {
+    return new LocalCertificate(
+        use, file, certificate.notBefore(), certificate.notAfter(), earlierCa);
   }
 }

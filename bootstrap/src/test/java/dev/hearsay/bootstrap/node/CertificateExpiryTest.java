@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.cli.node.LocalCertificate;
 import dev.hearsay.cli.node.LocalCertificate.Use;
+import dev.hearsay.domain.port.CertificateDates;
 import dev.hearsay.fixtures.LogCapture;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an operator reads about the end of certificates. */
 class CertificateExpiryTest {
@@ -29,7 +32,8 @@ class CertificateExpiryTest {
 
   private void replace(Instant end, Duration beforeEnd) {
     expiry.replace(
-        List.of(new LocalCertificate(Use.ENROLLMENT, Path.of("cert.pem"), end)),
+        List.of(
+            new LocalCertificate(Use.ENROLLMENT, Path.of("cert.pem"), Instant.EPOCH, end, null)),
         END.minus(beforeEnd));
   }
 
@@ -89,5 +93,33 @@ class CertificateExpiryTest {
     assertThat(log.contains("WARN", 1)).isFalse();
     assertThat(expiry.expirations())
         .isEqualTo(Map.of("enrollment", END.plus(Duration.ofDays(365))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 24, 240})
+  void shortLivedCertificateIsAnnouncedInItsLastThird(int hours) {
+    Duration life = Duration.ofHours(hours);
+    Instant start = END.minus(life);
+    expiry.replace(
+        List.of(new LocalCertificate(Use.ENROLLMENT, Path.of("cert.pem"), start, END, null)),
+        start);
+
+    pass(life, life.dividedBy(3));
+    assertThat(log.contains("WARN", 1)).isFalse();
+    pass(life.dividedBy(3), Duration.ZERO);
+    assertThat(log.lines()).filteredOn(line -> line.startsWith("WARN")).hasSize(7);
+  }
+
+  @Test
+  void earlierCaIsNamedButDoesNotChangeTheMetric() {
+    Instant later = END.plus(Duration.ofDays(60));
+    var ca = new CertificateDates.Validity("CN=issuer", Instant.EPOCH, END);
+    var tls = new LocalCertificate(Use.SERVER_TLS, Path.of("tls.crt"), Instant.EPOCH, later, ca);
+
+    expiry.replace(List.of(tls), END.minus(Duration.ofDays(2)));
+
+    assertThat(log.contains("WARN the CA certificate 'CN=issuer' above the server TLS", 1))
+        .isTrue();
+    assertThat(expiry.expirations()).isEqualTo(Map.of("server_tls", later));
   }
 }

@@ -5,27 +5,29 @@ package dev.hearsay.application.log;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.limit.PrintableText;
+import dev.hearsay.domain.port.CertificateDates;
+import dev.hearsay.domain.port.CertificateDates.Validity;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.domain.port.ListenerGroup;
 import dev.hearsay.domain.port.MessageCryptoService;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.helpers.NOPLogger;
 
 /**
- * Logs a warning every day during the week before one of a node's own certificates expires, and an
- * error every hour afterward. Not thread-safe.
+ * Logs seven warnings during the {@linkplain Validity#notice notice period} before one of a node's
+ * own certificates expires, and an error every hour afterward. Not thread-safe.
  */
 @InternalApi
 public final class ExpiryReminder {
 
-  /** How long before the expiration the warnings begin. */
-  public static final Duration NOTICE = Duration.ofDays(7);
-
-  private static final Duration WARNING_INTERVAL = Duration.ofDays(1);
+  private static final int WARNINGS = 7;
+  private static final Duration MIN_WARNING_INTERVAL = Duration.ofMinutes(1);
   private static final Duration ERROR_INTERVAL = Duration.ofHours(1);
 
   /**
@@ -39,37 +41,60 @@ public final class ExpiryReminder {
   private final Instant end;
   private final String effect;
   private final String advice;
+  private final Duration interval;
   private Instant due;
 
   /**
    * Creates a reminder.
    *
-   * @param certificate the words that name the certificate, without an article
-   * @param end the last moment at which the certificate is valid
+   * @param certificate the certificate, whose name follows the word "the" in the log
    * @param effect what happens once the certificate has expired
    * @param advice how to renew the certificate
    */
-  public ExpiryReminder(
-      Logger logger, String certificate, Instant end, String effect, String advice) {
+  public ExpiryReminder(Logger logger, Validity certificate, String effect, String advice) {
     this.logger = logger;
-    this.certificate = certificate;
-    this.end = end;
+    this.certificate = PrintableText.of(certificate.name());
+    this.end = certificate.end();
     this.effect = effect;
     this.advice = advice;
-    this.due = end.isAfter(Instant.EPOCH) ? end.minus(NOTICE) : end;
+    this.interval =
+        Collections.max(List.of(certificate.notice().dividedBy(WARNINGS), MIN_WARNING_INTERVAL));
+    this.due = end.minus(certificate.notice());
   }
 
-  /** Returns the reminder for the identity of a node with these ports. */
-  public static ExpiryReminder of(
-      ValidatedIdentity self, MessageCryptoService crypto, GossipMetrics listeners) {
-    boolean isLogged = ListenerGroup.membersOf(listeners).contains(LOGGED_BY_THE_PROCESS);
-    String name = crypto.nameOf(self.pkiId()).orElseGet(self.pkiId()::toString);
+  /** Returns the reminder for a CA in the chain of the certificate that {@code leaf} describes. */
+  public static ExpiryReminder ofCa(Logger logger, Validity ca, String leaf, String advice) {
+    String name = "CA certificate '%s' above the %s".formatted(ca.name(), leaf);
     return new ExpiryReminder(
-        isLogged ? NOPLogger.NOP_LOGGER : LoggerFactory.getLogger("hearsay.node"),
-        "certificate of this node (" + PrintableText.of(name) + ")",
-        self.expiresAt(),
-        "other peers reject this node, and it declares them dead",
-        "close the node, and start a new one with a renewed certificate");
+        logger,
+        new Validity(name, ca.start(), ca.end()),
+        "other peers may refuse this node",
+        advice);
+  }
+
+  /** Returns the reminders for the identity of a node with these ports. */
+  public static List<ExpiryReminder> of(
+      ValidatedIdentity self, MessageCryptoService crypto, GossipMetrics listeners) {
+    if (ListenerGroup.membersOf(listeners).contains(LOGGED_BY_THE_PROCESS)) {
+      return List.of();
+    }
+    Logger logger = LoggerFactory.getLogger("hearsay.node");
+    String name =
+        "certificate of this node (%s)"
+            .formatted(crypto.nameOf(self.pkiId()).orElseGet(self.pkiId()::toString));
+    String advice = "close the node, and start a new one with a renewed certificate";
+    Optional<CertificateDates> dates = CertificateDates.of(crypto);
+    Instant start = dates.map(CertificateDates::validFrom).orElse(Instant.MIN);
+    ExpiryReminder own =
+        new ExpiryReminder(
+            logger,
+            new Validity(name, start, self.expiresAt()),
+            "other peers reject this node, and it declares them dead",
+            advice);
+    return dates
+        .flatMap(CertificateDates::earlierCa)
+        .map(ca -> List.of(own, ofCa(logger, ca, name, advice + " for that CA")))
+        .orElse(List.of(own));
   }
 
   /** Logs the warning or error that is due, if any. */
@@ -83,7 +108,7 @@ public final class ExpiryReminder {
     } else {
       Duration left = Duration.between(now, end);
       logger.warn("the {} expires in {}, at {}: {}", certificate, describe(left), end, advice);
-      due = left.compareTo(WARNING_INTERVAL) < 0 ? end.plusNanos(1) : now.plus(WARNING_INTERVAL);
+      due = left.compareTo(interval) < 0 ? end.plusNanos(1) : now.plus(interval);
     }
   }
 

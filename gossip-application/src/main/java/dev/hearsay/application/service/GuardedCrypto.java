@@ -12,6 +12,7 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.BlockVerifier;
+import dev.hearsay.domain.port.ForwardingCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
@@ -19,7 +20,6 @@ import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import dev.hearsay.domain.port.SigningException;
 import dev.hearsay.domain.port.SigningService;
-import dev.hearsay.domain.port.StrictCryptoService;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -30,13 +30,14 @@ import java.util.function.Supplier;
  * FailClosedCrypto}. Thread-safe.
  */
 @InternalApi
-public final class GuardedCrypto implements StrictCryptoService {
+public final class GuardedCrypto extends ForwardingCryptoService {
 
   private final MessageCryptoService adapter;
   private final ValidatedIdentity self;
 
   /** Wraps an adapter, and reads its identity, which never changes. */
   public GuardedCrypto(MessageCryptoService adapter) {
+    super(adapter);
     this.adapter = adapter;
     this.self = AdapterException.call(adapter, "self", adapter::self);
   }

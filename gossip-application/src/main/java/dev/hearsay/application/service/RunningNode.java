@@ -81,7 +81,7 @@ public final class RunningNode extends NodeApi implements GossipService {
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final CompletionStage<Void> termination = ended.minimalCompletionStage();
   private final EventListeners listeners;
-  private final ExpiryReminder expiry;
+  private final List<ExpiryReminder> reminders;
   private final Shutdown shutdown = new Shutdown(closingSteps(), ended);
   private volatile Runnable lastStep = () -> {};
   private volatile boolean closed;
@@ -235,7 +235,7 @@ public final class RunningNode extends NodeApi implements GossipService {
     super(settings, listeners.installIn(adapters), CLOCK);
     this.listeners = listeners;
     this.runtime = runtime;
-    this.expiry = ExpiryReminder.of(self.identity(), adapters.crypto(), adapters.metrics());
+    this.reminders = ExpiryReminder.of(self.identity(), adapters.crypto(), adapters.metrics());
     NodeInbox inbox = new Inbox(self.identity().pkiId(), signer);
     NodeEnvironment environment =
         new NodeEnvironment(
@@ -283,7 +283,9 @@ public final class RunningNode extends NodeApi implements GossipService {
     Input next = first;
     for (int steps = 1; next != null && !node.view().stopped(); steps++) {
       Now now = CLOCK.get();
-      expiry.check(now.wall());
+      for (ExpiryReminder reminder : reminders) {
+        reminder.check(now.wall());
+      }
       node.step(externalFailure == null ? next : STOP, now);
       if (next instanceof Input.Commanded handled) {
         backlog.remove(handled.command());

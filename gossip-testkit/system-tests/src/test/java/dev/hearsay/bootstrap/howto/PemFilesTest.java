@@ -29,6 +29,7 @@ import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
 import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.fixtures.LogCapture;
+import dev.hearsay.wire.tls.DraftCertificate;
 import dev.hearsay.wire.tls.KeyType;
 import dev.hearsay.wire.tls.TestAuthority;
 import example.Bus;
@@ -190,12 +191,15 @@ class PemFilesTest {
         .hasMessageContainingAll(leaf.certificate().toString(), "expired at");
   }
 
-  /** The test's certificates are valid for a day. */
   @Test
   void nodeWarnsThatItsCertificateWillExpire() {
-    var leaf = root.issue("short-lived", "localhost");
+    var ca = DraftCertificate.root("ca", Instant.now());
+    var leaf = ca.leaf("short-lived").days(-5, 1);
+    Path certificate = DraftCertificate.write(directory, leaf.chain());
+    Path bundle = DraftCertificate.write(directory, List.of(ca));
+
     try (var log = new LogCapture("hearsay.node");
-        var ignored = embedded(leaf.certificate(), leaf.key(), root.root())) {
+        var ignored = embedded(certificate, leaf.writeKey(directory), bundle)) {
       await()
           .atMost(TIMEOUT)
           .untilAsserted(() ->

@@ -14,6 +14,8 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.limit.PrintableText;
+import dev.hearsay.domain.port.CertificateDates.Validity;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SecurityCheck;
 import dev.hearsay.domain.provider.TlsCredentials;
@@ -61,6 +63,13 @@ final class FileChecks {
     for (LocalCertificate certificate : settings.certificates()) {
       String name = "the %s certificate".formatted(certificate.use().words());
       checkDates(name, certificate.file(), certificate.noticeDate());
+      Validity ca = certificate.earlierCa();
+      if (ca != null && now.isAfter(ca.end().minus(ca.notice()))) {
+        add(
+            Problem.CERTIFICATE_ENDS,
+            "the CA '%s' above %s is valid only until %s"
+                .formatted(PrintableText.name(ca.name()), name, ca.end()));
+      }
     }
     tls()
         .map(TlsCredentials::roots)

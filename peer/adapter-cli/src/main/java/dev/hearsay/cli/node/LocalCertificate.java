@@ -2,18 +2,23 @@
 
 package dev.hearsay.cli.node;
 
-import dev.hearsay.application.log.ExpiryReminder;
+import dev.hearsay.domain.port.CertificateDates.Validity;
 import java.nio.file.Path;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One of the node's own certificates.
  *
  * @param use what the node uses the certificate for
  * @param file the certificate's path
+ * @param start the start of its validity period
  * @param end the end of its validity period (inclusive)
+ * @param earlierCa the first CA in a TLS certificate's chain to expire, or null if none expires
+ *     before {@code end}
  */
-public record LocalCertificate(Use use, Path file, Instant end) {
+public record LocalCertificate(
+    Use use, Path file, Instant start, Instant end, @Nullable Validity earlierCa) {
 
   /** The purpose of a certificate. */
   public enum Use {
@@ -50,9 +55,14 @@ public record LocalCertificate(Use use, Path file, Instant end) {
     }
   }
 
-  /** Returns the time at which to start warning about expiration, which is one week in advance. */
+  /** Returns the validity period, with the words that name this certificate in the log. */
+  public Validity validity() {
+    return new Validity("%s certificate in %s".formatted(use.words(), file), start, end);
+  }
+
+  /** Returns the time at which to start warning about expiration. */
   public Instant noticeDate() {
-    return end.minus(ExpiryReminder.NOTICE);
+    return end.minus(validity().notice());
   }
 
   /**
