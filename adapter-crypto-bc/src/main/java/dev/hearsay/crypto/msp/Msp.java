@@ -283,7 +283,9 @@ public final class Msp {
   private Optional<Rejected> check(List<Certificate> chain) {
     Certificate certificate = chain.getFirst();
     if (chain.size() < 2) {
-      return Optional.of(Rejected.invalid(certificate + " is a root certificate, not a member"));
+      return Optional.of(
+          Rejected.invalid(
+              certificate + " is itself in the CA bundle, which must contain only CAs"));
     }
     Certificate issuer = chain.get(1);
     if (authorities.hasIntermediates(issuer)) {

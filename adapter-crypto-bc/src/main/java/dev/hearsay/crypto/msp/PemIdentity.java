@@ -45,7 +45,11 @@ public record PemIdentity(Msp msp, SigningIdentity self, @Nullable Validity earl
             mspId, new Authorities(anchors, chain.subList(1, chain.size())), provider, clock);
 
     String fix =
-        "use a TLS server certificate from a CA in " + caBundle + ", and include its intermediates";
+        bundle.contains(pair.chain().getFirst())
+            ? "use a certificate that a CA has issued, and put only CAs in " + caBundle
+            : "use a TLS server certificate from a CA in "
+                + caBundle
+                + ", and include its intermediates";
     Member member = SigningIdentity.validate(chain.getFirst(), msp, provider, clock.instant(), fix);
     PrivateKeyInfo secret = PrivateKeyInfo.getInstance(pair.key().getEncoded());
     SigningKey signer =

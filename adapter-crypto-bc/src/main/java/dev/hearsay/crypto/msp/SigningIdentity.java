@@ -113,7 +113,7 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
     if (now.isAfter(certificate.notAfter())) {
       throw file.unusable(
           "the certificate " + certificate + " expired at " + certificate.notAfter(),
-          "enroll " + certificate.commonName() + " again");
+          "enroll " + certificate.name() + " again");
     }
     if (provider.verificationKey(certificate.publicKey(), msp.hashFamily()).isEmpty()) {
       throw provider.unsupported(file.origin(), certificate.publicKey());

@@ -296,11 +296,33 @@ public final class Certificate {
     return encoded.hashCode();
   }
 
-  /** Returns the common name and the serial number, for use in logs. */
+  /** Returns the issuer's common name, or else its whole name, for use in logs. */
+  String issuerName() {
+    try {
+      X500Name name = X500Name.getInstance(issuer.toArray());
+      return PrintableText.name(attributes(name, BCStyle.CN).findFirst().orElseGet(name::toString));
+    } catch (RuntimeException malformed) {
+      return "?";
+    }
+  }
+
+  /** Returns the common name, or else the first DNS name or URI, for use in logs. */
+  public String name() {
+    return PrintableText.name(
+        !commonName.isEmpty()
+            ? commonName
+            : alternativeNames().stream()
+                .map(GeneralName::getName)
+                .filter(ASN1String.class::isInstance)
+                .map(name -> ((ASN1String) name).getString())
+                .findFirst()
+                .orElse("unnamed"));
+  }
+
+  /** Returns the name and the serial number, for use in logs. */
   @Override
   public String toString() {
-    String name = PrintableText.name(commonName);
     String number = serial.bitLength() <= MAX_PRINTED_SERIAL_BITS ? serial.toString(16) : "…";
-    return "'" + name + "' (serial " + number + ")";
+    return "'" + name() + "' (serial " + number + ")";
   }
 }

@@ -2,6 +2,7 @@
 package dev.hearsay.crypto.x509;
 
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.limit.PrintableText;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param subjectKeyIdentifier the identifier of the subject's key
  * @param encodedNames the DER-encoded subject alternative names, or empty if there are none
  * @param encodedConstraints the DER-encoded name constraints, or empty if there are none
- * @param hasUnknownCritical whether the certificate has an unsupported critical extension
+ * @param unknownCritical the OID of the first unsupported critical extension, or an empty string
  */
 record CertificateExtensions(
     boolean ca,
@@ -45,7 +46,7 @@ record CertificateExtensions(
     @Nullable Bytes subjectKeyIdentifier,
     Bytes encodedNames,
     Bytes encodedConstraints,
-    boolean hasUnknownCritical) {
+    String unknownCritical) {
 
   private static final int MAX_COMPARISONS = 250_000;
 
@@ -67,8 +68,7 @@ record CertificateExtensions(
   /** Parses all extensions up front, so that a malformed extension is detected. */
   static CertificateExtensions of(@Nullable Extensions extensions) throws IOException {
     if (extensions == null) {
-      return new CertificateExtensions(
-          false, -1, true, true, null, Bytes.EMPTY, Bytes.EMPTY, false);
+      return new CertificateExtensions(false, -1, true, true, null, Bytes.EMPTY, Bytes.EMPTY, "");
     }
     BasicConstraints basic = BasicConstraints.fromExtensions(extensions);
     KeyUsage usage = KeyUsage.fromExtensions(extensions);
@@ -88,7 +88,11 @@ record CertificateExtensions(
         constraints == null || count(constraints) == 0
             ? Bytes.EMPTY
             : Bytes.wrap(constraints.getEncoded()),
-        !KNOWN.containsAll(ids(extensions.getCriticalExtensionOIDs())));
+        ids(extensions.getCriticalExtensionOIDs()).stream()
+            .filter(id -> !KNOWN.contains(id))
+            .findFirst()
+            .map(PrintableText::name)
+            .orElse(""));
   }
 
   private static int maxPathLength(@Nullable BasicConstraints basic) {

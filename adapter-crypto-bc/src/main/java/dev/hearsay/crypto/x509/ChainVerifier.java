@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,7 +129,7 @@ public final class ChainVerifier {
     private final List<List<Certificate>> chains = new ArrayList<>();
     private int verifiedSignatures;
     private boolean issuerKnown;
-    private String reason = "it was not signed by any of the organization's CAs";
+    private String reason = "";
 
     Search(Instant time) {
       this.time = time;
@@ -145,7 +146,7 @@ public final class ChainVerifier {
         extend(List.of(leaf));
       }
       return switch (bundleClock == null ? chains.size() : Math.min(chains.size(), 1)) {
-        case 0 -> new Invalid(issuerKnown, reason);
+        case 0 -> new Invalid(issuerKnown, reason.isEmpty() ? unknownIssuer(leaf) : reason);
         case 1 ->
             problemWithCommonName(chains.getFirst())
                 .<Result>map(found -> new Invalid(true, found))
@@ -171,8 +172,17 @@ public final class ChainVerifier {
       Certificate last = chain.getLast();
       if (!authority.subject().equals(last.issuer())
           || contains(chain, authority)
-          || ++verifiedSignatures > MAX_SIGNATURES
-          || !signatures.isSignedBy(last, authority)) {
+          || ++verifiedSignatures > MAX_SIGNATURES) {
+        return false;
+      }
+      if (!signatures.isSignedBy(last, authority)) {
+        if (authority
+            .publicKey()
+            .getAlgorithm()
+            .getAlgorithm()
+            .equals(PKCSObjectIdentifiers.id_RSASSA_PSS)) {
+          reason = authority + " has an RSA-PSS key, which is not supported";
+        }
         return false;
       }
       issuerKnown = true;
@@ -198,11 +208,17 @@ public final class ChainVerifier {
     }
   }
 
+  private static String unknownIssuer(Certificate leaf) {
+    return "it was not signed by any of the organization's CAs (its issuer is '%s')"
+        .formatted(leaf.issuerName());
+  }
+
   // ---- rules: each returns a one-line problem description, or empty
 
   private static Optional<String> problemOf(Certificate certificate, Instant time) {
-    if (certificate.extensions().hasUnknownCritical()) {
-      return Optional.of(certificate + " has an unknown critical extension");
+    String unknown = certificate.extensions().unknownCritical();
+    if (!unknown.isEmpty()) {
+      return Optional.of(certificate + " has an unknown critical extension (" + unknown + ")");
     }
     if (time.isBefore(certificate.notBefore())) {
       return Optional.of(certificate + " is not valid until " + certificate.notBefore());
@@ -216,8 +232,15 @@ public final class ChainVerifier {
   private static Optional<String> problemOfIssuer(
       Certificate authority, List<Certificate> chain, Instant time) {
     CertificateExtensions extensions = authority.extensions();
-    if (!extensions.ca() || !extensions.permitsCertificateSigning()) {
-      return Optional.of(authority + " must not issue certificates");
+    if (!extensions.ca()) {
+      return Optional.of(
+          authority
+              + " must not issue certificates: it is a leaf or a version 1 certificate, without the"
+              + " basic constraint CA:TRUE");
+    }
+    if (!extensions.permitsCertificateSigning()) {
+      return Optional.of(
+          authority + " must not issue certificates: its key usage lacks keyCertSign");
     }
     if (extensions.maxPathLength() >= 0 && chain.size() - 1 > extensions.maxPathLength()) {
       return Optional.of(authority + " has too many CAs below it");

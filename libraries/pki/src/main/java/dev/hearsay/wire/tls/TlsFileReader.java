@@ -117,6 +117,14 @@ public final class TlsFileReader {
       }
       return found;
     } catch (CertificateException e) {
+      if (PemFile.blocks(content).stream()
+          .anyMatch(block -> block.type().equals("TRUSTED CERTIFICATE"))) {
+        throw unusable(
+            file,
+            "contains a TRUSTED CERTIFICATE, which only OpenSSL can read",
+            "convert it with 'openssl x509 -in FILE -out NEWFILE'",
+            e);
+      }
       throw String.valueOf(e.getMessage()).contains("named curve")
           ? unsupportedKey(file, "on a curve")
           : unusable(file, "is not a PEM certificate", "provide PEM certificates", e);
@@ -206,10 +214,15 @@ public final class TlsFileReader {
         .flatMap(algorithm -> decode(algorithm, block.content(), certified).stream())
         .findFirst()
         .orElseThrow(() ->
-            unusable(
-                file,
-                "contains no valid EC, RSA or Ed25519 key for the certificate",
-                "provide the certificate's private key"));
+            certified.getAlgorithm().equals("RSASSA-PSS")
+                ? unusable(
+                    file,
+                    "belongs to a certificate with an RSA-PSS key, which is not supported",
+                    "use a P-256, P-384 or plain RSA key")
+                : unusable(
+                    file,
+                    "contains no valid EC, RSA or Ed25519 key for the certificate",
+                    "provide the certificate's private key"));
   }
 
   private static Optional<PrivateKey> decode(String algorithm, Bytes key, PublicKey certified) {
