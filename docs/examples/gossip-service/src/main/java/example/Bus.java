@@ -20,6 +20,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -28,6 +30,10 @@ import java.util.function.UnaryOperator;
 /** Sends events and questions to the other instances of an application: one hop, at most once. */
 public final class Bus {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /** Runs the callbacks of {@link #ask}, so that a slow one delays no other answer or timeout. */
+  private static final Executor CALLBACKS =
+      Executors.newCachedThreadPool(Thread.ofPlatform().name("bus-callback").daemon().factory());
 
   private record Question(PkiId peer, String id) {}
 
@@ -71,7 +77,7 @@ public final class Bus {
     var result =
         answer
             .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-            .whenComplete((value, failure) -> questions.remove(question));
+            .whenCompleteAsync((value, failure) -> questions.remove(question), CALLBACKS);
     var toOne =
         SendCriteria.of(TIMEOUT, 1, 1)
             .matching(peer -> peer.pkiId().equals(question.peer()) && isInstance(peer));

@@ -35,6 +35,9 @@ public final class Replica {
   /** The first block that the application lacks. The genesis block is number 0. */
   private volatile long height = 1;
 
+  /** Whether the last attempt failed, so that only the timer tries again. */
+  private volatile boolean isRetrying;
+
   public Replica(GossipService node, ChannelConfig config, Consumer<Bytes> application)
       throws InterruptedException, TimeoutException {
     this.node = node;
@@ -55,17 +58,25 @@ public final class Replica {
       case BlockDelivery delivery -> {
         blocks.putIfAbsent(delivery.number(), delivery.block());
         delivery.done();
-        applier.execute(this::tryToApply);
+        applier.execute(this::applyUnlessRetrying);
       }
       case ChainNews.Withdrawn fork -> blocks.subMap(fork.from(), fork.to()).clear();
       case BlockNews.GivenUp gap -> throw new IllegalStateException("unexpected " + gap);
     }
   }
 
+  private void applyUnlessRetrying() {
+    if (!isRetrying) {
+      tryToApply();
+    }
+  }
+
   private void tryToApply() {
     try {
       apply();
+      isRetrying = false;
     } catch (Throwable failure) { // Anything uncaught would end the retries.
+      isRetrying = true;
       LoggerFactory.getLogger(Replica.class).warn("will retry block {}", height, failure);
     }
   }

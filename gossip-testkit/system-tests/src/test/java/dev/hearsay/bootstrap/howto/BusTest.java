@@ -97,6 +97,18 @@ class BusTest {
   }
 
   @Test
+  void callbackMayWaitForAnotherAnswer() throws Exception {
+    new Bus(start("b", ORG), "cache", ignored -> {}, key -> key);
+    NetworkMember other = awaitInstances(1);
+
+    for (int i = 0; i < 500; i++) { // The answer and the acknowledgment race.
+      var second =
+          bus.ask(other, KEY).thenApply(key -> bus.ask(other, key).toCompletableFuture().join());
+      assertThat(Await.result(second, TIMEOUT)).isEqualTo(KEY);
+    }
+  }
+
+  @Test
   void questionFailsIfItsNodeDiesBeforeItAnswers() {
     new Bus(
         start("b", ORG),

@@ -212,6 +212,31 @@ class ReplicaFaultsTest {
     assertReceives(chain);
   }
 
+  @Test
+  void arrivingBlocksCauseNoRetries() throws Exception {
+    List<Bytes> chain = chain(50, "entry");
+    publishAtA(chain);
+    List<Long> failures = new CopyOnWriteArrayList<>();
+    GossipService reader = nodes.start("reader", ORG);
+    new Replica(
+        reader,
+        config,
+        block -> {
+          if (failures.size() < 3) {
+            failures.add(System.nanoTime());
+            throw new IllegalStateException("the database is down");
+          }
+          received.add(block);
+        });
+
+    connectToA(reader);
+
+    assertReceives(chain);
+    // A slow machine can only lengthen the pause.
+    assertThat(Duration.ofNanos(failures.get(2) - failures.get(1)))
+        .isGreaterThanOrEqualTo(Duration.ofSeconds(1));
+  }
+
   /** The application waits until far more blocks have arrived than a subscription may hold. */
   @Test
   void applicationThatWaitsLongerThanASubscriberMayStillGetsEveryBlock() throws Exception {
