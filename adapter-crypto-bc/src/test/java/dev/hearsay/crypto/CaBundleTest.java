@@ -107,6 +107,7 @@ final class CaBundleTest {
         accepts("old and renewed root", leaf, root.renewed(-90, -20), root.renewed(-2, 90)),
         accepts("renewed root above an intermediate", middle.leaf("leaf"), root.renewed(-2, 90)),
         accepts("renewed intermediate", ended.leaf("leaf"), root, ended.renewed(-2, 90)),
+        accepts("leaf next to its CA", leaf, leaf, root),
         accepts("two CAs with one name", leaf, root(), root),
         refuses("another CA", leaf, DraftCertificate.root("other", NOW)),
         refuses("CA with the same name", leaf, root()),
@@ -132,7 +133,7 @@ final class CaBundleTest {
         refuses("root's path length", shallow.intermediate("middle").leaf("leaf"), shallow)
             .unlikePkix(Difference.ANCHOR_IS_CHECKED),
         refuses("CA as member", middle, root).unlikePkix(Difference.NOT_A_MEMBER),
-        refuses("leaf in the bundle", leaf, root, leaf).unlikePkix(Difference.NOT_A_MEMBER),
+        refuses("leaf as its own anchor", leaf, leaf).unlikePkix(Difference.NOT_A_MEMBER),
         refuses(
                 "client certificate",
                 root.leaf("leaf").onlyFor(KeyPurposeId.id_kp_clientAuth),

@@ -83,10 +83,10 @@ final class UnusualPemFilesTest {
   }
 
   @Test
-  void bundleThatContainsTheLeaf() {
+  void bundleThatContainsTheLeafInsteadOfItsCa() {
     var leaf = root.leaf("leaf");
 
-    assertThat(refusal(leaf, leaf, root))
-        .hasMessageContainingAll("is itself in the CA bundle", "put only CAs in");
+    assertThat(refusal(leaf, leaf))
+        .hasMessageContainingAll("is itself in the CA bundle", "put that CA in");
   }
 }

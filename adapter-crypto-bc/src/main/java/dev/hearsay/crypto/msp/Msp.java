@@ -285,7 +285,7 @@ public final class Msp {
     if (chain.size() < 2) {
       return Optional.of(
           Rejected.invalid(
-              certificate + " is itself in the CA bundle, which must contain only CAs"));
+              certificate + " is itself in the CA bundle, but no CA in the bundle has issued it"));
     }
     Certificate issuer = chain.get(1);
     if (authorities.hasIntermediates(issuer)) {

@@ -46,7 +46,7 @@ public record PemIdentity(Msp msp, SigningIdentity self, @Nullable Validity earl
 
     String fix =
         bundle.contains(pair.chain().getFirst())
-            ? "use a certificate that a CA has issued, and put only CAs in " + caBundle
+            ? "use a certificate that a CA has issued, and put that CA in " + caBundle
             : "use a TLS server certificate from a CA in "
                 + caBundle
                 + ", and include its intermediates";

@@ -140,10 +140,12 @@ public final class ChainVerifier {
       if (problem.isPresent()) {
         return new Invalid(true, problem.get());
       }
-      if (roots.contains(leaf)) {
-        add(List.of(leaf));
-      } else {
+      boolean isRoot = roots.contains(leaf);
+      if (!isRoot || bundleClock != null) { // A bundle may list a leaf next to its CA.
         extend(List.of(leaf));
+      }
+      if (isRoot && !issuerKnown) {
+        add(List.of(leaf));
       }
       return switch (bundleClock == null ? chains.size() : Math.min(chains.size(), 1)) {
         case 0 -> new Invalid(issuerKnown, reason.isEmpty() ? unknownIssuer(leaf) : reason);
