@@ -114,7 +114,7 @@ final class LinkOpener {
   private void openOutbound(Link link, LinkInfo info, Accepted accepted, Now now) {
     PkiId id = accepted.peer().pkiId();
     if (context.links().findPeer(id).flatMap(Peer::outboundLink).isPresent()) {
-      context.countRejection(Rejection.TOO_MANY_LINKS, id.toString(), "a second outbound link");
+      // This is no rejection: after a renewal, this node may dial both identities of one peer.
       closing.discard(link);
     } else {
       open(link, info, accepted, now);

@@ -221,7 +221,7 @@ class DuplicateLinksTest {
     assertThat(node.comm.finished).containsExactly(accident);
     assertThat(node.connections.links()).isOne();
     assertThat(node.listener.reports).contains("switched ann to zoe@Org1");
-    assertThat(node.rejections()).containsExactly(Rejection.UNREACHABLE, Rejection.TOO_MANY_LINKS);
+    assertThat(node.rejections()).containsExactly(Rejection.UNREACHABLE);
   }
 
   @Test
