@@ -145,7 +145,7 @@ public record BcCrypto(
     PemIdentity own = PemIdentity.read(mspId, certificate, key, caBundle, fabric.withRsa(), clock);
     return of(
         own.self(),
-        new TrustRegistry(own.msp(), List.of(), fabric, CryptoSettings.DEFAULT_CACHED_MEMBERS),
+        new TrustRegistry(own, fabric, CryptoSettings.DEFAULT_CACHED_MEMBERS),
         own.earlierCa());
   }
 

@@ -115,4 +115,9 @@ final class MspManager {
                 .isPresent()
             || msp.canDeserialize(identity));
   }
+
+  /** Returns whether one of the MSPs belongs to this organization. */
+  boolean knows(OrgId org) {
+    return msps.containsKey(org);
+  }
 }

@@ -7,12 +7,15 @@ import dev.hearsay.crypto.msp.MspValidation;
 import dev.hearsay.crypto.msp.MspValidation.Rejected;
 import dev.hearsay.crypto.msp.MspValidation.Step;
 import dev.hearsay.crypto.msp.ParsedIdentity;
+import dev.hearsay.crypto.msp.PemIdentity;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
+import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.CertificateRefusal;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.wire.HashFunction;
 import java.util.Collection;
@@ -26,6 +29,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The registry of all organizations that a node trusts. It validates identities against the MSPs of
@@ -36,6 +42,15 @@ import java.util.stream.Stream;
  * validation uses the previous configuration.
  */
 public final class TrustRegistry implements ChannelConfigurations {
+
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+
+  private static final Rejected UNKNOWN_ORGANIZATION =
+      new Rejected(
+          Step.DESERIALIZATION, Rejection.FOREIGN_IDENTITY, "its organization is not trusted");
+
+  /** The node's identity if it comes from PEM files, whose rules are laxer than a channel's. */
+  private final @Nullable PeerIdentity pemIdentity;
 
   private final OrgId localOrg;
   private final MspManager localMsps;
@@ -55,6 +70,21 @@ public final class TrustRegistry implements ChannelConfigurations {
    */
   TrustRegistry(
       Msp localMsps, Collection<Msp> direct, SignatureProvider provider, int maxCachedMembers) {
+    this(localMsps, direct, provider, maxCachedMembers, /* pemIdentity= */ null);
+  }
+
+  /** Creates a registry for a node with PEM files. */
+  TrustRegistry(PemIdentity own, SignatureProvider provider, int maxCachedMembers) {
+    this(own.msp(), List.of(), provider, maxCachedMembers, own.self().identity().identity());
+  }
+
+  private TrustRegistry(
+      Msp localMsps,
+      Collection<Msp> direct,
+      SignatureProvider provider,
+      int maxCachedMembers,
+      @Nullable PeerIdentity pemIdentity) {
+    this.pemIdentity = pemIdentity;
     this.localOrg = localMsps.org();
     this.localMsps = new MspManager(List.of(localMsps), maxCachedMembers);
     this.direct = new MspManager(direct, maxCachedMembers);
@@ -72,6 +102,14 @@ public final class TrustRegistry implements ChannelConfigurations {
   public void accept(ChannelConfig config) {
     ChannelMspManager manager = managerOf(config);
     update(updated -> updated.put(config.channel(), manager));
+    Optional<ParsedIdentity> own = Optional.ofNullable(pemIdentity).flatMap(ParsedIdentity::parse);
+    if (own.isPresent() && manager.msps().validate(own.get()) instanceof Rejected rejected) {
+      LOG.warn(
+          "channel {} refuses this node's certificate: {}; use an EC certificate from a CA in the"
+              + " channel's configuration",
+          config.channel(),
+          rejected.detail());
+    }
   }
 
   /** Returns the MSPs and policies of a configuration, which does not have to be in effect. */
@@ -127,21 +165,36 @@ public final class TrustRegistry implements ChannelConfigurations {
    */
   Result validate(PeerIdentity identity) {
     return ParsedIdentity.parse(identity)
-        .map(parsed -> new Search(parsed).run())
+        .map(parsed -> withRemedy(parsed.org(), new Search(parsed).run()))
         .orElseGet(() -> new Result(Rejected.unparsable(identity), false));
+  }
+
+  /** The remedy never suggests trusting an issuer, because anyone can present a certificate. */
+  private Result withRemedy(OrgId org, Result result) {
+    if (!(result.validation() instanceof Rejected rejected)) {
+      return result;
+    }
+    String detail = rejected.detail();
+    if (org.equals(localOrg)) {
+      detail =
+          CertificateRefusal.LOCAL_IDENTITY.describe(
+              detail,
+              rejected.reason() == Rejection.FOREIGN_IDENTITY
+                  ? "if it is one of your nodes, check that all nodes have loaded the same root and intermediate CAs"
+                  : "if it is one of your nodes, correct its certificate or this node's CA files");
+    } else if (rejected.equals(UNKNOWN_ORGANIZATION)) {
+      detail =
+          "%s is not trusted; nodes need a shared channel or the same organization name (%s)"
+              .formatted(PrintableText.name(org.mspId()), localOrg);
+    }
+    return new Result(new Rejected(rejected.step(), rejected.reason(), detail), false);
   }
 
   /** A search that tries each MSP in turn and keeps the best result. */
   private final class Search {
 
     private final ParsedIdentity identity;
-    private Result best =
-        new Result(
-            new Rejected(
-                Step.DESERIALIZATION,
-                Rejection.FOREIGN_IDENTITY,
-                "its organization is not trusted"),
-            false);
+    private Result best = new Result(UNKNOWN_ORGANIZATION, false);
 
     Search(ParsedIdentity identity) {
       this.identity = identity;
@@ -164,6 +217,9 @@ public final class TrustRegistry implements ChannelConfigurations {
 
     /** Validates the identity against {@code msps} and returns whether the search can stop. */
     private boolean isFinal(MspManager msps, Predicate<Member> mayRead) {
+      if (!msps.knows(identity.org())) {
+        return false;
+      }
       return switch (msps.validate(identity)) {
         case MspValidation.Valid valid -> {
           boolean readable = mayRead.test(valid.member());

@@ -15,6 +15,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.domain.message.EnumText;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.CertificateRefusal;
 import dev.hearsay.domain.port.InlineListener;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
@@ -47,6 +49,7 @@ public final class EventLog implements InlineListener {
 
   private static final Duration INTERVAL = Duration.ofMinutes(1);
   private static final int MAX_TEXT_LENGTH = 200;
+  private static final int MAX_REFUSAL_LENGTH = 600;
 
   /**
    * Rejections that occur in every healthy network. Typical causes are duplicates, late responses,
@@ -214,13 +217,13 @@ public final class EventLog implements InlineListener {
    * logged.
    */
   private void rejected(GossipEvent.Rejected event) {
-    Level level = isRoutine(event.reason()) ? DEBUG : WARN;
+    Level level = isRoutine(event) ? DEBUG : WARN;
     if (logger.isEnabledForLevel(level)) {
       logRateLimited(
           level,
           event.reason().name(),
           event.source(),
-          RejectionText.of(event.reason(), named(event.source()), printable(event.detail())));
+          RejectionText.of(event.reason(), named(event.source()), explanation(event.detail())));
     }
   }
 
@@ -232,8 +235,11 @@ public final class EventLog implements InlineListener {
     return ROUTINE.contains(reason);
   }
 
-  private boolean isRoutine(Rejection reason) {
-    return isUsual(reason) || (reason == Rejection.FOREIGN_IDENTITY && channels.isEmpty());
+  private boolean isRoutine(GossipEvent.Rejected event) {
+    return isUsual(event.reason())
+        || (event.reason() == Rejection.FOREIGN_IDENTITY
+            && channels.isEmpty()
+            && !CertificateRefusal.LOCAL_IDENTITY.isIn(event.detail()));
   }
 
   private void waiting(GossipEvent.BlocksWaiting event) {
@@ -273,7 +279,7 @@ public final class EventLog implements InlineListener {
         "seed",
         event.endpoint(),
         "%s: %s; still trying"
-            .formatted(seed(event.kind(), event.endpoint()), printable(event.cause())));
+            .formatted(seed(event.kind(), event.endpoint()), explanation(event.cause())));
   }
 
   @Override
@@ -304,7 +310,7 @@ public final class EventLog implements InlineListener {
         WARN,
         "duplicate",
         event.endpoint(),
-        "another node at %s uses this node's identity"
+        "another node at %s uses this node's identity; give each node its own certificate"
             .formatted(
                 event.endpoint().isNone() ? "an unknown address" : printable(event.endpoint())));
   }
@@ -338,5 +344,12 @@ public final class EventLog implements InlineListener {
    */
   private static String printable(Object value) {
     return PrintableText.of(value.toString(), MAX_TEXT_LENGTH);
+  }
+
+  /** Like {@link #printable}, but leaves room for a refused certificate's names and the remedy. */
+  private static String explanation(String detail) {
+    return Stream.of(CertificateRefusal.values()).anyMatch(refusal -> refusal.isIn(detail))
+        ? PrintableText.of(detail, MAX_REFUSAL_LENGTH)
+        : printable(detail);
   }
 }

@@ -6,6 +6,7 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.CertificateRefusal;
 import dev.hearsay.domain.port.Comm;
 import java.time.Duration;
 import java.util.Optional;
@@ -60,5 +61,12 @@ record ConnectionContext(
   /** Notifies the listener in a later step, because the listener may be sending a request now. */
   void reportDisconnected(PkiId peer) {
     schedule(Duration.ZERO, new ConnectionTimer.Disconnected(peer));
+  }
+
+  /** Counts a failed dial or ping as a rejection if this node refused the TLS certificate. */
+  void countIfCertificateWasRefused(String address, String detail) {
+    if (CertificateRefusal.TLS.isIn(detail)) {
+      countRejection(Rejection.TLS_HANDSHAKE_FAILED, address, detail);
+    }
   }
 }

@@ -444,7 +444,7 @@ public final class Connections {
 
   /** Handles the result of a ping. See {@link dev.hearsay.domain.port.CommListener#pinged}. */
   public void pinged(long token, boolean answered, String detail, Now now) {
-    probes.pinged(token, answered, now);
+    probes.pinged(token, answered, detail, now);
   }
 
   /** Handles the result of an offloaded job. */

@@ -46,10 +46,11 @@ final class EndpointProbes {
   }
 
   /** Handles a ping result from the transport. Unknown tokens are ignored. */
-  void pinged(long token, boolean answered, Now now) {
+  void pinged(long token, boolean answered, String detail, Now now) {
     Endpoint endpoint = running.remove(token);
     if (endpoint != null) {
       pings.ended(endpoint);
+      context.countIfCertificateWasRefused(endpoint.text(), detail);
       context.listener().probed(endpoint, answered, now);
     }
   }

@@ -211,6 +211,9 @@ final class LinkCloser {
   private void failed(Link link, boolean established, LinkEnd cause, String detail, Now now) {
     Optional<Rejection> rejection = rejectionOf(cause);
     rejection.ifPresent(reason -> context.countRejection(reason, link.address(), detail));
+    if (!established) {
+      context.countIfCertificateWasRefused(link.address(), detail);
+    }
     handshakeFailed(
         link,
         established && rejection.isEmpty(),

@@ -102,6 +102,13 @@ public final class HandshakeVerifier {
     }
     return crypto.verify(peer, signature, proof.payload())
         ? new Accepted(peer, proof, probe)
-        : new Rejected(Rejection.BAD_SIGNATURE, "");
+        : new Rejected(Rejection.BAD_SIGNATURE, problemWith(peer));
+  }
+
+  /** A correct signature also fails if a stored identity is no longer valid. */
+  private String problemWith(ValidatedIdentity peer) {
+    return crypto.validate(peer.identity()) instanceof IdentityVerdict.Refused no
+        ? no.detail()
+        : "";
   }
 }

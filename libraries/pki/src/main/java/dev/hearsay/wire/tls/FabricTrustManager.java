@@ -102,6 +102,15 @@ public final class FabricTrustManager extends X509ExtendedTrustManager {
       requireWithinLimit(certificate);
     }
     try {
+      verifyPath(chain, purpose, check);
+    } catch (CertificateException refusal) {
+      throw RefusedChain.explain(refusal, chain);
+    }
+  }
+
+  private void verifyPath(X509Certificate[] chain, String purpose, Check check)
+      throws CertificateException {
+    try {
       check.by(jdk, chain);
     } catch (CertificateException refusal) {
       List<X509Certificate> path = pathToRoot(chain);

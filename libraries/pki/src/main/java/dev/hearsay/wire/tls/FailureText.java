@@ -4,9 +4,11 @@ package dev.hearsay.wire.tls;
 import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.domain.port.TlsFailure;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A formatter that describes connection failures, especially TLS failures, for the log. */
@@ -51,7 +53,13 @@ public final class FailureText {
   public static String rootCause(Throwable cause) {
     Throwable root = root(cause);
     String message = root.getMessage();
-    return message == null ? root.getClass().getSimpleName() : explained(message);
+    return Stream.iterate(cause, Objects::nonNull, Throwable::getCause)
+        .limit(MAX_CAUSES)
+        .flatMap(failure -> Stream.of(failure.getSuppressed()))
+        .filter(RefusedChain.class::isInstance)
+        .findFirst()
+        .map(Throwable::getMessage)
+        .orElseGet(() -> message == null ? root.getClass().getSimpleName() : explained(message));
   }
 
   /** Classifies a failure, or returns empty if there is none or it is not a known TLS failure. */

@@ -49,7 +49,9 @@ public final class UnderscoreHostName {
         return;
       }
     }
-    throw new CertificateException("No subject alternative DNS name matching " + host + " found.");
+    throw RefusedChain.explain(
+        new CertificateException("No subject alternative DNS name matching " + host + " found."),
+        certificate);
   }
 
   private static Collection<List<?>> alternativeNames(X509Certificate certificate)

@@ -35,7 +35,7 @@ public enum KeyType {
     };
   }
 
-  KeyPair newPair() {
+  public KeyPair newPair() {
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
       generator.initialize(parameters());

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.wire.tls;
+
+import dev.hearsay.domain.limit.PrintableText;
+import dev.hearsay.domain.port.CertificateRefusal;
+import dev.hearsay.domain.port.TlsFailure;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import javax.security.auth.x500.X500Principal;
+
+/**
+ * Names the certificate behind a failed TLS handshake, which the JDK does not do. It travels as a
+ * suppressed exception, because the TLS libraries choose their alert by the failure's causes.
+ */
+final class RefusedChain extends Exception {
+  private static final long serialVersionUID = 1L;
+
+  /** Two names, the cause and the remedy must fit in {@link FailureText#oneLine}. */
+  private static final int MAX_NAME_LENGTH = 40;
+
+  private static final int MAX_CAUSE_LENGTH = 115;
+
+  private RefusedChain(String description) {
+    super(description, null, false, false);
+  }
+
+  /**
+   * Adds the description of a chain to the exception that refuses it, and returns the exception.
+   */
+  static CertificateException explain(CertificateException refusal, X509Certificate... chain) {
+    try {
+      refusal.addSuppressed(new RefusedChain(describe(refusal, chain)));
+    } catch (CertificateException | RuntimeException malformed) {
+      // BoringSSL parses certificates only on demand. The refusal itself must suffice.
+    }
+    return refusal;
+  }
+
+  private static String describe(CertificateException refusal, X509Certificate[] chain)
+      throws CertificateException {
+    String leaf =
+        "%s from %s: ".formatted(nameOf(chain[0]), nameOf(chain[0].getIssuerX500Principal()));
+    Throwable root = FailureText.root(refusal);
+    if (root instanceof CertificateExpiredException
+        || root instanceof CertificateNotYetValidException) {
+      return CertificateRefusal.TLS.describe(
+          leaf + firstInvalidPeriod(chain), "renew it, or correct the clocks");
+    }
+    if (FailureText.tlsFailure(refusal).equals(Optional.of(TlsFailure.UNTRUSTED_CERTIFICATE))) {
+      return CertificateRefusal.TLS.describe(
+          leaf + "the certificate was not issued by a CA that this node trusts",
+          "if it is one of yours, check its intermediates and the CA files on both sides");
+    }
+    return CertificateRefusal.TLS.describe(
+        leaf + PrintableText.of(FailureText.rootCause(refusal), MAX_CAUSE_LENGTH),
+        "reissue it for its endpoint's host, serverAuth and clientAuth");
+  }
+
+  private static String firstInvalidPeriod(X509Certificate[] chain) throws CertificateException {
+    for (X509Certificate certificate : chain) {
+      try {
+        certificate.checkValidity();
+      } catch (CertificateExpiredException e) {
+        return nameOf(certificate) + " expired at " + certificate.getNotAfter().toInstant();
+      } catch (CertificateNotYetValidException e) {
+        return nameOf(certificate)
+            + " is not valid until "
+            + certificate.getNotBefore().toInstant();
+      }
+    }
+    return "it was outside its validity period";
+  }
+
+  private static String nameOf(X509Certificate certificate) throws CertificateException {
+    Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+    return certificate.getSubjectX500Principal().getName().isEmpty() && names != null
+        ? quoted(String.valueOf(names.iterator().next().get(1)))
+        : nameOf(certificate.getSubjectX500Principal());
+  }
+
+  private static String nameOf(X500Principal name) {
+    return quoted(name.getName());
+  }
+
+  private static String quoted(String name) {
+    return "'" + PrintableText.of(name, MAX_NAME_LENGTH) + "'";
+  }
+}
