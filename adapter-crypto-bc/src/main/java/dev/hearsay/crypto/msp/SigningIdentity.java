@@ -156,7 +156,9 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
       String reason =
           "the private key of " + certificate + " cannot be used: " + failure.getMessage();
       if (isMisconfiguration(failure)) {
-        throw file.unusable(reason, "use a key that can sign, and a provider that accepts it");
+        throw file.unusable(
+            reason,
+            "use a key that can sign, and a provider that accepts it, and check the credentials");
       }
       CryptoConfigurationException temporary =
           file.unusable(reason, "check the signer and the connection to it");

@@ -44,6 +44,9 @@ public final class VaultProvider implements CryptoProvider {
   }
 
   VaultSigner signerFor(Path keystore) {
+    if (!variable("VAULT_ADDR").matches("https?://.+")) {
+      throw new IllegalArgumentException("VAULT_ADDR must begin with https:// or http://");
+    }
     Path file = keystore.resolve("vault-key");
     String expected = file + " must contain the key's name and version, such as peer0:1";
     try {

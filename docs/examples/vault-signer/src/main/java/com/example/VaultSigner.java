@@ -10,7 +10,9 @@ import java.net.http.HttpResponse;
 import java.security.KeyException;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -48,7 +50,12 @@ public final class VaultSigner implements SigningFunction {
         return Base64.getDecoder().decode(signature.group(1));
       }
       String problem = "Vault answered " + status + " for version " + version + " at " + post.uri();
-      throw status >= 400 && status <= 404 ? new KeyException(problem) : new IOException(problem);
+      boolean isWrongVersion = response.body().contains("requested version"); // Vault sends 500.
+      throw isWrongVersion || (status >= 400 && status <= 404)
+          ? new KeyException(problem)
+          : new IOException(problem);
+    } catch (ExecutionException | TimeoutException e) {
+      throw new IOException("no answer from Vault at " + post.uri() + ": " + e, e);
     } finally {
       call.cancel(true);
     }

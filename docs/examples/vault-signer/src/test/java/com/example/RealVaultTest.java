@@ -3,6 +3,7 @@ package com.example;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
+import java.security.KeyException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +51,8 @@ class RealVaultTest {
 
       assertTrue(
           peer.isAcceptedWith(new VaultSigner(URI.create("http://" + address), token, "peer0", 1)));
+      VaultSigner unknown = new VaultSigner(URI.create("http://" + address), token, "peer0", 9);
+      assertThrows(KeyException.class, () -> unknown.sign(new byte[1]));
     } finally {
       server.destroyForcibly().waitFor();
     }

@@ -94,7 +94,8 @@ class VaultSignerTest {
   @Test
   void unfinishedResponseTimesOut() {
     hangs = true;
-    assertThrows(TimeoutException.class, () -> signer.sign(new byte[1]));
+    Exception late = assertThrows(IOException.class, () -> signer.sign(new byte[1]));
+    assertTrue(late.getCause() instanceof TimeoutException);
   }
 
   @Test

@@ -29,7 +29,8 @@ import picocli.CommandLine.Mixin;
     name = "check",
     description =
         "Validates a configuration as 'hearsay node' does, without starting a node, and prints the"
-            + " resulting settings. Exits with 0 if the node would start, with 1 if its HSM is"
+            + " resulting settings. Exits with 0 if the node would start, with 1 if its HSM or"
+            + " remote signer is"
             + " unavailable, and with 2 and the reason if the configuration is invalid.")
 public final class CheckCommand extends BaseCommand {
   private final NodeLauncher launcher;

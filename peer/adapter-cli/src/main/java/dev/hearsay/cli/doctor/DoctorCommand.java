@@ -37,7 +37,8 @@ import picocli.CommandLine.Option;
     description =
         "Checks a node's configuration for problems, and contacts the peers and orderers that it"
             + " lists. Safe to use while the node is running. Exits with 0 if no problem was found,"
-            + " with 1 if a problem was found or the HSM is unavailable, and with 2 if the"
+            + " with 1 if a problem was found or the HSM or remote signer is unavailable, and with"
+            + " 2 if the"
             + " configuration is invalid.")
 public final class DoctorCommand extends BaseCommand {
   private final NodeLauncher launcher;
