@@ -2,7 +2,6 @@
 
 package dev.hearsay.bootstrap;
 
-import dev.hearsay.application.base.AdapterException;
 import dev.hearsay.bootstrap.commands.BcCertificateFiles;
 import dev.hearsay.bootstrap.commands.FabricBlockFiles;
 import dev.hearsay.bootstrap.commands.HttpMapHost;
@@ -35,6 +34,7 @@ import dev.hearsay.cli.support.OneLineErrors;
 import dev.hearsay.cli.support.PathConverter;
 import dev.hearsay.cli.support.ResultStream;
 import dev.hearsay.crypto.base.CryptoConfigurationException;
+import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.http.operations.ProgramVersion;
 import dev.hearsay.pkcs11.TokenException;
 import dev.hearsay.testkit.lab.bench.BenchCommand;

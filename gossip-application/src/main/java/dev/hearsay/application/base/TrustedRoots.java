@@ -4,6 +4,7 @@ package dev.hearsay.application.base;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.domain.port.TlsTrust;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
-import dev.hearsay.application.base.AdapterException;
 import dev.hearsay.application.base.TrustedRoots;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Offload;
 import dev.hearsay.domain.port.TlsTrust;
@@ -56,7 +56,7 @@ final class TrustUpdates {
           } catch (IllegalArgumentException unusable) {
             return new Input.ConfigRefused(ticket, config, String.valueOf(unusable.getMessage()));
           } catch (AdapterException failure) {
-            String detail = String.valueOf(failure.getMessage());
+            String detail = failure.getMessage();
             return new Input.ConfigRefused(ticket, config, detail, /* isAdapterFailure= */ true);
           } catch (RuntimeException unexpected) {
             // The configuration is the application's argument, so it must not stop the node.

@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
-import dev.hearsay.application.base.AdapterException;
+import dev.hearsay.application.log.RepeatFilter;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
+import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.ForwardingComm;
 import dev.hearsay.domain.port.LinkEnd;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A transport that turns an exception into the network failure that the node already handles: a
@@ -18,14 +23,19 @@ import java.util.Optional;
  */
 final class GuardedComm extends ForwardingComm {
 
-  private final AdapterFailures failures;
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+  private static final int MAX_METHODS = 16;
+
+  private final RepeatFilter<String> repeats =
+      new RepeatFilter<>(Duration.ofMinutes(1), MAX_METHODS);
+  private final LongSupplier elapsedNanos;
 
   @SuppressWarnings("NullAway.Init") // Set before the node's thread starts.
   private CommListener listener;
 
-  GuardedComm(Comm adapter, AdapterFailures failures) {
+  GuardedComm(Comm adapter, LongSupplier elapsedNanos) {
     super(adapter);
-    this.failures = failures;
+    this.elapsedNanos = elapsedNanos;
   }
 
   @Override
@@ -90,7 +100,23 @@ final class GuardedComm extends ForwardingComm {
   }
 
   private String report(String method, AdapterException failure) {
-    failures.report(method, failure, "the node gives up a connection");
-    return String.valueOf(failure.getMessage());
+    LOG.debug("the transport's stack trace", failure);
+    warn(method, "gives up a connection", failure.getMessage());
+    return failure.getMessage();
+  }
+
+  void acceptFailed(String detail) {
+    warn("accept", "cannot accept connections", detail);
+  }
+
+  private void warn(String method, String consequence, String detail) {
+    repeats
+        .tryPass(method, elapsedNanos.getAsLong())
+        .ifPresent(before ->
+            LOG.warn(
+                "the transport is failing, so the node {}: {}{}",
+                consequence,
+                detail,
+                before.asSuffix()));
   }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
-import dev.hearsay.application.base.AdapterException;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
@@ -11,6 +10,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.policy.Signers;
+import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.domain.port.BlockVerifier;
 import dev.hearsay.domain.port.ForwardingCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService;
@@ -26,8 +26,9 @@ import java.util.function.Supplier;
 
 /**
  * A crypto adapter that throws only the exceptions that its port declares, or an {@link
- * AdapterException}. Callers that can start over use this class, and gossip uses {@link
- * FailClosedCrypto}. Thread-safe.
+ * AdapterException}. The verifiers of messages, blocks and handshakes turn that exception into a
+ * rejection, and state machines that fetch blocks start over. Anywhere else, it stops the node.
+ * Thread-safe.
  */
 @InternalApi
 public final class GuardedCrypto extends ForwardingCryptoService {
@@ -63,7 +64,7 @@ public final class GuardedCrypto extends ForwardingCryptoService {
     } catch (AdapterException failure) {
       throw failure.getCause() instanceof SigningException declared
           ? declared
-          : new SigningException(String.valueOf(failure.getMessage()), failure);
+          : new SigningException(failure.getMessage(), failure);
     }
   }
 

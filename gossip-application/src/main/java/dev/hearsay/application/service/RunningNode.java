@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
-import dev.hearsay.application.base.AdapterException;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.Deadline;
 import dev.hearsay.application.base.Shutdown;
@@ -23,6 +22,7 @@ import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.port.SecurityCheck;
@@ -143,7 +143,7 @@ public final class RunningNode extends NodeApi implements GossipService {
       LoopPorts loop) {
     Arguments.requirePresent("ports", ports);
     Arguments.requirePresent("ports.comm", ports.comm());
-    AdapterFailures failures = new AdapterFailures(CLOCK::elapsedNanos);
+    GuardedComm comm = new GuardedComm(ports.comm(), CLOCK::elapsedNanos);
     RunningNode running;
     try {
       Arguments.requirePresent("settings", settings);
@@ -152,12 +152,12 @@ public final class RunningNode extends NodeApi implements GossipService {
       Arguments.requirePresent("runtime", runtime);
       Arguments.requirePresent("maker", maker);
       Arguments.requireComplete("loop", loop);
-      running = create(settings, self, ports, runtime, maker, loop, failures);
+      running = create(settings, self, ports, comm, runtime, maker, loop);
     } catch (RuntimeException | Error refused) {
       closeAfter(refused, ports.comm());
       throw refused;
     }
-    running.begin(failures);
+    running.begin(comm);
     return running;
   }
 
@@ -165,21 +165,20 @@ public final class RunningNode extends NodeApi implements GossipService {
       NodeSettings settings,
       SelfDescription self,
       NodePorts ports,
+      GuardedComm comm,
       NodeRuntime runtime,
       NodeMaker maker,
-      LoopPorts loop,
-      AdapterFailures failures) {
+      LoopPorts loop) {
     for (SecurityCheck missing : SecurityCheck.missingFrom(ports.crypto())) {
       LOG.warn("reduced security: {}", missing.warning());
     }
     AdapterWarnings.log(ports);
     AdvertisedEndpoints.warnAboutWildcards(self);
     HeapLimits heap = HeapLimits.ofThisProcess();
-    TimedSigner crypto =
-        new TimedSigner(new FailClosedCrypto(ports.crypto(), failures), CLOCK::elapsedNanos);
+    TimedSigner crypto = new TimedSigner(new GuardedCrypto(ports.crypto()), CLOCK::elapsedNanos);
     NodePorts guarded =
         new NodePorts(
-            new GuardedComm(ports.comm(), failures),
+            comm,
             ports.codec(),
             crypto,
             ports.advisor(),
@@ -196,12 +195,11 @@ public final class RunningNode extends NodeApi implements GossipService {
     return running;
   }
 
-  private void begin(AdapterFailures failures) {
+  private void begin(GuardedComm comm) {
     Ingress ingress =
-        new Ingress(
-            ports.codec(), this::put, listeners, this::onDeliverCall, failures::acceptFailed);
+        new Ingress(ports.codec(), this::put, listeners, this::onDeliverCall, comm::acceptFailed);
     try {
-      ports.comm().start(ingress);
+      comm.start(ingress);
     } catch (IllegalStateException alreadyStarted) {
       throw alreadyStarted; // The transport may belong to another node.
     } catch (RuntimeException | Error refused) {

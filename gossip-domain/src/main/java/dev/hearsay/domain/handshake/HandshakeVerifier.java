@@ -11,6 +11,7 @@ import dev.hearsay.domain.message.Content.ConnEstablish;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.domain.port.IdentityValidator;
 import dev.hearsay.domain.port.LinkInfo;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
@@ -55,10 +56,14 @@ public final class HandshakeVerifier {
           Rejection.BAD_PKI_ID_LENGTH,
           claim.pkiId().value().length() + " bytes instead of " + PkiId.LENGTH);
     }
-    return switch (identityOf(claim, known)) {
-      case IdentityVerdict.Refused no -> new Rejected(no.reason(), no.detail());
-      case IdentityVerdict.Valid valid -> verifyClaim(claim, valid.identity(), first, info, wall);
-    };
+    try {
+      return switch (identityOf(claim, known)) {
+        case IdentityVerdict.Refused no -> new Rejected(no.reason(), no.detail());
+        case IdentityVerdict.Valid valid -> verifyClaim(claim, valid.identity(), first, info, wall);
+      };
+    } catch (AdapterException failure) {
+      return new Rejected(Rejection.OVERLOADED, failure.getMessage());
+    }
   }
 
   private IdentityVerdict identityOf(ConnEstablish claim, Optional<ValidatedIdentity> known) {

@@ -9,6 +9,7 @@ import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.Secret;
 import dev.hearsay.domain.message.SecretEnvelope;
+import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
@@ -22,6 +23,9 @@ import java.util.Optional;
  * A verifier for messages and blocks. For a message, it checks the author, the signature and the
  * secret's signature. For a block, it checks that the channel's policy is satisfied. The verifier
  * is stateless and is called outside the node loop.
+ *
+ * <p>If the crypto adapter fails, the input is rejected as {@code OVERLOADED}, which does not count
+ * against the sender. Gossip repeats its messages and pulls missing blocks later.
  */
 public final class MessageVerifier {
 
@@ -42,6 +46,18 @@ public final class MessageVerifier {
    */
   public VerificationResult<VerifiedMessage> verify(
       MessageCheck request, Instant wall, boolean secretVerified) {
+    try {
+      return verifyMessage(request, wall, secretVerified);
+    } catch (AdapterException failure) {
+      // After a configuration update, an overload would let the author remain in the channel.
+      boolean isOfReader = request.signer() instanceof MessageCheck.Signer.Reader;
+      return new Failed<>(
+          isOfReader ? Rejection.READERS_RULE_NOT_MET : Rejection.OVERLOADED, failure.getMessage());
+    }
+  }
+
+  private VerificationResult<VerifiedMessage> verifyMessage(
+      MessageCheck request, Instant wall, boolean secretVerified) {
     return switch (request.signer()) {
       case MessageCheck.Signer.Known known ->
           verifyBy(known.identity(), request, wall, secretVerified);
@@ -59,12 +75,16 @@ public final class MessageVerifier {
 
   /** Verifies the hashes, number, channel and signatures of a block. */
   public VerificationResult<VerifiedBlock> verify(BlockCheck check) {
-    return switch (crypto.verifyBlock(check.channel(), check.number(), check.block())) {
-      case BlockVerdict.Valid valid ->
-          new Passed<>(new VerifiedBlock(check, crypto.linkOf(check.block())));
-      case BlockVerdict.Refused(String detail) ->
-          new Failed<>(isEarly(check) ? Rejection.EARLY_BLOCK : Rejection.BAD_BLOCK, detail);
-    };
+    try {
+      return switch (crypto.verifyBlock(check.channel(), check.number(), check.block())) {
+        case BlockVerdict.Valid valid ->
+            new Passed<>(new VerifiedBlock(check, crypto.linkOf(check.block())));
+        case BlockVerdict.Refused(String detail) ->
+            new Failed<>(isEarly(check) ? Rejection.EARLY_BLOCK : Rejection.BAD_BLOCK, detail);
+      };
+    } catch (AdapterException failure) {
+      return new Failed<>(Rejection.OVERLOADED, failure.getMessage());
+    }
   }
 
   /**

@@ -12,6 +12,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.ChannelAuthorizer;
 import dev.hearsay.domain.port.Offload;
@@ -100,6 +101,9 @@ public final class StateTransferResponder {
 
     /** The peer does not satisfy the channel's Readers policy. */
     record NotReader(PkiId requester, ChannelId channel) implements Completed {}
+
+    /** The crypto adapter has failed to evaluate that policy. */
+    record Unchecked(PkiId requester, ChannelId channel, String detail) implements Completed {}
   }
 
   /**
@@ -220,13 +224,18 @@ public final class StateTransferResponder {
     RangeFor lane = new RangeFor(peer, request.channel());
     reading.put(lane, new Read(request, now.elapsedNanos()));
     boolean isCrowded = unsentBytes.getAsLong() > MAX_UNSENT_BYTES;
-    offload.submit(
-        lane,
-        () ->
-            reader
-                .read(isCrowded ? request.forOneBlock() : request)
-                .<Completed>map(response -> new Completed.Answered(peer, response))
-                .orElseGet(() -> new Completed.NotReader(peer, request.channel())));
+    offload.submit(lane, () -> read(peer, isCrowded ? request.forOneBlock() : request));
+  }
+
+  private Completed read(PkiId peer, RangeReader.Request request) {
+    try {
+      return reader
+          .read(request)
+          .<Completed>map(response -> new Completed.Answered(peer, response))
+          .orElseGet(() -> new Completed.NotReader(peer, request.channel()));
+    } catch (AdapterException failure) {
+      return new Completed.Unchecked(peer, request.channel(), failure.getMessage());
+    }
   }
 
   /** Sends the result of a read, and starts reading the blocks for the next request. */
@@ -240,6 +249,8 @@ public final class StateTransferResponder {
           send(read.request(), response, now);
       case Completed.NotReader(PkiId peer, ChannelId channel) ->
           rejections.add(Rejection.READERS_RULE_NOT_MET, peer, channel + ": a block range request");
+      case Completed.Unchecked failed ->
+          rejections.add(Rejection.OVERLOADED, failed.requester(), failed.detail());
     }
     startReads(now);
   }

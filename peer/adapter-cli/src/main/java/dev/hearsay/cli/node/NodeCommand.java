@@ -2,7 +2,6 @@
 
 package dev.hearsay.cli.node;
 
-import dev.hearsay.application.base.AdapterException;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.cli.node.NodeLauncher.Launched;
 import dev.hearsay.cli.support.BaseCommand;
@@ -10,6 +9,7 @@ import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.LostOutputException;
 import dev.hearsay.cli.support.OneLineErrors;
 import dev.hearsay.cli.support.Termination;
+import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.platform.TaskLimit;
 import dev.hearsay.platform.Threads;
 import java.io.PrintWriter;

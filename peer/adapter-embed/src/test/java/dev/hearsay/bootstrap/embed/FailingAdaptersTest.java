@@ -44,6 +44,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -69,17 +71,16 @@ final class FailingAdaptersTest {
                   "verify",
                   "verifyByChannel",
                   "verifyBlock",
-                  "verifyBlock+verifiableFrom",
+                  "linkOf",
                   "dial",
                   "request",
                   "write",
                   "write+abort"),
               rows(FailingAdaptersTest::receivesBlocksDuringTheOutage, "nameOf", "on"),
+              rows(FailingAdaptersTest::closesItsLinksAllTheSame, "finish"),
+              rows(FailingAdaptersTest::rejectsAnInvalidBlock, "verifiableFrom"),
               rows(FailingAdaptersTest::findsARestartedPeer, "ping"),
-              rows(
-                  FailingAdaptersTest::dropsSuspectsAndFindsThemAgain,
-                  "validate",
-                  "validate+finish"),
+              rows(FailingAdaptersTest::revalidationStopsTheNode, "validate"),
               rows(FailingAdaptersTest::servesOldBlocksOnlyAfterTheOutage, "isReader"),
               rows(FailingAdaptersTest::backfillsAfterTheOutage, "verifyContent", "verifierOf"),
               rows(FailingAdaptersTest::refusesARequestForPrivateData, "signer"),
@@ -88,12 +89,7 @@ final class FailingAdaptersTest {
                   "accept",
                   "replaceTrusted",
                   "configured"),
-              rows(
-                  FailingAdaptersTest::updateStopsTheNode,
-                  "accept",
-                  "replaceTrusted",
-                  "signers",
-                  "linkOf"),
+              rows(FailingAdaptersTest::updateStopsTheNode, "accept", "replaceTrusted", "signers"),
               rows(FailingAdaptersTest::leavingStopsTheNode, "forget", "replaceTrusted"),
               rows(
                   FailingAdaptersTest::catchingUpWithTheJoinBlockStopsTheNode,
@@ -129,6 +125,7 @@ final class FailingAdaptersTest {
   private final MemoryNetwork links = new MemoryNetwork(Delivery.immediate());
   private final BlockMaker orderer = network.orderer();
   private final List<Long> received = new CopyOnWriteArrayList<>();
+  private final Set<String> called = ConcurrentHashMap.newKeySet();
   private List<String> methods = List.of();
   private volatile boolean isDown;
 
@@ -177,6 +174,7 @@ final class FailingAdaptersTest {
 
   private void receivesBlocksOnlyAfterTheOutage() {
     EmbeddedNode node = startReceiver();
+    await().atMost(TIMEOUT).until(() -> called.contains("validate")); // Joining revalidates.
     isDown = true;
     startPeer().publish(nextBlock());
     awaitReport();
@@ -208,18 +206,17 @@ final class FailingAdaptersTest {
     awaitBlocks(node, 1L);
   }
 
-  private void dropsSuspectsAndFindsThemAgain() {
+  private void rejectsAnInvalidBlock() {
     EmbeddedNode peer = startPeer();
     EmbeddedNode node = startReceiver();
+    awaitPeers(peer, 1);
     awaitPeers(node, 1);
     isDown = true;
-    node.service().suspectPeers(identity -> true).toCompletableFuture().join();
-    awaitReport();
-    awaitPeers(node, 0);
 
-    isDown = false;
-    peer.publish(nextBlock());
-    awaitBlocks(node, 1L);
+    var ignored = peer.service().gossipBlock(CHANNEL, 2, Bytes.utf8("no block"));
+
+    awaitReport();
+    awaitBlocks(node);
   }
 
   private void servesOldBlocksOnlyAfterTheOutage() {
@@ -302,6 +299,26 @@ final class FailingAdaptersTest {
 
   // ---- The node stops
 
+  private void revalidationStopsTheNode() {
+    EmbeddedNode node = startReceiver();
+    isDown = true;
+    var ignored = node.service().suspectPeers(identity -> true);
+
+    assertStopsAndNamesTheAdapter(node);
+  }
+
+  private void closesItsLinksAllTheSame() {
+    startPeer();
+    EmbeddedNode node = startReceiver();
+    awaitPeers(node, 1);
+    isDown = true;
+
+    node.close();
+
+    awaitReport();
+    assertThat(node.termination()).succeedsWithin(TIMEOUT);
+  }
+
   private void updateStopsTheNode() throws IOException {
     EmbeddedNode node = startReceiver();
     isDown = true;
@@ -352,7 +369,8 @@ final class FailingAdaptersTest {
   }
 
   private void awaitReport() {
-    String text = methods.contains("on") ? "threw an exception" : outage();
+    String text =
+        methods.contains("on") || methods.contains("nameOf") ? "threw an exception" : outage();
     await()
         .atMost(TIMEOUT)
         .untilAsserted(() ->
@@ -432,6 +450,7 @@ final class FailingAdaptersTest {
           if (isDown && methods.contains(method.getName())) {
             throw new IllegalStateException("no answer to " + method.getName() + ".");
           }
+          called.add(method.getName());
           try {
             return method.invoke(adapter, arguments);
           } catch (InvocationTargetException thrown) {

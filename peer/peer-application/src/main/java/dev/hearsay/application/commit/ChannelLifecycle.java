@@ -2,7 +2,6 @@
 
 package dev.hearsay.application.commit;
 
-import dev.hearsay.application.base.AdapterException;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.delivery.ChannelCandidate;
 import dev.hearsay.application.delivery.ChannelDelivery;
@@ -29,6 +28,7 @@ import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.OrdererClient;
 import java.time.Duration;

@@ -6,7 +6,6 @@ import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import static dev.hearsay.domain.id.BlockNumbers.lower;
 
-import dev.hearsay.application.base.AdapterException;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.history.ChannelLedger;
 import dev.hearsay.application.history.VerifiedBlocks;
@@ -21,6 +20,7 @@ import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.configupdate.ConfigDecision;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;

@@ -4,7 +4,6 @@ package dev.hearsay.application.ledger;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
-import dev.hearsay.application.base.AdapterException;
 import dev.hearsay.application.eventloop.EventLoop;
 import dev.hearsay.application.eventloop.LoopScope;
 import dev.hearsay.application.ledger.ReorderBuffer.Item;
@@ -17,6 +16,7 @@ import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.AdapterException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

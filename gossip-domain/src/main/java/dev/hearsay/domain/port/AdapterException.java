@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.application.base;
+package dev.hearsay.domain.port;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.limit.PrintableText;
@@ -60,6 +60,11 @@ public final class AdapterException extends RuntimeException {
     } catch (AdapterException failure) {
       throw failure.unlessRefusal();
     }
+  }
+
+  @Override
+  public String getMessage() {
+    return String.valueOf(super.getMessage());
   }
 
   /** Returns the cause if it is an {@link IllegalArgumentException}, and otherwise this object. */
