@@ -47,7 +47,7 @@ public record PemIdentity(Msp msp, SigningIdentity self, @Nullable Validity earl
     String fix =
         bundle.contains(pair.chain().getFirst())
             ? "use a certificate that a CA has issued, and put that CA in " + caBundle
-            : "use a TLS server certificate from a CA in "
+            : "correct that certificate, or use a TLS server certificate from a valid CA in "
                 + caBundle
                 + ", and include its intermediates";
     Member member = SigningIdentity.validate(chain.getFirst(), msp, provider, clock.instant(), fix);

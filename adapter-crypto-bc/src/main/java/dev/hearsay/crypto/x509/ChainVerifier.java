@@ -7,8 +7,11 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 public final class ChainVerifier {
 
   private static final int MAX_SIGNATURES = 100;
+  private static final Set<ASN1ObjectIdentifier> SHA1 =
+      Set.of(X9ObjectIdentifiers.ecdsa_with_SHA1, PKCSObjectIdentifiers.sha1WithRSAEncryption);
 
   /**
    * Matches a host name. The quantifiers are possessive, because the regex engine recurses on a
@@ -184,6 +189,8 @@ public final class ChainVerifier {
             .getAlgorithm()
             .equals(PKCSObjectIdentifiers.id_RSASSA_PSS)) {
           reason = authority + " has an RSA-PSS key, which is not supported";
+        } else if (SHA1.contains(last.signatureAlgorithm().getAlgorithm())) {
+          reason = last + " is signed with SHA-1, which is not supported";
         }
         return false;
       }

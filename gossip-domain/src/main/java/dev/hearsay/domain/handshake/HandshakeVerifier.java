@@ -12,6 +12,7 @@ import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.AdapterException;
+import dev.hearsay.domain.port.CertificateRefusal;
 import dev.hearsay.domain.port.IdentityValidator;
 import dev.hearsay.domain.port.LinkInfo;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
@@ -107,13 +108,6 @@ public final class HandshakeVerifier {
     }
     return crypto.verify(peer, signature, proof.payload())
         ? new Accepted(peer, proof, probe)
-        : new Rejected(Rejection.BAD_SIGNATURE, problemWith(peer));
-  }
-
-  /** A correct signature also fails if a stored identity is no longer valid. */
-  private String problemWith(ValidatedIdentity peer) {
-    return crypto.validate(peer.identity()) instanceof IdentityVerdict.Refused no
-        ? no.detail()
-        : "";
+        : new Rejected(Rejection.BAD_SIGNATURE, CertificateRefusal.ofStored(peer, crypto));
   }
 }

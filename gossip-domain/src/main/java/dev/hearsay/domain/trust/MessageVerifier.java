@@ -10,6 +10,7 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.Secret;
 import dev.hearsay.domain.message.SecretEnvelope;
 import dev.hearsay.domain.port.AdapterException;
+import dev.hearsay.domain.port.CertificateRefusal;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
@@ -134,7 +135,7 @@ public final class MessageVerifier {
       return verifyReader(reader, request);
     }
     if (!crypto.verify(author, envelope.signature(), envelope.payload())) {
-      return new Failed<>(Rejection.BAD_SIGNATURE, "");
+      return new Failed<>(Rejection.BAD_SIGNATURE, CertificateRefusal.ofStored(author, crypto));
     }
     Optional<SecretEnvelope> secret = envelope.secret();
     return secret.isPresent()

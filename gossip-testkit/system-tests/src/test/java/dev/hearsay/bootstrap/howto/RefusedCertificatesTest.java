@@ -74,7 +74,7 @@ final class RefusedCertificatesTest {
             new Violation(
                 "shop",
                 OTHER_ROOT.leaf("x\nWARN " + "y".repeat(50)),
-                "'(CN=)?x\\?WARN y+.*; if it is one of your",
+                "'x\\?WARN y+.*; if it is one of your",
                 false),
             new Violation(
                 "bank", ISSUER.leaf("odd"), "is not trusted; .*same organization name", false),

@@ -4,6 +4,7 @@ package dev.hearsay.wire.tls;
 import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.domain.port.CertificateRefusal;
 import dev.hearsay.domain.port.TlsFailure;
+import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
@@ -11,6 +12,8 @@ import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.security.auth.x500.X500Principal;
 
 /**
@@ -24,6 +27,7 @@ final class RefusedChain extends Exception {
   private static final int MAX_NAME_LENGTH = 40;
 
   private static final int MAX_CAUSE_LENGTH = 115;
+  private static final Pattern COMMON_NAME = Pattern.compile("(?:^|,)CN=((?:[^,\\\\]|\\\\.)++)");
 
   private RefusedChain(String description) {
     super(description, null, false, false);
@@ -57,8 +61,10 @@ final class RefusedChain extends Exception {
           "if it is one of yours, check its intermediates and the CA files on both sides");
     }
     return CertificateRefusal.TLS.describe(
-        leaf + PrintableText.of(FailureText.rootCause(refusal), MAX_CAUSE_LENGTH),
-        "reissue it for its endpoint's host, serverAuth and clientAuth");
+        leaf + abbreviated(FailureText.rootCause(refusal), MAX_CAUSE_LENGTH),
+        root instanceof CertPathValidatorException
+            ? "reissue it or the intermediate CA that has this problem"
+            : "reissue it for its endpoint's host, serverAuth and clientAuth");
   }
 
   private static String firstInvalidPeriod(X509Certificate[] chain) throws CertificateException {
@@ -83,11 +89,22 @@ final class RefusedChain extends Exception {
         : nameOf(certificate.getSubjectX500Principal());
   }
 
+  /** Returns the common name, or else the whole name. */
   private static String nameOf(X500Principal name) {
-    return quoted(name.getName());
+    Matcher common = COMMON_NAME.matcher(name.getName());
+    return quoted(common.find() ? common.group(1) : name.getName());
   }
 
   private static String quoted(String name) {
-    return "'" + PrintableText.of(name, MAX_NAME_LENGTH) + "'";
+    return "'" + abbreviated(name, MAX_NAME_LENGTH) + "'";
+  }
+
+  /** Keeps the end too, where the names of one organization tend to differ. */
+  private static String abbreviated(String text, int maxLength) {
+    int half = maxLength / 2;
+    return PrintableText.of(
+        text.length() <= maxLength
+            ? text
+            : text.substring(0, half) + "…" + text.substring(text.length() - half));
   }
 }

@@ -2,12 +2,15 @@
 package dev.hearsay.wire.tls;
 
 import static dev.hearsay.wire.tls.TestAuthority.keyUsage;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
 import org.bouncycastle.asn1.misc.MiscObjectIdentifiers;
 import org.bouncycastle.asn1.misc.NetscapeCertType;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
@@ -86,5 +89,20 @@ class FabricTrustManagerTest {
             .toArray(X509Certificate[]::new);
     manager.checkServerTrusted(chain, "ECDHE_ECDSA");
     manager.checkClientTrusted(chain, "EC");
+  }
+
+  @Test
+  void refusalTellsLongNamesApart() {
+    String ca = "Example Corp Platform Engineering Production Root CA ";
+    var trusted = DraftCertificate.root(ca + 2026, Instant.now());
+    X509Certificate[] chain = {
+      DraftCertificate.root(ca + 2027, Instant.now()).leaf("").certificate()
+    };
+    var manager = new FabricTrustManager(List.of(trusted.certificate()));
+
+    assertThatThrownBy(() -> manager.checkServerTrusted(chain, FabricTrustManager.ANY_KEY_EXCHANGE))
+        .satisfies(refusal ->
+            assertThat(FailureText.rootCause(refusal))
+                .contains("'localhost' from 'Example", "CA 2027'"));
   }
 }
