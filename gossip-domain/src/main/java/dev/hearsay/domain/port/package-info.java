@@ -36,8 +36,9 @@
  *
  * <p><b>Internal.</b> Types and members that are marked {@code InternalApi} can change in any
  * release. The types are the {@link dev.hearsay.domain.port.Compressor} port, {@code
- * BlockMessages}, {@code ForwardingMetrics}, {@code InlineListener}, {@code ListenerGroup}, {@code
- * Metric} and {@code TlsFailure}, and nested types such as {@code Comm.Resolver}.
+ * AdapterException}, {@code BlockMessages}, {@code CertificateRefusal}, {@code ForwardingMetrics},
+ * {@code InlineListener}, {@code ListenerGroup}, {@code Metric} and {@code TlsFailure}, and nested
+ * types such as {@code Comm.Resolver}.
  *
  * <p><b>Only for compatibility.</b> The following keep existing adapters working. Do not copy them
  * into a new port:
