@@ -435,7 +435,11 @@ final class AliveHandler {
         heartbeats.onMemberAlive();
       }
       case FULL -> reject(Rejection.MEMBERSHIP_FULL, origin, "no room for " + update.author());
-      case POSSIBLY_LATE ->
+      case POSSIBLY_LATE -> {
+        reject(Rejection.STALE_ALIVE, origin, update.author() + " is unreachable");
+        reconnector.probeSoon(update.author(), now);
+      }
+      case ALREADY_IGNORED ->
           reject(Rejection.STALE_ALIVE, origin, update.author() + " is unreachable");
       case UPDATED, UNCHANGED -> {}
     }

@@ -16,7 +16,8 @@ import java.util.Map;
  * once half a heartbeat interval has passed. A listed heartbeat can be much older, so it must also
  * follow one that was ignored, which suggests that the member is still signing heartbeats. These
  * rules end with the expiration timeout, and never apply to direct contact or to a restarted
- * member.
+ * member. The node probes the author of an ignored heartbeat, so a member that is reachable again
+ * does not have to wait.
  *
  * <p>Holds at most one entry per dead member.
  */
@@ -30,6 +31,13 @@ final class LateHeartbeats {
    * @param newest the newest heartbeat that has been seen, even if it was ignored
    */
   private record Departure(long nanos, PeerTime newest, boolean hasIgnoredOne) {}
+
+  enum Judgment {
+    COUNTS,
+    /** The heartbeat is ignored, and is newer than all that were ignored before. */
+    POSSIBLY_LATE,
+    ALREADY_IGNORED
+  }
 
   LateHeartbeats(DiscoverySettings settings) {
     this.settings = settings;
@@ -45,28 +53,22 @@ final class LateHeartbeats {
     departures.remove(member);
   }
 
-  /**
-   * Records that a member has returned after the node had lost all of them. The node itself was cut
-   * off, so its failed dials are no evidence that the others have exited.
-   */
-  void isolationEnded() {
-    departures.clear();
-  }
-
-  /** Records a verified heartbeat, and returns whether it may predate its author's exit. */
-  boolean ignores(MemberEntry.Update heartbeat, HeartbeatPath path, Now now) {
+  /** Records a verified heartbeat, and decides whether it may predate its author's exit. */
+  Judgment judge(MemberEntry.Update heartbeat, HeartbeatPath path, Now now) {
     Departure departure = departures.get(heartbeat.author());
     if (departure == null
         || path == HeartbeatPath.DIRECT
         || heartbeat.time().incarnation() != departure.newest().incarnation()
         || now.hasPassed(settings.aliveExpirationTimeout(), departure.nanos())) {
-      return false;
+      return Judgment.COUNTS;
     }
     if (!heartbeat.time().isAfter(departure.newest())) {
-      return true;
+      return Judgment.ALREADY_IGNORED;
     }
     departures.put(heartbeat.author(), new Departure(departure.nanos(), heartbeat.time(), true));
-    return !now.hasPassed(settings.aliveTimeInterval().dividedBy(2), departure.nanos())
-        || (path == HeartbeatPath.LISTED && !departure.hasIgnoredOne());
+    boolean mayBeLate =
+        !now.hasPassed(settings.aliveTimeInterval().dividedBy(2), departure.nanos())
+            || (path == HeartbeatPath.LISTED && !departure.hasIgnoredOne());
+    return mayBeLate ? Judgment.POSSIBLY_LATE : Judgment.COUNTS;
   }
 }

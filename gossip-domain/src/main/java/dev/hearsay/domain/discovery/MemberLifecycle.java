@@ -59,6 +59,8 @@ final class MemberLifecycle {
     UNCHANGED,
     /** The author is unreachable, and may have signed the heartbeat before it exited. */
     POSSIBLY_LATE,
+    /** The same, but this heartbeat or a newer one has been ignored before. */
+    ALREADY_IGNORED,
     /**
      * The membership table does not have room for another member or a larger heartbeat from the
      * author's organization.
@@ -131,11 +133,13 @@ final class MemberLifecycle {
     if (!table.hasRoomFor(update)) {
       return Outcome.FULL;
     }
-    if (lateHeartbeats.ignores(update, path, now)) {
-      return Outcome.POSSIBLY_LATE;
+    LateHeartbeats.Judgment judgment = lateHeartbeats.judge(update, path, now);
+    if (judgment != LateHeartbeats.Judgment.COUNTS) {
+      return judgment == LateHeartbeats.Judgment.POSSIBLY_LATE
+          ? Outcome.POSSIBLY_LATE
+          : Outcome.ALREADY_IGNORED;
     }
     boolean wasAlive = table.isAlive(known.pkiId());
-    boolean wasIsolated = table.isAlone();
     long earliestNanos = path == HeartbeatPath.LISTED ? known.heardNanos() : now.elapsedNanos();
     MemberEntry renewed = table.update(known, update, earliestNanos, now.elapsedNanos());
     if (wasAlive) {
@@ -143,9 +147,6 @@ final class MemberLifecycle {
       return Outcome.UPDATED;
     }
     lateHeartbeats.remove(known.pkiId());
-    if (wasIsolated) {
-      lateHeartbeats.isolationEnded();
-    }
     announceAlive(renewed, AliveCause.RESURRECTED, now);
     return Outcome.BECAME_ALIVE;
   }

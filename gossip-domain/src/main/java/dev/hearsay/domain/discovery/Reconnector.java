@@ -6,8 +6,10 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.time.Now;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.function.Predicate;
 
 /**
@@ -44,6 +46,9 @@ final class Reconnector {
   /** The members that are waiting to be probed in this round, by endpoint. */
   private final Map<Endpoint, MemberEntry> queue = new LinkedHashMap<>();
 
+  /** The members of which a peer has news. They wait for the round, so they cannot starve it. */
+  private final SequencedSet<PkiId> rumored = new LinkedHashSet<>();
+
   /** The start time of each running probe. */
   private final Map<Endpoint, Long> probing = new LinkedHashMap<>();
 
@@ -68,9 +73,16 @@ final class Reconnector {
     node.schedule(node.settings().reconnectInterval(), new DiscoveryTimer.ReconnectDue());
     probing.values().removeIf(begun -> now.hasPassed(node.settings().reconnectInterval(), begun));
     queue.clear();
+    rumored.clear();
     enqueue(table::isAtSeedEndpoint);
     enqueue(entry -> entry.pkiId().compareTo(lastProbed) > 0);
     enqueue(entry -> true);
+    probeNext(now);
+  }
+
+  /** Probes a dead member before the next round, because a peer has a newer heartbeat of it. */
+  void probeSoon(PkiId member, Now now) {
+    rumored.add(member);
     probeNext(now);
   }
 
@@ -96,6 +108,14 @@ final class Reconnector {
         lastProbed = next.getValue().pkiId();
       }
       probe(next.getKey(), now);
+    }
+    while (probing.size() < node.limits().maxProbes() && !rumored.isEmpty()) {
+      table
+          .find(rumored.removeFirst())
+          .filter(entry -> !table.isAlive(entry.pkiId()) && mayProbe(entry))
+          .map(entry -> entry.member().preferredEndpoint())
+          .filter(endpoint -> !probing.containsKey(endpoint))
+          .ifPresent(endpoint -> probe(endpoint, now));
     }
   }
 

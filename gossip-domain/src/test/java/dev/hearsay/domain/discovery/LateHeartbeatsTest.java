@@ -77,14 +77,15 @@ class LateHeartbeatsTest {
   }
 
   @Test
-  void nodeThatHadLostAllMembersIgnoresNoHeartbeatOnceOneReturns() {
+  void nodeThatHadLostAllMembersProbesThoseThatAnotherOneHasHeardFrom() {
     node.push(node.alive(other, 1, 1));
     node.discovery.presumedDead(other.pkiId(), node.now());
     node.push(node.alive(other, 1, 2));
 
     forward(1, 2);
 
-    assertThat(node.alive()).containsExactlyInAnyOrder("peer", "other");
+    assertThat(node.alive()).containsExactly("other");
+    assertThat(node.probes).containsExactly(peer.internal());
   }
 
   @Test

@@ -291,4 +291,54 @@ class ReconnectorTest {
 
     assertThat(node.probes).containsExactly(peer.internal(), peer.internal());
   }
+
+  private static void forward(DiscoveryFixture to, SimplePeer author, long sequence) {
+    to.push(SimplePeer.in(ORG1, "relay"), to.alive(author, 1, sequence).message());
+  }
+
+  @Test
+  void eachNewerIgnoredHeartbeatCausesOneProbe() {
+    kill(node, peer);
+    forward(node, peer, 3);
+    probed(peer.internal(), false);
+    forward(node, peer, 3);
+    forward(node, peer, 2);
+    assertThat(node.probes).containsExactly(peer.internal());
+
+    forward(node, peer, 4);
+    forward(node, peer, 5);
+    probed(peer.internal(), true);
+
+    assertThat(node.probes).hasSize(2);
+    assertThat(node.requestsTo(peer)).hasSize(1);
+  }
+
+  @Test
+  void ignoredHeartbeatWaitsForAFreeProbeAndForTheRound() {
+    DiscoveryFixture small = DiscoveryFixture.running(Limits.with(limits -> limits.maxProbes = 1));
+    kill(small, SimplePeer.in(ORG1, "a"), SimplePeer.in(ORG1, "b"));
+    small.advanceSeconds(25);
+    kill(small, peer);
+
+    forward(small, peer, 2);
+    assertThat(small.probes).hasSize(1);
+    small.discovery.probed(new Endpoint("a:7051"), false, small.now());
+    small.discovery.probed(new Endpoint("b:7051"), false, small.now());
+
+    assertThat(small.probes)
+        .containsExactly(new Endpoint("a:7051"), new Endpoint("b:7051"), peer.internal());
+  }
+
+  @Test
+  void ignoredHeartbeatDoesNotMakeTheNextRoundSkipMembers() {
+    DiscoveryFixture small = DiscoveryFixture.running(Limits.with(limits -> limits.maxProbes = 1));
+    SimplePeer middle = SimplePeer.in(ORG1, "b");
+    kill(small, SimplePeer.in(ORG1, "a"), middle, SimplePeer.in(ORG1, "c"));
+    forward(small, middle, 2);
+    small.discovery.probed(middle.internal(), false, small.now());
+
+    small.advanceSeconds(25);
+
+    assertThat(small.probes).containsExactly(middle.internal(), new Endpoint("a:7051"));
+  }
 }
