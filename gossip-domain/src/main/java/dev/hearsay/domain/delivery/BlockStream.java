@@ -107,6 +107,9 @@ public final class BlockStream {
    */
   private String problem = "";
 
+  /** The same reason, without any text from the network. */
+  private String problemKind = "";
+
   /** The number of consecutive connections to a former orderer that have yielded no block. */
   private int silentFallbacks;
 
@@ -368,6 +371,7 @@ public final class BlockStream {
   private void failed(Source failed, DeliveryEnd cause, String detail, Now now) {
     ends.merge(cause, 1L, Long::sum);
     problem = "%s: %s".formatted(failed.orderer.endpoint(), detail);
+    problemKind = "%s: %s".formatted(failed.orderer.endpoint(), cause);
     boolean isNew = selector.failed(failed.orderer, cause, now);
     owner.ended(failed.orderer, cause, detail, isNew);
   }
@@ -427,6 +431,7 @@ public final class BlockStream {
     } else if (source.contact != Contact.CONFIRMED) {
       source.contact = Contact.MISSED;
       problem = "%s: %s".formatted(source.orderer.endpoint(), ProbeListener.MISSED_ORDERER);
+      problemKind = problem;
     }
   }
 
@@ -435,6 +440,18 @@ public final class BlockStream {
     return source == null
         || !problem.isEmpty()
         || (suspicion.isUnanswered(now) && !suspicion.hasReachedOtherThan(source.orderer, now));
+  }
+
+  /**
+   * Returns the address of the orderer that has failed last and the kind of failure, or an empty
+   * string if an orderer is reachable. The result contains no remote text or exception message.
+   */
+  @InternalApi
+  public String outage(Now now) {
+    if (!problem.isEmpty()) {
+      return problemKind;
+    }
+    return source != null && isCutOff(now) ? source.orderer.endpoint() + ": no answer" : "";
   }
 
   /**

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -80,6 +81,21 @@ final class OrdererOutageSweepTest {
     assertBounds(cell);
   }
 
+  @Test
+  void leaderThatCannotReachAnOrdererSaysWhichAndWhy() {
+    CommittingNetwork network = new CommittingNetwork(false);
+    SimulatedCommitter leader = network.startAtGenesis("leader1", CommittingNetwork.ORG1);
+    var ignored = leader.orderers().losePackets();
+
+    network.simulation.run(Duration.ofSeconds(30));
+
+    assertThat(leader.readinessProblems())
+        .filteredOn(problem -> problem.contains("asking"))
+        .singleElement()
+        .asString()
+        .matches(".* is asking an orderer for its height \\(\\S+:\\d+: UNREACHABLE\\)");
+  }
+
   private static void assertBounds(Cell cell) {
     Result result = OutageRun.of(cell);
 
@@ -89,6 +105,9 @@ final class OrdererOutageSweepTest {
     assertThat(result.retryPause()).as("retry pause").isLessThanOrEqualTo(Duration.ofSeconds(30));
     assertThat(result.outages()).as("outages until the block arrived").isLessThan(ENDLESS);
     assertThat(result.wasReadyEarly()).as("ready before catching up").isFalse();
+    assertThat(result.untilReady())
+        .as("time until ready")
+        .isLessThanOrEqualTo(cell.blockTime().plusSeconds(15));
     if (cell.orderers() == 1) {
       assertThat(result.suspicions()).as("reports of withheld blocks").isZero();
     }

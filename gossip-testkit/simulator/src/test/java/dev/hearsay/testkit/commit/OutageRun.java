@@ -26,6 +26,9 @@ final class OutageRun {
   /** After this time without a block, a node no longer believes an orderer's height. */
   private static final Duration HEIGHT_LIFETIME = Duration.ofMinutes(5);
 
+  /** How long after its start a node without peers remains unready. */
+  private static final Duration WAIT_FOR_PEERS = Duration.ofSeconds(30);
+
   private static final int SMALL = 1_000;
   private static final int BACKLOG = 20;
 
@@ -63,13 +66,16 @@ final class OutageRun {
    * @param recovery the time from the end of the last outage to the block
    * @param retryPause the part of that time in which the node waited to retry an orderer
    * @param suspicions how often the node reported an orderer for withholding the block
+   * @param untilReady the time from the block until the node was ready, not counting its wait for
+   *     peers
    */
   record Result(
       int outages,
       Duration recovery,
       Duration retryPause,
       long suspicions,
-      boolean wasReadyEarly) {}
+      boolean wasReadyEarly,
+      Duration untilReady) {}
 
   private final CommittingNetwork network = new CommittingNetwork(false);
   private final Simulation simulation = network.simulation;
@@ -100,7 +106,12 @@ final class OutageRun {
       recovery = awaitBlock(++outages == cell.outages() ? LIMIT : cell.gap());
     } while (!hasBlock() && outages < cell.outages());
     return new Result(
-        outages, recovery, retryPause, delivery().orElseThrow().suspicions(), wasReadyEarly);
+        outages,
+        recovery,
+        retryPause,
+        delivery().orElseThrow().suspicions(),
+        wasReadyEarly,
+        awaitReadiness());
   }
 
   /** The chain lists three orderers, so the surplus ones get the address of the first. */
@@ -175,6 +186,11 @@ final class OutageRun {
       simulation.run(TICK);
     }
     return waited;
+  }
+
+  private Duration awaitReadiness() {
+    network.await(() -> simulation.elapsed().compareTo(WAIT_FOR_PEERS) >= 0);
+    return network.await(() -> leader.readinessProblems().isEmpty());
   }
 
   private boolean hasBlock() {

@@ -178,6 +178,11 @@ public final class ChannelDelivery {
     return attempt == null || attempt.stream == null || attempt.stream.isCutOff(scope.now());
   }
 
+  /** See {@link BlockStream#outage}. */
+  public String outage() {
+    return attempt == null || attempt.stream == null ? "" : attempt.stream.outage(scope.now());
+  }
+
   /** Returns the current delivery status. Thread-safe. */
   public DeliveryView view() {
     return view;

@@ -94,6 +94,9 @@ public final class OrdererHeight {
   /** Whether a starting node has to wait, for an answer or for blocks. */
   private volatile boolean isWaiting;
 
+  /** Why a leader cannot reach its orderer, in words that any client may read, or empty. */
+  private volatile String outage = "";
+
   /** When the node began to need an answer. */
   private long waitingNanos;
 
@@ -178,11 +181,13 @@ public final class OrdererHeight {
     if (!(phase == Phase.WATCHING && current != firstHeight) && !isWaiting) {
       return Optional.empty();
     }
+    String failure = outage;
     return Optional.of(
         ReportedHeight.isFarBelow(current, target)
             ? "is at height %s, but an orderer reports height %s"
                 .formatted(Long.toUnsignedString(current), Long.toUnsignedString(target))
-            : "is asking an orderer for its height");
+            : "is asking an orderer for its height"
+                + (failure.isEmpty() ? "" : " (" + failure + ")"));
   }
 
   private void check() {
@@ -245,6 +250,7 @@ public final class OrdererHeight {
 
   /** Keeps an outage from using up the time that a leader waits for its first answer. */
   private void observeOutage(Now now) {
+    outage = delivery.get().map(ChannelDelivery::outage).orElse("");
     boolean wasUnableToAsk = isUnableToAsk;
     boolean hasGivenUp = wasNotUnderstood || (phase == Phase.ASKING && !isWaiting);
     isUnableToAsk = answers == 0 && !hasGivenUp && isCutOff();
