@@ -49,11 +49,18 @@ final class CommittingNetwork {
   }
 
   CommittingNetwork(boolean omitsSecond, SimulationSettings settings, CommitObserver observer) {
+    this(List.of(ORG1, ORG2), omitsSecond, settings, observer);
+  }
+
+  /** The organizations' anchor peers are called "leader1", "leader2" and so on. */
+  CommittingNetwork(
+      List<OrgId> orgs, boolean omitsSecond, SimulationSettings settings, CommitObserver observer) {
     this.observer = observer;
-    simulation = new Simulation(settings, new ProtobufCodec(), List.of(ORG1, ORG2));
+    simulation = new Simulation(settings, new ProtobufCodec(), orgs);
     Map<OrgId, List<Endpoint>> anchors = new LinkedHashMap<>();
-    anchors.put(ORG1, List.of(Simulation.externalEndpoint("leader1")));
-    anchors.put(ORG2, List.of(Simulation.externalEndpoint("leader2")));
+    for (OrgId org : orgs) {
+      anchors.put(org, List.of(Simulation.externalEndpoint("leader" + (anchors.size() + 1))));
+    }
     chain =
         new OrderedChain(simulation.authority(), ChannelId.of("mychannel"), anchors, omitsSecond);
     simulation.listen(

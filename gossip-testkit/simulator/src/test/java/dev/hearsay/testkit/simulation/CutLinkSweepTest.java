@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.testkit.condition.Blackhole;
 import dev.hearsay.testkit.condition.Loss;
 import dev.hearsay.testkit.condition.Probability;
 import java.time.Duration;
@@ -16,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -50,6 +51,24 @@ final class CutLinkSweepTest {
   @MethodSource("samples")
   void sampleKeepsTheBounds(Cell cell) {
     assertBounds(cell);
+  }
+
+  @Test
+  void memberTypicallyReturnsWithinAboutOneHeartbeatInterval() {
+    List<Duration> absences = new Run(new Cell(6, 3, 0, 1)).absences.stream().sorted().toList();
+
+    assertThat(absences.get(absences.size() / 2)).isLessThan(Duration.ofSeconds(7));
+  }
+
+  @Tag("nightly")
+  @ParameterizedTest
+  @CsvSource({"6, 13", "16, 30", "40, 40"})
+  void memberThatOnlyOnePeerCanReachReturnsLater(int size, int seconds) {
+    for (long seed = 1; seed <= 120 / size; seed++) {
+      assertThat(new Run(new Cell(size, size - 2, 0, seed)).absences)
+          .isNotEmpty()
+          .allSatisfy(absence -> assertThat(absence).isLessThan(Duration.ofSeconds(seconds)));
+    }
   }
 
   @Tag("nightly")
@@ -89,21 +108,16 @@ final class CutLinkSweepTest {
       Probability lost = new Probability(simulation.randomness("loss"), 10 * cell.lossPercent());
       simulation.network().imposeEverywhere(() -> new Loss(lost), () -> {});
       for (SimulatedNode node : network.nodes.subList(0, cell.cutLinks())) {
-        cut(node.name(), network.nodes.getLast().name(), cell.seed() % 2 == 0);
+        String member = network.nodes.getLast().name();
+        if (cell.seed() % 2 == 0) {
+          network.dropPackets(node.name(), member);
+        } else {
+          simulation.network().separate(node.name(), member);
+        }
       }
       simulation.run(Duration.ofMinutes(1));
       network.timeUntil(since::isEmpty);
       assertThat(since).as("members that never returned").isEmpty();
-    }
-
-    private void cut(String one, String other, boolean isSilent) {
-      if (isSilent) {
-        simulation.network().cut(one, other);
-        simulation.network().impose(one, other, new Blackhole(), () -> {});
-        simulation.network().impose(other, one, new Blackhole(), () -> {});
-      } else {
-        simulation.network().separate(one, other);
-      }
     }
 
     @Override

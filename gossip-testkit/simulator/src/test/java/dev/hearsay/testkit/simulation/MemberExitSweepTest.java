@@ -20,7 +20,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Ends nodes while their last heartbeats are still spreading, and checks how soon the other nodes
@@ -46,7 +48,9 @@ final class MemberExitSweepTest {
 
   enum Exit {
     CLOSE,
-    KILL
+    KILL,
+    /** The node is killed, and its address then drops all packets, like that of a deleted pod. */
+    VANISH
   }
 
   record Cell(int size, int exits, Trigger trigger, Exit exit, int delayMillis) {
@@ -61,6 +65,7 @@ final class MemberExitSweepTest {
         new Cell(6, 2, Trigger.METADATA, Exit.KILL, 320),
         new Cell(6, 2, Trigger.JOIN, Exit.KILL, 320),
         new Cell(6, 1, Trigger.REQUEST, Exit.CLOSE, 500),
+        new Cell(6, 2, Trigger.METADATA, Exit.VANISH, 320),
         new Cell(16, 1, Trigger.METADATA, Exit.CLOSE, 200));
   }
 
@@ -73,6 +78,9 @@ final class MemberExitSweepTest {
             cells.add(new Cell(size, exits, trigger, Exit.CLOSE, delay));
             cells.add(new Cell(size, exits, trigger, Exit.KILL, delay + STEP_MILLIS / 5));
           }
+          for (int delay : new int[] {20, 320, 720}) {
+            cells.add(new Cell(size, exits, trigger, Exit.VANISH, delay));
+          }
         }
       }
     }
@@ -82,14 +90,69 @@ final class MemberExitSweepTest {
   @ParameterizedTest
   @MethodSource("samples")
   void sampleKeepsTheBounds(Cell cell) {
-    new Run(cell).assertBounds();
+    assertBounds(cell);
   }
 
   @Tag("nightly")
   @ParameterizedTest
   @MethodSource("grid")
   void everyCellKeepsTheBounds(Cell cell) {
-    new Run(cell).assertBounds();
+    assertBounds(cell);
+  }
+
+  @Tag("nightly")
+  @ParameterizedTest
+  @EnumSource(names = {"INTERVAL", "METADATA"})
+  void amongAHundredNodesAFewSendersAreLate(Trigger trigger) {
+    Result result = measure(new Cell(100, 40, trigger, Exit.KILL, 320));
+    assertThat(result.ofAll()).isLessThanOrEqualTo(WITHOUT_LINK);
+    assertThat(result.sendersOver(WITH_LINK)).isLessThan(result.ofSenders().size() * 5L / 100);
+  }
+
+  /** A restarted member's heartbeat is never ignored, even if it arrives after the next crash. */
+  @Tag("slow")
+  @ParameterizedTest
+  @ValueSource(ints = {50, 150, 300, 600})
+  void memberThatCrashesRightAfterARestartMayStayUntilTheTimeout(int uptimeMillis) {
+    StaggeredNetwork network = new StaggeredNetwork(uptimeMillis);
+    network.growTo(16);
+    SimulatedNode member = network.nodes.getLast();
+    network.kill(member);
+    network.simulation.run(Duration.ofSeconds(2));
+    member.start();
+    network.simulation.bootstrap(member, network.nodes.getFirst());
+    network.simulation.run(Duration.ofMillis(uptimeMillis));
+
+    member.kill();
+
+    Duration listed = network.timeUntil(() -> Networks.seeEachOther(network.nodes));
+    assertThat(listed).isPositive().isLessThanOrEqualTo(WITHOUT_LINK);
+  }
+
+  /**
+   * How long the exited members remained listed.
+   *
+   * @param ofAll the time until no node listed any of them
+   * @param ofSenders the time at each node that had been sending to one of them
+   */
+  record Result(Duration ofAll, List<Duration> ofSenders, int revivals) {
+    long sendersOver(Duration bound) {
+      return ofSenders.stream().filter(time -> time.compareTo(bound) > 0).count();
+    }
+  }
+
+  static Result measure(Cell cell) {
+    return new Run(cell).measure();
+  }
+
+  private static void assertBounds(Cell cell) {
+    Result result = measure(cell);
+
+    assertThat(result.ofAll()).isLessThanOrEqualTo(WITHOUT_LINK);
+    // Nodes without a link keep listing the member, and two of its heartbeats in a row revive it.
+    // That is a documented limit, which only the largest networks show.
+    int late = cell.size() < 40 ? 0 : Math.ceilDiv(result.ofSenders().size(), 100);
+    assertThat(result.sendersOver(WITH_LINK)).isLessThanOrEqualTo(late);
   }
 
   private static final class Run implements SimulationListener {
@@ -100,13 +163,14 @@ final class MemberExitSweepTest {
     private final Map<Pair, Duration> lastDeaths = new HashMap<>();
     private final Set<Pair> senders = new HashSet<>();
     private PkiId lastPusher = PkiId.NONE;
+    private int revivals;
 
     Run(Cell cell) {
       this.cell = cell;
       this.network = new StaggeredNetwork(cell.seed());
     }
 
-    void assertBounds() {
+    Result measure() {
       Simulation simulation = network.simulation;
       simulation.listen(this);
       network.growTo(cell.trigger() == Trigger.JOIN ? cell.size() - cell.exits() : cell.size());
@@ -117,18 +181,18 @@ final class MemberExitSweepTest {
 
       Duration exited = simulation.elapsed();
       List<Pair> linked = leaving.stream().flatMap(this::linksOf).toList();
-      leaving.forEach(cell.exit() == Exit.CLOSE ? network::close : network::kill);
+      leaving.forEach(
+          switch (cell.exit()) {
+            case CLOSE -> network::close;
+            case KILL -> network::kill;
+            case VANISH -> network::vanish;
+          });
       simulation.run(WITH_LINK);
       Duration rest = network.timeUntil(() -> Networks.seeEachOther(network.nodes));
 
-      assertThat(WITH_LINK.plus(rest)).isLessThanOrEqualTo(WITHOUT_LINK);
-      // Nodes without a link keep listing the member, and two of its heartbeats in a row revive it.
-      // That is a documented limit, which only the largest networks show.
-      int revivals = cell.size() < 40 ? 0 : Math.ceilDiv(linked.size(), 100);
-      assertThat(linked)
-          .filteredOn(
-              pair -> lastDeaths.getOrDefault(pair, exited).minus(exited).compareTo(WITH_LINK) > 0)
-          .hasSizeLessThanOrEqualTo(revivals);
+      List<Duration> ofSenders =
+          linked.stream().map(pair -> lastDeaths.getOrDefault(pair, exited).minus(exited)).toList();
+      return new Result(WITH_LINK.plus(rest), ofSenders, revivals);
     }
 
     /**
@@ -182,6 +246,9 @@ final class MemberExitSweepTest {
     public void emitted(SimulatedNode node, GossipEvent event) {
       if (event instanceof GossipEvent.MemberDead dead && dead.cause() != DeathCause.REPORTED) {
         lastDeaths.put(new Pair(node.name(), dead.peer()), network.simulation.elapsed());
+      } else if (event instanceof GossipEvent.MemberAlive alive
+          && lastDeaths.containsKey(new Pair(node.name(), alive.peer()))) {
+        revivals++;
       }
     }
   }

@@ -6,6 +6,7 @@ import static dev.hearsay.testkit.simulation.Networks.ORG1;
 
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.domain.port.Randomness;
+import dev.hearsay.testkit.condition.Blackhole;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +62,20 @@ final class StaggeredNetwork {
   void kill(SimulatedNode node) {
     nodes.remove(node);
     node.kill();
+  }
+
+  /** Freezes the node instead of killing it, because a closed port would refuse connections. */
+  void vanish(SimulatedNode node) {
+    nodes.remove(node);
+    var ignored = node.pause();
+    nodes.forEach(other -> dropPackets(node.name(), other.name()));
+  }
+
+  /** Resets the links between two nodes, and silently drops all later packets. */
+  void dropPackets(String one, String other) {
+    simulation.network().cut(one, other);
+    simulation.network().impose(one, other, new Blackhole(), () -> {});
+    simulation.network().impose(other, one, new Blackhole(), () -> {});
   }
 
   void runUpTo(int millis) {
