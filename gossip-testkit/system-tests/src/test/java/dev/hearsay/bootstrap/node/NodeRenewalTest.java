@@ -24,8 +24,11 @@ import dev.hearsay.testkit.memory.RecordingMetrics;
 import dev.hearsay.wire.ProtobufCodec;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -152,6 +155,89 @@ class NodeRenewalTest extends NodeFixture {
       assertThat(node.service().view().stopped()).isFalse();
       assertThat(node.termination().toCompletableFuture()).isNotDone();
     }
+  }
+
+  // ---- in the middle of a renewal
+
+  /** Holds a renewal while the old node has stopped and the new one is joining its channel. */
+  private static final class Gate implements InlineListener {
+    private final AtomicInteger joins = new AtomicInteger();
+    private final CompletableFuture<Void> reached = new CompletableFuture<>();
+    private final CompletableFuture<Void> opened = new CompletableFuture<>();
+
+    @Override
+    public void on(GossipEvent event) {
+      if (event instanceof GossipEvent.ChannelConfigured && joins.incrementAndGet() == 2) {
+        reached.complete(null);
+        opened.join();
+      }
+    }
+
+    /** Opens the gate once a thread is waiting inside the given package or method. */
+    void openWhenWaitingIn(String method) {
+      try {
+        await()
+            .atMost(TIMEOUT)
+            .until(() ->
+                Thread.getAllStackTraces().entrySet().stream()
+                    .filter(thread -> thread.getKey().getState() != Thread.State.RUNNABLE)
+                    .anyMatch(thread -> Arrays.toString(thread.getValue()).contains(method)));
+      } finally {
+        opened.complete(null);
+      }
+    }
+  }
+
+  private CompletionStage<Void> renewUntil(Gate gate, NodeProcess node) {
+    RenewedFiles.renewIdentity(folder.peer(0), folder.firstOrg());
+    CompletionStage<Void> renewal = node.renew();
+    assertThat(gate.reached).succeedsWithin(TIMEOUT);
+    return renewal;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"publish", "join", "leave"})
+  void adminRequestWaitsForTheNewNode(String request) throws InterruptedException {
+    Gate gate = new Gate();
+    Endpoint address = chooseAdminAddress();
+    ChannelFile other = genesis("other");
+    try (NodeProcess node = start(NodeOptions.joining(List.of(genesis("mychannel"))), gate);
+        AdminClient admin = new AdminClient(address)) {
+      CompletionStage<Void> renewal = renewUntil(gate, node);
+      Thread.ofPlatform().start(() -> gate.openWhenWaitingIn("dev.hearsay.http."));
+
+      switch (request) {
+        case "publish" -> admin.publish(CHANNEL, folder.blockMaker(CHANNEL).next(100).serialized());
+        case "join" -> admin.join(other.channel(), other.block());
+        default -> admin.leave(CHANNEL);
+      }
+
+      assertThat(gate.opened).isDone();
+      assertThat(renewal).succeedsWithin(TIMEOUT);
+      switch (request) {
+        case "publish" -> awaitHeight(node, 2);
+        case "join" -> assertThat(node.service().view().channel(other.channel())).isPresent();
+        default -> assertThat(node.service().view().channel(CHANNEL)).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void shutdownWaitsForTheNewNodeAndStopsIt() {
+    Gate gate = new Gate();
+    ChannelFile channel = genesis("mychannel");
+    NodeProcess node = start(NodeOptions.joining(List.of(channel)), gate);
+    PkiId former = id(node);
+    CompletionStage<Void> renewal = renewUntil(gate, node);
+    Thread.ofPlatform().start(() -> gate.openWhenWaitingIn("NodeProcess.close"));
+
+    node.close();
+
+    assertThat(renewal).succeedsWithin(TIMEOUT);
+    assertThat(node.termination()).succeedsWithin(TIMEOUT);
+    assertThat(id(node)).isNotEqualTo(former);
+    assertThat(node.service().view().stopped()).isTrue();
+    start(channel).close(); // The port and the ledger are free.
   }
 
   // ---- blocks
