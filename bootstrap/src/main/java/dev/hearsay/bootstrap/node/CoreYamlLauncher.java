@@ -131,7 +131,7 @@ public final class CoreYamlLauncher implements NodeLauncher {
         PreviewedChannels joined =
             new PreviewedChannels(
                 node.getInstance(NodeStartup.class), channel -> trust(channel, ports, tlsRoots));
-        ChannelParticipation participation = ProcessChannels.participation(settings, options);
+        ChannelParticipation participation = NodeProcess.participation(settings, options);
         joined.joinAll(participation.atStartup(channels));
         List<String> unusable = participation.joinAvailable(joined);
         if (!(settings.admin().address() instanceof HttpAddress.Off)) {

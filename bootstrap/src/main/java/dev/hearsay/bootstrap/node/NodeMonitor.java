@@ -8,10 +8,12 @@ import com.sun.net.httpserver.HttpHandler;
 import dev.hearsay.application.admin.HttpAddress;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.log.ExpiryReminder;
 import dev.hearsay.application.loop.SystemTime;
-import dev.hearsay.application.node.NodeView;
+import dev.hearsay.application.operate.NodeGeneration;
+import dev.hearsay.application.operate.NodeHolder;
+import dev.hearsay.application.operate.PeerAdministration;
+import dev.hearsay.application.operate.SuperviseChannels;
 import dev.hearsay.application.service.GuardedCrypto;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.startup.ReadinessMonitor;
@@ -67,7 +69,6 @@ final class NodeMonitor implements AutoCloseable {
   private final SigningHealth signing = new SigningHealth(Duration.ofSeconds(1));
   private final StallDetector stallDetector = new StallDetector();
   private final ReadinessMonitor readiness;
-  private final SystemTime time = new SystemTime();
   private final ProcessInfo process =
       new ProcessInfo(
           ProgramVersion.of(NodeProcess.class),
@@ -108,11 +109,10 @@ final class NodeMonitor implements AutoCloseable {
     return observer::stopped;
   }
 
-  /** Finds the channels that make no progress, and decides whether the node is ready. */
-  void checkChannels(List<String> unusableBlocks, List<ChannelLifecycle> channels, NodeView view) {
-    stallDetector.observe(unusableBlocks, channels, view, time.get());
-    readiness.observe(channels, stallDetector.stalls(), view, time.get());
-    metrics.onStalls(stallDetector.stalls());
+  /** Returns the observers behind {@code /readyz} and the metric of stalled channels. */
+  SuperviseChannels.Health health() {
+    return new SuperviseChannels.Health(
+        stallDetector, readiness, new SystemTime(), metrics::onStalls);
   }
 
   // ---- Serving
@@ -133,13 +133,13 @@ final class NodeMonitor implements AutoCloseable {
    * Starts the admin API, unless it is off. If no address is configured and the default address is
    * in use, the node runs without an admin API.
    */
-  Optional<AdminServer> serveAdmin(AdminBackend backend) {
+  Optional<AdminServer> serveAdmin(PeerAdministration peer, DataOwnership data) {
     return switch (settings.admin().address()) {
       case HttpAddress.Off ignored -> Optional.empty();
-      case HttpAddress.On(var listen, var key) -> Optional.of(adminServer(listen, key, backend));
+      case HttpAddress.On(var listen, var key) -> Optional.of(adminServer(listen, key, peer, data));
       case HttpAddress.Default(var listen, var key) -> {
         try {
-          yield Optional.of(adminServer(listen, key, backend));
+          yield Optional.of(adminServer(listen, key, peer, data));
         } catch (SetupException inUse) {
           LOG.warn(
               "{} is in use, so this node has no admin API: set {} to another address, or to off",
@@ -151,7 +151,8 @@ final class NodeMonitor implements AutoCloseable {
     };
   }
 
-  private AdminServer adminServer(ListenAddress listen, String key, AdminBackend backend) {
+  private AdminServer adminServer(
+      ListenAddress listen, String key, PeerAdministration peer, DataOwnership data) {
     Map<String, HttpHandler> state = new HashMap<>(NodeRoutes.of(this::observed, process));
     state.putAll(
         MapRoutes.of(
@@ -162,8 +163,8 @@ final class NodeMonitor implements AutoCloseable {
         listen,
         key,
         settings.admin(),
-        backend.data()::directory,
-        backend,
+        data::directory,
+        peer,
         HeapLimits.ofThisProcess().largestBlock(settings.transport().limits().sizes().receive()),
         state);
   }

@@ -2,6 +2,7 @@
 
 package dev.hearsay.bootstrap.node;
 
+import com.google.inject.Guice;
 import com.google.inject.Injector;
 import com.google.inject.Module;
 import com.google.inject.util.Modules;
@@ -10,28 +11,45 @@ import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.CommitListener;
+import dev.hearsay.application.commit.LoadedJoinBlock;
 import dev.hearsay.application.node.NodeMaker;
+import dev.hearsay.application.operate.AdministerChannels;
+import dev.hearsay.application.operate.ChannelStatuses;
+import dev.hearsay.application.operate.NodeGeneration;
+import dev.hearsay.application.operate.NodeHolder;
+import dev.hearsay.application.operate.PeerAdministration;
+import dev.hearsay.application.operate.PublishedBlocks;
+import dev.hearsay.application.operate.SuperviseChannels;
+import dev.hearsay.application.participation.ChannelParticipation;
 import dev.hearsay.application.peer.NodeEndpoints;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.startup.FullNode;
 import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.application.startup.StartupPlan;
+import dev.hearsay.bootstrap.configuration.DataDirectory;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
 import dev.hearsay.bootstrap.wiring.AssembledNode;
 import dev.hearsay.bootstrap.wiring.Assembly;
 import dev.hearsay.bootstrap.wiring.HearsayModule;
 import dev.hearsay.bootstrap.wiring.NodePlan;
+import dev.hearsay.bootstrap.wiring.ParticipationModule;
 import dev.hearsay.cli.node.NodeLauncher;
 import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.grpc.GrpcTransports;
+import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.platform.Threads;
+import dev.hearsay.wire.config.FabricBlockFormat;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,9 +64,12 @@ import org.slf4j.LoggerFactory;
 public final class NodeProcess implements NodeLauncher.Launched {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
+  /** The interval between two checks of the channels. */
+  private static final int POLL_SECONDS = 1;
+
   private final Closer closer;
   private final NodeHolder current = new NodeHolder();
-  private final PublishedBlocks published = new PublishedBlocks();
+  private final PublishedBlocks published = new PublishedBlocks(new FabricBlockFormat());
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final PeerSettings settings;
   private final List<Module> overrides;
@@ -66,7 +87,10 @@ public final class NodeProcess implements NodeLauncher.Launched {
   private final CredentialWatcher credentials;
 
   @SuppressWarnings("NullAway.Init") // Set by serve() while the keys are loading.
-  private ProcessChannels channels;
+  private ChannelManager channels;
+
+  @SuppressWarnings("NullAway.Init")
+  private SuperviseChannels supervisor;
 
   /**
    * Starts a node. When this method returns, the node is accepting connections, has joined its
@@ -128,20 +152,67 @@ public final class NodeProcess implements NodeLauncher.Launched {
     closer.register(() -> nextCrypto.close());
     // The keys start loading here, in parallel with the next steps.
     List<Module> modules = adapters.forNode(settings.listen().port(), cryptoInUse);
-    channels = closer.register(new ProcessChannels(settings, options, monitor));
+    ChannelParticipation participation = participation(settings, options);
+    // The blocks are kept in memory, because operators overwrite their files with newer blocks.
+    channels =
+        closer.register(
+            new ChannelManager(
+                participation.atStartup(options.channels()).stream()
+                    .map(LoadedJoinBlock::of)
+                    .toList()));
+    supervisor =
+        new SuperviseChannels(
+            channels, participation, settings.delivery().leadership(), monitor.health());
     Injector first = assemble(modules);
     monitor.serveOperations(credentials).ifPresent(closer::register);
     current.set(() -> startNode(first, List.of(), /* isFirst= */ true));
     closer.register(() -> current.get().close());
-    AdminBackend admin = new AdminBackend(current, channels, published, data);
-    monitor.serveAdmin(admin).ifPresent(closer::register);
+    PeerAdministration admin =
+        new AdministerChannels(
+            current,
+            channels,
+            participation,
+            supervisor,
+            published,
+            block -> ChannelFile.parse("the join block", block),
+            data::directory);
+    monitor.serveAdmin(admin, data).ifPresent(closer::register);
     closer.register(credentials).start();
-    closer.register(channels.poll(current, this::fail));
+    closer.register(poll(supervisor));
+  }
+
+  /** Creates the use case that decides which channels the nodes are in. */
+  static ChannelParticipation participation(PeerSettings settings, NodeOptions options) {
+    Path commands = DataDirectory.channels(settings.privateData().folder());
+    return Guice.createInjector(
+            new ParticipationModule(commands, settings.channelDirectory(), options::requireRoomFor))
+        .getInstance(ChannelParticipation.class);
+  }
+
+  /**
+   * Repeats the check of the channels until the result is closed. File system notifications are not
+   * available for network volumes, or for a directory that does not exist yet.
+   */
+  private AutoCloseable poll(SuperviseChannels supervisor) {
+    ScheduledExecutorService thread = Threads.timer("participation");
+    Runnable poll =
+        () -> {
+          try {
+            current.use(node -> {
+              supervisor.check(node.full());
+              return node;
+            });
+          } catch (RuntimeException | Error bug) {
+            fail(bug);
+          }
+        };
+    var ignored = thread.scheduleWithFixedDelay(poll, POLL_SECONDS, POLL_SECONDS, TimeUnit.SECONDS);
+    return thread;
   }
 
   /** Creates a node's adapters, without affecting the running node. */
   private Injector assemble(List<Module> modules) {
-    Module node = hearsayModule(settings, channels.manager(), runtime, modules);
+    Module node = hearsayModule(settings, channels, runtime, modules);
     return Assembly.injector(Modules.override(node).with(overrides));
   }
 
@@ -171,14 +242,14 @@ public final class NodeProcess implements NodeLauncher.Launched {
       GossipService service = node.service();
       node.joinChannels();
       if (isFirst) {
-        channels.check(node);
+        supervisor.check(node);
       }
       contacts.forEach(service::contact);
       published.republish(service);
       int port = injector.getInstance(TransportAdapter.class).port().getAsInt();
       ChannelStatuses statuses =
           new ChannelStatuses(
-              assembled.self().pkiId(), channels.manager(), settings.delivery().election());
+              assembled.self().pkiId(), channels, settings.delivery().election(), System::nanoTime);
       own.register(statuses.watchLeaders(service));
       watch(service);
       return new NodeGeneration(node, assembled.self(), port, statuses, own);
@@ -246,28 +317,24 @@ public final class NodeProcess implements NodeLauncher.Launched {
 
   @Override
   public CompletionStage<Object> termination() {
-    return CompletableFuture.anyOf(ended, channels.manager().failure().toCompletableFuture());
+    return CompletableFuture.anyOf(ended, channels.failure().toCompletableFuture());
   }
 
   @Override
   public boolean hasFailed() {
     return service().hasFailed()
         || ended.isCompletedExceptionally()
-        || channels.manager().failure().toCompletableFuture().isCompletedExceptionally();
+        || channels.failure().toCompletableFuture().isCompletedExceptionally();
   }
 
   @Override
   public boolean hasChannels() {
-    return !channels.manager().isEmpty();
+    return !channels.isEmpty();
   }
 
   @Override
   public boolean replay(ChannelId channel, long number, CommitListener listener) {
-    return channels
-        .manager()
-        .find(channel)
-        .map(joined -> joined.committer().replay(number, listener))
-        .orElse(false);
+    return channels.replay(channel, number, listener);
   }
 
   @Override

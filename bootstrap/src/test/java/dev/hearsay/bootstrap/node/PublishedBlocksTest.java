@@ -4,6 +4,7 @@ package dev.hearsay.bootstrap.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.application.operate.PublishedBlocks;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
@@ -11,6 +12,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.fixtures.ForwardingService;
 import dev.hearsay.fixtures.SealCrypto;
 import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.wire.config.FabricBlockFormat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +33,7 @@ class PublishedBlocksTest {
     BlockMaker orderer = network.blockMaker(genesis.channel());
     SealCrypto crypto = new SealCrypto(network.peer(0).mspFolder(), "SHA3-256");
     Bytes block = crypto.seal(orderer.next(10).serialized(), SealCrypto.ZEROS, genesis.config());
-    PublishedBlocks published = new PublishedBlocks();
+    PublishedBlocks published = new PublishedBlocks(new FabricBlockFormat());
     List<Object> repeated = new ArrayList<>();
 
     published.add(genesis.channel(), block);

@@ -18,6 +18,7 @@ import dev.hearsay.application.admin.HttpSecurity;
 import dev.hearsay.application.admin.LedgerInfo;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.operate.PeerAdministration;
 import dev.hearsay.application.participation.JoinOutcome;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.domain.id.Bytes;
@@ -92,43 +93,12 @@ public final class AdminServer implements AutoCloseable {
   private final ScheduledExecutorService timer = Threads.timer("http-timer");
   private final Semaphore blockPermits = new Semaphore(MAX_CONCURRENT_BLOCKS);
   private final AdminToken token = new AdminToken();
-  private final Backend backend;
+  private final PeerAdministration peer;
   private final int maxBlockBytes;
   private final Duration arrival;
 
   @SuppressWarnings("NullAway.Init") // Set by listen().
   private OperationsServer server;
-
-  /** The backend that executes requests. Thread-safe. */
-  public interface Backend {
-
-    /** Returns the state of a channel's ledger, or empty if the node has not joined the channel. */
-    Optional<LedgerInfo> ledger(ChannelId channel);
-
-    /**
-     * Publishes a block to the node's organization. Returns when the node is ready for another
-     * block.
-     *
-     * @return the reason why the block was rejected, or empty if it was accepted
-     * @throws ForkedBlockException if the block does not continue the channel's chain
-     */
-    Optional<String> publish(ChannelId channel, Bytes block);
-
-    /**
-     * Joins a channel, now and after every restart.
-     *
-     * @throws SetupException if the node cannot join the channel with this block
-     */
-    JoinOutcome join(ChannelId channel, Bytes block);
-
-    /**
-     * Leaves a channel, now and after every restart.
-     *
-     * @return false if the node had already left the channel
-     * @throws SetupException if the node has never joined the channel, or cannot store the change
-     */
-    boolean leave(ChannelId channel);
-  }
 
   /**
    * Creates a server that does not listen yet.
@@ -136,8 +106,8 @@ public final class AdminServer implements AutoCloseable {
    * @param arrival the base timeout for receiving a block; extra time is added in proportion to the
    *     block's size
    */
-  AdminServer(Backend backend, int maxBlockBytes, Duration arrival) {
-    this.backend = backend;
+  AdminServer(PeerAdministration peer, int maxBlockBytes, Duration arrival) {
+    this.peer = peer;
     this.maxBlockBytes = maxBlockBytes;
     this.arrival = arrival;
   }
@@ -194,11 +164,11 @@ public final class AdminServer implements AutoCloseable {
       String key,
       AdminSettings access,
       Supplier<Path> dataDirectory,
-      Backend backend,
+      PeerAdministration peer,
       int maxBlockBytes,
       Map<String, HttpHandler> state) {
     try {
-      AdminServer admin = new AdminServer(backend, maxBlockBytes, RECEIVE_TIMEOUT);
+      AdminServer admin = new AdminServer(peer, maxBlockBytes, RECEIVE_TIMEOUT);
       admin.listen(
           new InetSocketAddress(listen.host(), listen.port()),
           access.security(),
@@ -239,7 +209,7 @@ public final class AdminServer implements AutoCloseable {
   }
 
   private void sendLedger(HttpExchange exchange, ChannelId channel) throws IOException {
-    Optional<LedgerInfo> ledger = backend.ledger(channel);
+    Optional<LedgerInfo> ledger = peer.ledger(channel);
     if (ledger.isEmpty()) {
       sendError(exchange, HTTP_NOT_FOUND, notJoined(channel));
       return;
@@ -262,9 +232,9 @@ public final class AdminServer implements AutoCloseable {
     ChannelId channel = ChannelId.of(pathOf(exchange));
     if (exchange.getRequestMethod().equals("PUT")) {
       receiveBlock(
-          exchange, block -> sendChange(exchange, () -> toJson(backend.join(channel, block))));
+          exchange, block -> sendChange(exchange, () -> toJson(peer.join(channel, block))));
     } else {
-      sendChange(exchange, () -> Map.of("changed", backend.leave(channel)));
+      sendChange(exchange, () -> Map.of("changed", peer.leave(channel)));
     }
   }
 
@@ -288,9 +258,9 @@ public final class AdminServer implements AutoCloseable {
       throws IOException {
     try {
       Optional<String> rejection =
-          backend.ledger(channel).isEmpty()
+          peer.ledger(channel).isEmpty()
               ? Optional.of(notJoined(channel))
-              : backend.publish(channel, block);
+              : peer.publish(channel, block);
       if (rejection.isPresent()) {
         sendError(exchange, HTTP_CONFLICT, rejection.get());
       } else {

@@ -6,6 +6,7 @@ import dev.hearsay.application.history.ChannelProgress;
 import dev.hearsay.application.history.ChannelProgress.Task;
 import dev.hearsay.application.log.EventLog;
 import dev.hearsay.application.node.NodeView;
+import dev.hearsay.application.operate.ChannelStatus;
 import dev.hearsay.application.peer.WorkMeter.Reading;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.domain.channel.ChannelPeer;

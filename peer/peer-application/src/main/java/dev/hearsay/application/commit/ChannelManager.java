@@ -89,6 +89,12 @@ public final class ChannelManager implements AutoCloseable {
     }
   }
 
+  /** Reports a block as committed again, or returns false if the block is not stored. */
+  @InternalApi
+  public boolean replay(ChannelId channel, long number, CommitListener listener) {
+    return find(channel).map(joined -> joined.committer().replay(number, listener)).orElse(false);
+  }
+
   private void requireMemory() {
     ChannelMemory.require(joinBlocks.stream().map(JoinBlock::config).toList());
   }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.bootstrap.node;
+package dev.hearsay.application.operate;
 
 import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.commit.ChannelManager;
@@ -14,37 +14,42 @@ import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content.LeadershipMessage;
-import dev.hearsay.http.report.ChannelStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Supplies the status of a node's channels. Thread-safe. */
-final class ChannelStatuses implements Supplier<List<ChannelStatus>> {
+public final class ChannelStatuses implements Supplier<List<ChannelStatus>> {
   private final PkiId self;
   private final ChannelManager channels;
   private final Duration leaderTimeout;
+  private final LongSupplier elapsedNanos;
   private final Map<ChannelId, Declaration> declarations = new ConcurrentHashMap<>();
 
   /** The latest claim of another peer to be a channel's leader. */
   private record Declaration(PkiId leader, long nanos) {}
 
-  ChannelStatuses(PkiId self, ChannelManager channels, ElectionSettings election) {
+  /** Creates the statuses of the node with the given PKI-ID. */
+  public ChannelStatuses(
+      PkiId self, ChannelManager channels, ElectionSettings election, LongSupplier elapsedNanos) {
+    this.elapsedNanos = elapsedNanos;
     this.self = self;
     this.channels = channels;
     this.leaderTimeout = election.leaderAliveThreshold();
   }
 
   /** Tracks the leaders until the result is closed, even if the node takes no part in elections. */
-  AutoCloseable watchLeaders(GossipService service) {
+  public AutoCloseable watchLeaders(GossipService service) {
     Subscription<ChannelMessage> messages =
         service.accept(MessageFilter.<ChannelMessage>everything().saying(LeadershipMessage.class));
     messages.consume(message -> {
       if (message.content() instanceof LeadershipMessage leadership && leadership.declaration()) {
-        declarations.put(message.channel(), new Declaration(leadership.pkiId(), System.nanoTime()));
+        declarations.put(
+            message.channel(), new Declaration(leadership.pkiId(), elapsedNanos.getAsLong()));
       }
     });
     return messages;
@@ -52,7 +57,7 @@ final class ChannelStatuses implements Supplier<List<ChannelStatus>> {
 
   private PkiId declaredLeader(ChannelId channel) {
     Declaration last = declarations.get(channel);
-    return last == null || System.nanoTime() - last.nanos() > leaderTimeout.toNanos()
+    return last == null || elapsedNanos.getAsLong() - last.nanos() > leaderTimeout.toNanos()
         ? PkiId.NONE
         : last.leader();
   }

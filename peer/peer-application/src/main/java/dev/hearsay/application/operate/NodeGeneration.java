@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.bootstrap.node;
+package dev.hearsay.application.operate;
 
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.node.NodeView;
@@ -28,13 +28,14 @@ import java.util.Map;
  * @param statuses supplies the status of the node's channels
  * @param closer closes the node and the resources that only it uses
  */
-record NodeGeneration(
+public record NodeGeneration(
     FullNode full, SelfDescription self, int port, ChannelStatuses statuses, Closer closer)
     implements AutoCloseable {
   /** The number of members per organization that a replacement node contacts. */
   private static final int CONTACTS = 3;
 
-  GossipService service() {
+  /** Returns the gossip node. */
+  public GossipService service() {
     return full.service();
   }
 
@@ -44,7 +45,7 @@ record NodeGeneration(
    * others. Live members are chosen if there are any. Otherwise, dead members are chosen, because a
    * node whose certificate has expired declares all members dead.
    */
-  List<Seed> contacts() {
+  public List<Seed> contacts() {
     NodeView view = service().view();
     Map<PkiId, OrgId> orgs = new HashMap<>();
     for (ValidatedIdentity identity : view.identities()) {

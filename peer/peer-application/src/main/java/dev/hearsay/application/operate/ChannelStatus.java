@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.http.report;
+package dev.hearsay.application.operate;
 
 import dev.hearsay.application.history.BackfillStatus;
 import dev.hearsay.application.history.ChannelProgress.Task;

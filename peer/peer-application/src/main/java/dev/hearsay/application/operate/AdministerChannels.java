@@ -1,24 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.bootstrap.node;
+package dev.hearsay.application.operate;
 
 import dev.hearsay.application.admin.LedgerInfo;
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.participation.ChannelParticipation;
 import dev.hearsay.application.participation.JoinOutcome;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.http.admin.AdminServer;
-import dev.hearsay.ledger.ChannelFile;
 import java.util.Optional;
+import java.util.function.Function;
 
-/** Executes admin API requests. During a replacement, requests wait for the new node. */
-record AdminBackend(
-    NodeHolder current, ProcessChannels channels, PublishedBlocks published, DataOwnership data)
-    implements AdminServer.Backend {
+/**
+ * The use case of an operator's commands. {@link ChannelParticipation} has the rules for joining
+ * and leaving. While the node is being replaced, commands wait for the new node. Thread-safe.
+ *
+ * @param parser reads a join block, or throws a {@link SetupException}
+ * @param claimStorage prepares the place in which joined channels are stored
+ */
+public record AdministerChannels(
+    NodeHolder current,
+    ChannelManager channels,
+    ChannelParticipation participation,
+    SuperviseChannels supervisor,
+    PublishedBlocks published,
+    Function<Bytes, JoinBlock> parser,
+    Runnable claimStorage)
+    implements PeerAdministration {
 
   @Override
   public Optional<LedgerInfo> ledger(ChannelId channel) {
@@ -27,7 +40,6 @@ record AdminBackend(
 
   private Optional<LedgerInfo> ledger(GossipService service, ChannelId channel) {
     return channels
-        .manager()
         .find(channel)
         .filter(ignored -> service.view().channel(channel).isPresent())
         .map(joined -> joined.committer().position())
@@ -63,18 +75,22 @@ record AdminBackend(
 
   @Override
   public JoinOutcome join(ChannelId channel, Bytes block) {
-    var ignored = data.directory();
-    JoinBlock start = ChannelFile.parse("the join block", block);
+    claimStorage.run();
+    JoinBlock start = parser.apply(block);
     if (!start.channel().equals(channel)) {
       throw new SetupException(
           "the join block belongs to channel '%s', not to '%s'"
               .formatted(start.channel(), channel));
     }
-    return current.use(node -> channels.join(node.full(), start));
+    return current.use(node -> {
+      JoinOutcome outcome = participation.join(node.full(), start);
+      supervisor.reportUnusedOrderers();
+      return outcome;
+    });
   }
 
   @Override
   public boolean leave(ChannelId channel) {
-    return current.use(node -> channels.leave(node.full(), channel));
+    return current.use(node -> participation.leave(node.full(), channel));
   }
 }

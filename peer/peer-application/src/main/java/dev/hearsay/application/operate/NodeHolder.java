@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.bootstrap.node;
+package dev.hearsay.application.operate;
 
 import java.util.Objects;
 import java.util.Optional;
@@ -14,24 +14,24 @@ import org.jspecify.annotations.Nullable;
  * Holds the node that a process is running. The node changes when the certificates are renewed, and
  * its users wait during the replacement. Thread-safe.
  */
-final class NodeHolder {
+public final class NodeHolder {
   /** Users hold the read lock. The write lock is held while the node is being replaced. */
   private final ReadWriteLock inUse = new ReentrantReadWriteLock(true);
 
   private volatile @Nullable NodeGeneration node;
 
   /** Returns the node without waiting for a replacement. The first node must have started. */
-  NodeGeneration get() {
+  public NodeGeneration get() {
     return Objects.requireNonNull(node);
   }
 
   /** Returns the node, or empty until the first node has started. */
-  Optional<NodeGeneration> find() {
+  public Optional<NodeGeneration> find() {
     return node == null ? Optional.empty() : use(Optional::of);
   }
 
   /** Runs an action during which the node is not replaced. The first node must have started. */
-  <T> T use(Function<NodeGeneration, T> action) {
+  public <T> T use(Function<NodeGeneration, T> action) {
     inUse.readLock().lock();
     try {
       return action.apply(get());
@@ -41,7 +41,7 @@ final class NodeHolder {
   }
 
   /** Starts the next node as soon as the previous one, if any, is no longer in use. */
-  void set(Supplier<NodeGeneration> start) {
+  public void set(Supplier<NodeGeneration> start) {
     inUse.writeLock().lock();
     try {
       node = start.get();
