@@ -2,7 +2,8 @@
 
 package dev.hearsay.bootstrap.node;
 
-import dev.hearsay.bootstrap.node.CredentialRenewal.Loader;
+import dev.hearsay.application.operate.CredentialRenewal;
+import dev.hearsay.application.operate.CredentialRenewal.Loader;
 import dev.hearsay.platform.Threads;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -12,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 
 /**
  * Polls the node's own keys and certificates every {@value #INTERVAL_SECONDS} seconds to check
@@ -53,7 +55,9 @@ final class CredentialWatcher implements AutoCloseable {
                 replacement.run();
                 reportDates();
               };
-            });
+            },
+            KeyOutage::caused,
+            LoggerFactory.getLogger("hearsay.node"));
   }
 
   /** Starts watching. Call this once the node is running. */

@@ -15,10 +15,12 @@ import dev.hearsay.application.commit.LoadedJoinBlock;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.operate.AdministerChannels;
 import dev.hearsay.application.operate.ChannelStatuses;
+import dev.hearsay.application.operate.NodeFactory;
 import dev.hearsay.application.operate.NodeGeneration;
 import dev.hearsay.application.operate.NodeHolder;
 import dev.hearsay.application.operate.PeerAdministration;
 import dev.hearsay.application.operate.PublishedBlocks;
+import dev.hearsay.application.operate.ReplaceNode;
 import dev.hearsay.application.operate.SuperviseChannels;
 import dev.hearsay.application.participation.ChannelParticipation;
 import dev.hearsay.application.peer.NodeEndpoints;
@@ -36,8 +38,9 @@ import dev.hearsay.bootstrap.wiring.NodePlan;
 import dev.hearsay.bootstrap.wiring.ParticipationModule;
 import dev.hearsay.cli.node.NodeLauncher;
 import dev.hearsay.cli.node.NodeOptions;
-import dev.hearsay.domain.discovery.Seed;
+import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.grpc.GrpcTransports;
 import dev.hearsay.ledger.ChannelFile;
@@ -57,9 +60,9 @@ import org.slf4j.LoggerFactory;
  * Starts the node of {@code hearsay node}, together with everything it needs, and stops it all in
  * reverse order.
  *
- * <p>A node with a new certificate is a different member of the network. When the key and
- * certificate files change, the process therefore starts a new node at the same address. Successive
- * nodes share the threads, metrics, channel ledgers and private data file.
+ * <p>This class only wires: {@link AdministerChannels}, {@link SuperviseChannels} and {@link
+ * ReplaceNode} make the decisions. Successive nodes share the threads, metrics, channel ledgers and
+ * private data file.
  */
 public final class NodeProcess implements NodeLauncher.Launched {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
@@ -71,6 +74,8 @@ public final class NodeProcess implements NodeLauncher.Launched {
   private final NodeHolder current = new NodeHolder();
   private final PublishedBlocks published = new PublishedBlocks(new FabricBlockFormat());
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private final ReplaceNode nodes =
+      new ReplaceNode(current, new Replacements(), published, this::statusesOf, this::fail);
   private final PeerSettings settings;
   private final List<Module> overrides;
   private final DataOwnership data;
@@ -88,9 +93,6 @@ public final class NodeProcess implements NodeLauncher.Launched {
 
   @SuppressWarnings("NullAway.Init") // Set by serve() while the keys are loading.
   private ChannelManager channels;
-
-  @SuppressWarnings("NullAway.Init")
-  private SuperviseChannels supervisor;
 
   /**
    * Starts a node. When this method returns, the node is accepting connections, has joined its
@@ -142,7 +144,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
             adapterResources);
     this.credentials =
         new CredentialWatcher(
-            new CredentialFiles(settings), Clock.systemUTC(), this::prepareReplacement, this::fail);
+            new CredentialFiles(settings), Clock.systemUTC(), nodes::prepare, this::fail);
   }
 
   /** Starts the servers, the first node and the background checks. */
@@ -160,12 +162,12 @@ public final class NodeProcess implements NodeLauncher.Launched {
                 participation.atStartup(options.channels()).stream()
                     .map(LoadedJoinBlock::of)
                     .toList()));
-    supervisor =
+    SuperviseChannels supervisor =
         new SuperviseChannels(
             channels, participation, settings.delivery().leadership(), monitor.health());
-    Injector first = assemble(modules);
+    WiredNode first = new WiredNode(modules, /* isFirst= */ true);
     monitor.serveOperations(credentials).ifPresent(closer::register);
-    current.set(() -> startNode(first, List.of(), /* isFirst= */ true));
+    nodes.startFirst(first, supervisor);
     closer.register(() -> current.get().close());
     PeerAdministration admin =
         new AdministerChannels(
@@ -210,12 +212,6 @@ public final class NodeProcess implements NodeLauncher.Launched {
     return thread;
   }
 
-  /** Creates a node's adapters, without affecting the running node. */
-  private Injector assemble(List<Module> modules) {
-    Module node = hearsayModule(settings, channels, runtime, modules);
-    return Assembly.injector(Modules.override(node).with(overrides));
-  }
-
   /** Returns the composition root of a configured node. */
   static HearsayModule hearsayModule(
       PeerSettings settings, ChannelManager channels, NodeRuntime runtime, List<Module> adapters) {
@@ -227,83 +223,64 @@ public final class NodeProcess implements NodeLauncher.Launched {
         adapters);
   }
 
-  /**
-   * Starts an assembled node.
-   *
-   * @param contacts peers to connect to in addition to the bootstrap peers
-   */
-  private NodeGeneration startNode(Injector injector, List<Seed> contacts, boolean isFirst) {
-    AssembledNode assembled = injector.getInstance(AssembledNode.class);
-    Closer own = new Closer();
-    try {
+  /** A node whose adapters Guice has created. */
+  private final class WiredNode implements NodeFactory.Prepared {
+    private final Injector injector;
+    private final AssembledNode assembled;
+    private final boolean isFirst;
+
+    WiredNode(List<Module> modules, boolean isFirst) {
+      Module node = hearsayModule(settings, channels, runtime, modules);
+      this.injector = Assembly.injector(Modules.override(node).with(overrides));
+      this.assembled = injector.getInstance(AssembledNode.class);
+      this.isFirst = isFirst;
+    }
+
+    @Override
+    public SelfDescription self() {
+      return assembled.self();
+    }
+
+    @Override
+    public FullNode serve(Closer own) {
       NodeMaker maker = adapters.nodeMaker(own, isFirst);
       own.register(monitor.observe(assembled));
-      FullNode node = own.register(injector.getInstance(NodeStartup.class).serve(maker));
-      GossipService service = node.service();
-      node.joinChannels();
-      if (isFirst) {
-        supervisor.check(node);
-      }
-      contacts.forEach(service::contact);
-      published.republish(service);
-      int port = injector.getInstance(TransportAdapter.class).port().getAsInt();
-      ChannelStatuses statuses =
-          new ChannelStatuses(
-              assembled.self().pkiId(), channels, settings.delivery().election(), System::nanoTime);
-      own.register(statuses.watchLeaders(service));
-      watch(service);
-      return new NodeGeneration(node, assembled.self(), port, statuses, own);
-    } catch (RuntimeException | Error e) {
-      own.close();
-      throw e;
+      return own.register(injector.getInstance(NodeStartup.class).serve(maker));
+    }
+
+    @Override
+    public int port() {
+      return injector.getInstance(TransportAdapter.class).port().getAsInt();
     }
   }
 
-  // ---- Replacing the node
+  /** Wires the nodes that follow the first one. */
+  private final class Replacements implements NodeFactory {
+    @Override
+    public Prepared prepare(int port) {
+      nextCrypto.close();
+      return new WiredNode(adapters.forNode(port, nextCrypto), /* isFirst= */ false);
+    }
 
-  @Override
-  public CompletionStage<Void> renew() {
-    return credentials.request();
+    @Override
+    public void replaced() {
+      cryptoInUse.close();
+      cryptoInUse = nextCrypto;
+      nextCrypto = new Closer();
+      data.claim();
+      LOG.info("new keys and certificates are in use: {}", introduction());
+    }
   }
 
-  private Runnable prepareReplacement() {
-    nextCrypto.close();
-    Injector next = assemble(adapters.forNode(current.get().port(), nextCrypto));
-    return () -> replaceWith(next);
-  }
-
-  private void replaceWith(Injector next) {
-    current.set(() -> {
-      try {
-        List<Seed> contacts = current.get().contacts();
-        current.get().full().expectSuccessor();
-        current.get().close();
-        return startNode(next, contacts, /* isFirst= */ false);
-      } catch (RuntimeException e) {
-        fail(
-            new SetupException(
-                "it cannot continue with its new keys and certificates: " + e.getMessage(), e));
-        throw e;
-      }
-    });
-    cryptoInUse.close();
-    cryptoInUse = nextCrypto;
-    nextCrypto = new Closer();
-    data.claim();
-    LOG.info("new keys and certificates are in use: {}", introduction());
+  private ChannelStatuses statusesOf(PkiId self) {
+    return new ChannelStatuses(self, channels, settings.delivery().election(), System::nanoTime);
   }
 
   // ---- State
 
-  private void watch(GossipService service) {
-    var ignored =
-        service
-            .termination()
-            .whenComplete((stopped, bug) -> {
-              if (bug != null) {
-                fail(bug);
-              }
-            });
+  @Override
+  public CompletionStage<Void> renew() {
+    return credentials.request();
   }
 
   private void fail(Throwable reason) {

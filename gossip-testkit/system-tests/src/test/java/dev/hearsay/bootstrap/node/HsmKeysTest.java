@@ -5,6 +5,7 @@ package dev.hearsay.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.application.operate.CredentialRenewal;
 import dev.hearsay.application.service.Await;
 import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.TestPorts;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.helpers.NOPLogger;
 
 /** Nodes whose private key is in an HSM. */
 @WithSoftHsm
@@ -172,7 +174,9 @@ class HsmKeysTest extends NodeFixture {
             () -> {
               Found key = keys.find(id);
               return () -> taken.add(key);
-            });
+            },
+            KeyOutage::caused,
+            NOPLogger.NOP_LOGGER);
     SoftHsm.setConnected(false);
     try {
       renewal.poll();

@@ -43,7 +43,7 @@ public final class ChannelStatuses implements Supplier<List<ChannelStatus>> {
   }
 
   /** Tracks the leaders until the result is closed, even if the node takes no part in elections. */
-  public AutoCloseable watchLeaders(GossipService service) {
+  AutoCloseable watchLeaders(GossipService service) {
     Subscription<ChannelMessage> messages =
         service.accept(MessageFilter.<ChannelMessage>everything().saying(LeadershipMessage.class));
     messages.consume(message -> {

@@ -45,7 +45,7 @@ public record NodeGeneration(
    * others. Live members are chosen if there are any. Otherwise, dead members are chosen, because a
    * node whose certificate has expired declares all members dead.
    */
-  public List<Seed> contacts() {
+  List<Seed> contacts() {
     NodeView view = service().view();
     Map<PkiId, OrgId> orgs = new HashMap<>();
     for (ValidatedIdentity identity : view.identities()) {

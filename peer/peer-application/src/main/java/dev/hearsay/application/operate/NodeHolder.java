@@ -41,7 +41,7 @@ public final class NodeHolder {
   }
 
   /** Starts the next node as soon as the previous one, if any, is no longer in use. */
-  public void set(Supplier<NodeGeneration> start) {
+  void set(Supplier<NodeGeneration> start) {
     inUse.writeLock().lock();
     try {
       node = start.get();

@@ -9,6 +9,7 @@ import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.LoadedJoinBlock;
 import dev.hearsay.application.testing.Chain;
+import dev.hearsay.application.testing.MemoryParticipationStore;
 import dev.hearsay.domain.id.ChannelId;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ class ChannelParticipationTest {
   private static final JoinBlock UNUSABLE = new Chain("unusable", "CCC").joinBlock(2);
 
   private final Host node = new Host();
-  private final Store store = new Store();
+  private final MemoryParticipationStore store = new MemoryParticipationStore();
   private final List<JoinBlock> directory = new ArrayList<>();
   private final ChannelParticipation channels =
       new ChannelParticipation(
@@ -132,33 +133,6 @@ class ChannelParticipationTest {
     @Override
     public void leave(ChannelId channel) {
       joined = null;
-    }
-  }
-
-  private static final class Store implements ParticipationStore {
-    List<JoinBlock> blocks = List.of();
-    LastCommand last = LastCommand.NONE;
-
-    @Override
-    public Contents scan() {
-      return new Contents(blocks, List.of());
-    }
-
-    @Override
-    public LastCommand lastCommand(ChannelId channel) {
-      return last;
-    }
-
-    @Override
-    public void recordJoin(JoinBlock block) {
-      blocks = List.of(block);
-      last = LastCommand.JOIN;
-    }
-
-    @Override
-    public void recordLeave(ChannelId channel) {
-      blocks = List.of();
-      last = LastCommand.LEAVE;
     }
   }
 }

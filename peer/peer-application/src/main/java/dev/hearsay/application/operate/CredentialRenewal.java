@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.bootstrap.node;
+package dev.hearsay.application.operate;
 
 import dev.hearsay.domain.id.Bytes;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides when to switch to new keys and certificates.
@@ -17,14 +17,14 @@ import org.slf4j.LoggerFactory;
  * were unusable only because the HSM or remote signer was unavailable are retried every {@value
  * #POLLS_BEFORE_WARNING} polls. Not thread-safe.
  */
-final class CredentialRenewal {
+public final class CredentialRenewal {
   /** The number of polls for which files may be unusable before a warning is logged. */
-  static final int POLLS_BEFORE_WARNING = 5;
-
-  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+  public static final int POLLS_BEFORE_WARNING = 5;
 
   private final Supplier<Bytes> files;
   private final Loader loader;
+  private final Predicate<RuntimeException> isOutage;
+  private final Logger logger;
 
   /** The fingerprint of the files in use. */
   private Bytes used;
@@ -46,9 +46,9 @@ final class CredentialRenewal {
   /** The number of polls since the unusable files last changed. */
   private int unusablePolls;
 
-  /** Reads the files. */
+  /** Reads the files, as {@link ReplaceNode#prepare} does. */
   @FunctionalInterface
-  interface Loader {
+  public interface Loader {
     /**
      * Reads all files without affecting the running node.
      *
@@ -64,15 +64,23 @@ final class CredentialRenewal {
    *
    * @param used the fingerprint that {@code files} returned before the node read the files
    * @param files supplies the current fingerprint of the files
+   * @param isOutage whether a failure of the loader means only that the key is unavailable
    */
-  CredentialRenewal(Bytes used, Supplier<Bytes> files, Loader loader) {
+  public CredentialRenewal(
+      Bytes used,
+      Supplier<Bytes> files,
+      Loader loader,
+      Predicate<RuntimeException> isOutage,
+      Logger logger) {
     this.used = used;
     this.files = files;
     this.loader = loader;
+    this.isOutage = isOutage;
+    this.logger = logger;
   }
 
   /** Polls the files. Called every few seconds. */
-  void poll() {
+  public void poll() {
     Bytes current = files.get();
     if (current.equals(used)) {
       settle();
@@ -92,11 +100,11 @@ final class CredentialRenewal {
   }
 
   /** Adopts changed files immediately, or logs why that is not possible. */
-  void request() {
+  public void request() {
     Bytes current = files.get();
     if (current.equals(used)) {
       settle();
-      LOG.info("this node's keys and certificates have not changed");
+      logger.info("this node's keys and certificates have not changed");
     } else {
       adopt(current);
       if (!current.equals(used)) {
@@ -112,7 +120,7 @@ final class CredentialRenewal {
   }
 
   private void warn() {
-    LOG.warn(
+    logger.warn(
         "this node's new keys and certificates cannot be used, so it keeps the previous ones: {}",
         reason);
   }
@@ -126,7 +134,7 @@ final class CredentialRenewal {
       changed = false;
       unusablePolls = current.equals(unusable) ? unusablePolls : 0;
       unusable = current;
-      isKeyUnavailable = KeyOutage.caused(failure);
+      isKeyUnavailable = isOutage.test(failure);
       reason = String.valueOf(failure.getMessage());
       return;
     }

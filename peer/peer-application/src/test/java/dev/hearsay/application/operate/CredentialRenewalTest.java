@@ -1,23 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.bootstrap.node;
+package dev.hearsay.application.operate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.SigningException;
-import dev.hearsay.fixtures.LogCapture;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import java.util.Queue;
 import org.junit.jupiter.api.Test;
+import org.slf4j.event.SubstituteLoggingEvent;
+import org.slf4j.helpers.SubstituteLogger;
 
 /** When changed files are taken into use. */
 class CredentialRenewalTest {
   private static final String UNUSABLE = "cannot be used";
 
-  private final LogCapture log = new LogCapture("hearsay.node");
+  private final Queue<SubstituteLoggingEvent> log = new ArrayDeque<>();
   private final List<String> taken = new ArrayList<>();
 
   /** What is in the files; the node cannot use it if it ends with a question mark. */
@@ -25,8 +27,16 @@ class CredentialRenewalTest {
 
   private boolean isSignerDown;
   private int loads;
-  private final CredentialRenewal renewal =
-      new CredentialRenewal(Bytes.utf8(files), () -> Bytes.utf8(files), this::load);
+  private final CredentialRenewal renewal = renewal(this::load);
+
+  private CredentialRenewal renewal(CredentialRenewal.Loader loader) {
+    return new CredentialRenewal(
+        Bytes.utf8(files),
+        () -> Bytes.utf8(files),
+        loader,
+        failure -> failure.getCause() instanceof SigningException,
+        new SubstituteLogger("test", log, false));
+  }
 
   private Runnable load() {
     loads++;
@@ -40,9 +50,12 @@ class CredentialRenewalTest {
     return () -> taken.add(content);
   }
 
-  @AfterEach
-  void close() {
-    log.close();
+  private boolean hasLogged(String text, int times) {
+    return log.stream()
+            .map(line -> line.getLevel() + " " + line.getMessage() + line.getArguments())
+            .filter(line -> line.contains(text))
+            .count()
+        >= times;
   }
 
   private void poll(int times) {
@@ -88,7 +101,7 @@ class CredentialRenewalTest {
     poll(2);
 
     assertThat(taken).containsExactly("key and certificate");
-    assertThat(log.contains(UNUSABLE, 1)).isFalse();
+    assertThat(hasLogged(UNUSABLE, 1)).isFalse();
   }
 
   @Test
@@ -97,9 +110,9 @@ class CredentialRenewalTest {
     poll(50);
 
     assertThat(loads).isOne();
-    assertThat(log.contains("WARN", 1)).isTrue();
-    assertThat(log.contains("key? is half written", 1)).isTrue();
-    assertThat(log.contains("WARN", 2)).isFalse();
+    assertThat(hasLogged("WARN", 1)).isTrue();
+    assertThat(hasLogged("key? is half written", 1)).isTrue();
+    assertThat(hasLogged("WARN", 2)).isFalse();
   }
 
   @Test
@@ -110,7 +123,7 @@ class CredentialRenewalTest {
     poll(10);
 
     assertThat(taken).isEmpty();
-    assertThat(log.contains(UNUSABLE, 1)).isFalse();
+    assertThat(hasLogged(UNUSABLE, 1)).isFalse();
   }
 
   @Test
@@ -126,7 +139,7 @@ class CredentialRenewalTest {
     files = "key?";
     renewal.request();
 
-    assertThat(log.contains("key? is half written", 1)).isTrue();
+    assertThat(hasLogged("key? is half written", 1)).isTrue();
   }
 
   @Test
@@ -134,20 +147,17 @@ class CredentialRenewalTest {
     renewal.request();
 
     assertThat(loads).isZero();
-    assertThat(log.contains("have not changed", 1)).isTrue();
+    assertThat(hasLogged("have not changed", 1)).isTrue();
   }
 
   @Test
   void filesThatChangeWhileTheyAreReadAreReadAgain() {
     CredentialRenewal interrupted =
-        new CredentialRenewal(
-            Bytes.utf8(files),
-            () -> Bytes.utf8(files),
-            () -> {
-              Runnable replacement = load();
-              files = "newer";
-              return replacement;
-            });
+        renewal(() -> {
+          Runnable replacement = load();
+          files = "newer";
+          return replacement;
+        });
     files = "new";
     interrupted.poll();
     interrupted.poll();
