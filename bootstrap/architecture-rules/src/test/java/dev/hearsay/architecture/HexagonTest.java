@@ -137,6 +137,24 @@ final class HexagonTest {
           .because("an application that embeds a node chooses its own dependency injection");
 
   @ArchTest
+  static final ArchRule BOOTSTRAP_DOES_NOT_REACH_INTO_CHANNELS =
+      noClasses()
+          .that(resideInAPackage(BOOTSTRAP).and(not(in("bootstrap.embed.."))))
+          .should()
+          .dependOnClassesThat(named("application.commit.(Committer|ChannelLifecycle)"))
+          .because("bootstrap only wires, and leaves decisions to the peer's use cases");
+
+  @ArchTest
+  static final ArchRule BOOTSTRAP_IMPLEMENTS_NO_DRIVING_PORT =
+      noClasses()
+          .that()
+          .resideInAPackage(BOOTSTRAP)
+          .should()
+          // Exceptions: commands ask for wired nodes (ADR 56), and bootstrap owns the log library.
+          .implement(DRIVING.and(not(in("cli.."))).and(not(named("http.*[.]LogLevels"))))
+          .because("the hexagon declares and implements its driving ports");
+
+  @ArchTest
   static final ArchRule MODULES_LOOK_NOTHING_UP =
       noClasses()
           .that(in("bootstrap.gossip..").and(not(named("bootstrap.gossip.WiringCheck"))))

@@ -63,6 +63,11 @@ class RulesCanFailTest {
         row(HexagonTest.GOSSIP_DOES_NOT_KNOW_THE_PEER_FEATURES, "domain.privatedata.Table"),
         row(HexagonTest.PROTOCOL_DOES_NOT_KNOW_THE_BLOCK_EXTENSIONS, "channel.KnowsParts"),
         row(HexagonTest.ONLY_BOOTSTRAP_USES_GUICE, "com.google.inject.Guice"),
+        row(
+            HexagonTest.BOOTSTRAP_DOES_NOT_REACH_INTO_CHANNELS,
+            "commit.Committer",
+            "commit.ChannelLifecycle"),
+        row(HexagonTest.BOOTSTRAP_IMPLEMENTS_NO_DRIVING_PORT, "MakesDecisions"),
         row(HexagonTest.MODULES_LOOK_NOTHING_UP, "ServiceLocator"),
         row(HexagonTest.ONLY_THE_WIRING_SEES_ALL_COMPONENTS, "HoldsAllComponents"),
         row(
