@@ -10,6 +10,7 @@ import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.node.NodeView;
+import dev.hearsay.application.node.Output;
 import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.channel.ChannelPeer;
@@ -88,6 +89,17 @@ abstract class NodeApi implements GossipService, CommitService {
 
   /** Queues a command for the node's thread. */
   abstract void submit(Input.Commanded command);
+
+  /** Routes an output to its command or subscription. Called on the node's thread. */
+  void route(Output output) {
+    switch (output) {
+      case Output.Replied(long ticket, Reply reply) -> commands.replied(ticket, reply);
+      case Output.Delivered delivered -> subscriptions.put(delivered.subscription(), output);
+      case Output.OfBlocks blocks -> subscriptions.put(blocks.subscription(), output);
+      case Output.PassedThrough passed -> subscriptions.put(passed.subscription(), output);
+      case Output.Lagging(long id) -> subscriptions.cutOffIfUnread(id);
+    }
+  }
 
   /** Returns whether the node has stopped executing commands. */
   abstract boolean hasEnded();

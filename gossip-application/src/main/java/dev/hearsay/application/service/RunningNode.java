@@ -240,7 +240,7 @@ public final class RunningNode extends NodeApi implements GossipService {
             loop.offload().create(inbox),
             loop.timers().create(inbox),
             loop.randomness(),
-            subscriptions::route);
+            this::route);
     this.node = maker.make(settings, self, ports, environment, CLOCK.get());
     node.readBlocksFrom(ledgers::of);
     this.thread = Threads.unstarted("node-" + inbox.node(), this::run);

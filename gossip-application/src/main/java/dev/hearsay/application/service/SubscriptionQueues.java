@@ -5,7 +5,6 @@ import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Interest;
 import dev.hearsay.application.node.Output;
-import dev.hearsay.application.node.Reply;
 import dev.hearsay.application.node.ServiceSettings;
 import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.block.BlockRange;
@@ -179,19 +178,8 @@ final class SubscriptionQueues {
     }
   }
 
-  /** Routes an output to its subscription or command. Called on the node's thread. */
-  void route(Output output) {
-    switch (output) {
-      case Output.Delivered delivered -> put(delivered.subscription(), output);
-      case Output.OfBlocks blocks -> put(blocks.subscription(), output);
-      case Output.PassedThrough passed -> put(passed.subscription(), output);
-      case Output.Lagging(long id) -> cutOffIfUnread(id);
-      case Output.Replied(long ticket, Reply reply) -> commands.replied(ticket, reply);
-    }
-  }
-
   /** Queues an output, or drops it if the subscription has been closed. */
-  private void put(long subscription, Output output) {
+  void put(long subscription, Output output) {
     Route<?> route = routes.get(subscription);
     if (route != null) {
       route.put(output);
@@ -199,7 +187,7 @@ final class SubscriptionQueues {
   }
 
   /** Ends a subscription if nothing has been read from it since the last call. */
-  private void cutOffIfUnread(long subscription) {
+  void cutOffIfUnread(long subscription) {
     Route<?> route = routes.get(subscription);
     if (route != null && route.queue().cutOffIfUnread()) {
       unsubscribe(subscription);
