@@ -131,6 +131,16 @@ public final class CommandSender {
     };
   }
 
+  /** Returns a reply as the type that its command produces. Any other type is a bug. */
+  static <R extends Reply> R expect(Class<R> type, Reply reply) {
+    if (!type.isInstance(reply)) {
+      throw new IllegalStateException(
+          "the node replied with %s instead of %s"
+              .formatted(reply.getClass().getSimpleName(), type.getSimpleName()));
+    }
+    return type.cast(reply);
+  }
+
   /** Fails a command because the node has stopped. */
   private void fail(long ticket) {
     CompletableFuture<Reply> stage = waiting.remove(ticket);

@@ -82,7 +82,7 @@ final class DirectMessages {
     if (reply instanceof Reply.TooFewPeers(int found)) {
       throw new NotEnoughPeersException(criteria, found);
     }
-    AckReport report = reply instanceof Reply.Acked(AckReport acked) ? acked : AckReport.NOBODY;
+    AckReport report = CommandSender.expect(Reply.Acked.class, reply).report();
     if (report.successes() < criteria.minAck()) {
       throw new NotEnoughAcksException(criteria, report);
     }

@@ -384,7 +384,7 @@ abstract class NodeApi implements GossipService, CommitService {
     DirectMessages.requirePkiId("peer", peer);
     return commands
         .request(new Command.FetchBlocks(channel, peer, range))
-        .thenApply(reply -> reply instanceof Reply.Fetched(var blocks) ? blocks : List.of());
+        .thenApply(reply -> CommandSender.expect(Reply.Fetched.class, reply).blocks());
   }
 
   @InternalApi
@@ -398,7 +398,7 @@ abstract class NodeApi implements GossipService, CommitService {
         "be from 0 to 100 years");
     return commands
         .request(new Command.ListResponding(requestAge))
-        .thenApply(reply -> reply instanceof Reply.Responding(var peers) ? peers : List.of());
+        .thenApply(reply -> CommandSender.expect(Reply.Responding.class, reply).peers());
   }
 
   @InternalApi
@@ -411,7 +411,7 @@ abstract class NodeApi implements GossipService, CommitService {
   public CompletionStage<Map<PkiId, Integer>> queuedMessages() {
     return commands
         .request(new Command.CountQueued())
-        .thenApply(reply -> reply instanceof Reply.Queued(var messages) ? messages : Map.of());
+        .thenApply(reply -> CommandSender.expect(Reply.Queued.class, reply).messages());
   }
 
   @Override

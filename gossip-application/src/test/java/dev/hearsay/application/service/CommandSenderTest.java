@@ -57,4 +57,10 @@ class CommandSenderTest {
         .hasCauseInstanceOf(IllegalStateException.class)
         .hasMessageContaining("stopped");
   }
+
+  @Test
+  void replyOfTheWrongTypeFails() {
+    assertThatThrownBy(() -> CommandSender.expect(Reply.Fetched.class, new Reply.Done()))
+        .hasMessage("the node replied with Done instead of Fetched");
+  }
 }
