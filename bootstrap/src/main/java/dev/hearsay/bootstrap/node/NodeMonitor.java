@@ -8,7 +8,6 @@ import com.sun.net.httpserver.HttpHandler;
 import dev.hearsay.application.admin.HttpAddress;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.application.log.ExpiryReminder;
 import dev.hearsay.application.loop.SystemTime;
 import dev.hearsay.application.operate.NodeGeneration;
 import dev.hearsay.application.operate.NodeHolder;
@@ -93,13 +92,7 @@ final class NodeMonitor implements AutoCloseable {
         // This initializes logging, which must not happen on two threads concurrently.
         new LogModule("hearsay.node"),
         new ListenerModule(options.tails()),
-        new ListenerModule(
-            List.of(
-                observer,
-                signing,
-                stallDetector,
-                readiness,
-                ExpiryReminder.LOGGED_BY_THE_PROCESS)));
+        new ListenerModule(List.of(observer, signing, stallDetector, readiness)));
   }
 
   /** Observes a node that is about to start, until the result is closed. */

@@ -132,6 +132,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
     this.data = new DataOwnership(settings, options);
 
     this.runtime = closer.register(new NodeRuntime());
+    runtime.disableExpiryReminders();
     this.monitor = closer.register(new NodeMonitor(settings, current));
     Closer adapterResources = closer.register(new Closer());
     this.adapters =

@@ -5,9 +5,6 @@ package dev.hearsay.application.log;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.limit.PrintableText;
-import dev.hearsay.domain.port.GossipMetrics;
-import dev.hearsay.domain.port.InlineListener;
-import dev.hearsay.domain.port.ListenerGroup;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SigningService.CertificateDates;
 import dev.hearsay.domain.port.SigningService.CertificateDates.Validity;
@@ -29,12 +26,6 @@ public final class ExpiryReminder {
   private static final int WARNINGS = 7;
   private static final Duration MIN_WARNING_INTERVAL = Duration.ofMinutes(1);
   private static final Duration ERROR_INTERVAL = Duration.ofHours(1);
-
-  /**
-   * A listener that only tells the service to log no reminders, because the process logs its own
-   * for each of its certificate files.
-   */
-  public static final InlineListener LOGGED_BY_THE_PROCESS = ignored -> {};
 
   private final Logger logger;
   private final String certificate;
@@ -72,12 +63,8 @@ public final class ExpiryReminder {
         advice);
   }
 
-  /** Returns the reminders for the identity of a node with these ports. */
-  public static List<ExpiryReminder> of(
-      ValidatedIdentity self, MessageCryptoService crypto, GossipMetrics listeners) {
-    if (ListenerGroup.membersOf(listeners).contains(LOGGED_BY_THE_PROCESS)) {
-      return List.of();
-    }
+  /** Returns the reminders for the identity of a node. */
+  public static List<ExpiryReminder> of(ValidatedIdentity self, MessageCryptoService crypto) {
     Logger logger = LoggerFactory.getLogger("hearsay.node");
     String name =
         "certificate of this node (%s)"

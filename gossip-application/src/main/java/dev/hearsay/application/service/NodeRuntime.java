@@ -2,6 +2,7 @@
 package dev.hearsay.application.service;
 
 import dev.hearsay.application.loop.OffloadPool;
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ public final class NodeRuntime implements AutoCloseable {
   private static final int RESERVE_BYTES = 1 << 20;
 
   private final OffloadPool offload;
+  private volatile boolean remindsOfExpiry = true;
 
   /**
    * Reserved memory that lets a node report an {@link OutOfMemoryError} even though the heap is
@@ -30,6 +32,16 @@ public final class NodeRuntime implements AutoCloseable {
   /** Creates a runtime that starts {@code offloadThreads} threads on demand. */
   public NodeRuntime(int offloadThreads) {
     this.offload = new OffloadPool(offloadThreads);
+  }
+
+  /** Leaves the reminders of expiring certificates to the process, which knows their files. */
+  @InternalApi
+  public void disableExpiryReminders() {
+    remindsOfExpiry = false;
+  }
+
+  boolean remindsOfExpiry() {
+    return remindsOfExpiry;
   }
 
   OffloadPool offload() {

@@ -233,7 +233,10 @@ public final class RunningNode extends NodeApi implements GossipService {
     super(settings, listeners.installIn(adapters), CLOCK);
     this.listeners = listeners;
     this.runtime = runtime;
-    this.reminders = ExpiryReminder.of(self.identity(), adapters.crypto(), adapters.metrics());
+    this.reminders =
+        runtime.remindsOfExpiry()
+            ? ExpiryReminder.of(self.identity(), adapters.crypto())
+            : List.of();
     NodeInbox inbox = new Inbox(self.identity().pkiId(), signer);
     NodeEnvironment environment =
         new NodeEnvironment(

@@ -63,6 +63,18 @@ public final class OrdererWatch {
    */
   public record Answer(Orderer orderer, long nanos, Duration waited, boolean followsOutage) {}
 
+  /** What counts as an answer, and how many orderers are asked for one. */
+  private enum Evidence {
+    FIRST_BYTES(2),
+    VERIFIED_HEADER(Integer.MAX_VALUE);
+
+    private final int maxOrderers;
+
+    Evidence(int maxOrderers) {
+      this.maxOrderers = maxOrderers;
+    }
+  }
+
   private record Request(
       Orderer orderer, long askedNanos, boolean followsOutage, Progress progress) {}
 
@@ -70,7 +82,8 @@ public final class OrdererWatch {
   private final DeliveryPorts ports;
   private final OrdererSelector selector;
   private final Listener listener;
-  private final @Nullable BiPredicate<Long, Bytes> verifier;
+  private final Evidence evidence;
+  private final BiPredicate<Long, Bytes> verifier;
 
   /** The unanswered requests, keyed by delivery number. */
   private final Map<Long, Request> requests = new LinkedHashMap<>();
@@ -86,14 +99,16 @@ public final class OrdererWatch {
 
   /** Creates a watch, which does nothing until {@link #start} is called. */
   public OrdererWatch(ChannelId channel, DeliveryPorts ports, Listener listener) {
-    this(channel, ports, null, listener);
+    this(channel, ports, Evidence.FIRST_BYTES, (number, header) -> true, listener);
   }
 
   private OrdererWatch(
       ChannelId channel,
       DeliveryPorts ports,
-      @Nullable BiPredicate<Long, Bytes> verifier,
+      Evidence evidence,
+      BiPredicate<Long, Bytes> verifier,
       Listener listener) {
+    this.evidence = evidence;
     this.verifier = verifier;
     this.channel = channel;
     this.ports = ports;
@@ -107,7 +122,7 @@ public final class OrdererWatch {
       DeliveryPorts ports,
       BiPredicate<Long, Bytes> verifier,
       Listener listener) {
-    return new OrdererWatch(channel, ports, verifier, listener);
+    return new OrdererWatch(channel, ports, Evidence.VERIFIED_HEADER, verifier, listener);
   }
 
   /**
@@ -163,7 +178,7 @@ public final class OrdererWatch {
     if (request == null) {
       return;
     }
-    if (verifier == null || !isWatching) {
+    if (evidence == Evidence.FIRST_BYTES || !isWatching) {
       received(delivery, Bytes.EMPTY, now);
     } else if (request.progress().isArriving(now) || !isAnswerArriving(now)) {
       request.progress().advance(bytes, now);
@@ -181,7 +196,7 @@ public final class OrdererWatch {
       return;
     }
     ports.client().cancel(delivery);
-    if (isWatching && verifier != null && !verifier.test(number, header)) {
+    if (isWatching && !verifier.test(number, header)) {
       selector.failed(request.orderer(), DeliveryEnd.INVALID_BLOCK, now);
       listener.failed(DeliveryEnd.INVALID_BLOCK);
       proceed(now);
@@ -229,7 +244,7 @@ public final class OrdererWatch {
   private void askMore(Now now) {
     boolean isEarly = !now.hasPassed(SECOND_REQUEST_DELAY, startedNanos);
     boolean isArriving = isAnswerArriving(now);
-    int wanted = isEarly || isArriving ? 1 : verifier == null ? 2 : Integer.MAX_VALUE;
+    int wanted = isEarly || isArriving ? 1 : evidence.maxOrderers;
     while (requests.size() < wanted) {
       Optional<Orderer> orderer = selector.next(now, asked());
       if (orderer.isEmpty()) {
