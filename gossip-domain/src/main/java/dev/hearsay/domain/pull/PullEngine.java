@@ -217,7 +217,8 @@ public final class PullEngine {
 
   /**
    * A node that is behind does not wait for all digests. One lost digest would otherwise delay a
-   * missing item by the whole digest timeout. See {@code LOSS_WITH_FABRIC_PUSH}.
+   * missing item by the whole digest timeout. See {@code RecoveryScenario.LOSS_WITH_FABRIC_PUSH} in
+   * the simulator's tests.
    */
   private void proceed(PullRound active, Now now) {
     if (active.isFetching()) {
@@ -391,7 +392,7 @@ public final class PullEngine {
    * If the peer that was asked for an item is unresponsive, requests the item from another peer
    * that offered it. This check repeats for as long as the round may send requests. Without it, one
    * silent peer would delay the item until the next round. See {@code PullRoundsTest} and {@code
-   * BEHIND_ON_LARGE_BLOCKS}.
+   * RecoveryScenario.BEHIND_ON_LARGE_BLOCKS} in the simulator's tests.
    */
   private void retry(PullRound active, Now now) {
     Duration silence = settings.requestWaitTime().dividedBy(SILENCE_FRACTION);
@@ -425,7 +426,8 @@ public final class PullEngine {
 
   /**
    * Spreads items evenly, so that large ones travel over several uplinks in parallel. One peer with
-   * all the requests would take so long that they time out. See {@code BEHIND_WITHOUT_PROGRESS}.
+   * all the requests would take so long that they time out. See {@code
+   * RecoveryScenario.BEHIND_WITHOUT_PROGRESS} in the simulator's tests.
    */
   private int pickOwner(List<Asked> owners) {
     int least = owners.stream().mapToInt(Asked::requestedCount).min().orElseThrow();

@@ -21,6 +21,7 @@ import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.delivery.DeliveryClientSettings.OrdererOverride;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.operate.PeerAdministration;
 import dev.hearsay.application.participation.JoinBlockSource;
 import dev.hearsay.application.participation.ParticipationStore;
 import dev.hearsay.application.privatedata.InMemoryTransientStore;
@@ -205,7 +206,8 @@ class OverrideTest {
 
   @Test
   void drivingPortsAreInterfacesUnlessTheyArePromisedAsClasses() throws IOException {
-    List<Class<?>> driving = List.of(GossipService.class, NodeStartup.class, FullNode.class);
+    List<Class<?>> driving =
+        List.of(GossipService.class, NodeStartup.class, FullNode.class, PeerAdministration.class);
 
     assertThat(driving.stream().map(Class::getSimpleName))
         .containsExactlyInAnyOrderElementsOf(documentedPorts("Driving"));

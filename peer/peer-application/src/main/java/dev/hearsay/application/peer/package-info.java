@@ -6,8 +6,10 @@
  * the peer's use cases and adapters share.
  *
  * <p>The driving ports are {@link dev.hearsay.application.startup.NodeStartup} and {@link
- * dev.hearsay.application.startup.FullNode}. A driven port is declared in the domain, or next to
- * the use case that calls it. In addition to the gossip service's ports, the peer has these:
+ * dev.hearsay.application.startup.FullNode}, and {@link
+ * dev.hearsay.application.operate.PeerAdministration} for an operator's commands. A driven port is
+ * declared in the domain, or next to the use case that calls it. In addition to the gossip
+ * service's ports, the peer has these:
  *
  * <ul>
  *   <li>Ledgers: {@link dev.hearsay.application.commit.LedgerStore} opens a {@link
@@ -22,6 +24,7 @@
  *       dev.hearsay.application.participation.JoinBlockSource}, {@link
  *       dev.hearsay.application.participation.ParticipationStore} and {@link
  *       dev.hearsay.application.participation.ChannelHost}.
+ *   <li>Renewing certificates: {@link dev.hearsay.application.operate.NodeFactory}.
  *   <li>Events: {@link dev.hearsay.application.commit.CommitListener}.
  *   <li>Running a channel: {@link dev.hearsay.application.eventloop.EventLoop} runs its state
  *       machines, which reach the gossip service through {@link
