@@ -96,11 +96,12 @@ public final class Linters {
     return modules;
   }
 
-  /** Returns the checks of the course, and the sample solutions. */
+  /** Returns the checks of the course, the sample solutions, and the Vault example. */
   private List<Path> course() throws IOException {
     try (Stream<Path> checks = Files.walk(root.resolve("dist/course/src/test/java/course"));
-        Stream<Path> solutions = Files.walk(root.resolve("docs/course"))) {
-      return Stream.concat(checks, solutions)
+        Stream<Path> solutions = Files.walk(root.resolve("docs/course"));
+        Stream<Path> vault = Files.walk(root.resolve("docs/examples/vault-signer/src"))) {
+      return Stream.concat(Stream.concat(checks, solutions), vault)
           .filter(file -> file.toString().endsWith(".java"))
           .toList();
     }

@@ -47,7 +47,7 @@ final class CaBundleTest {
   private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
   /** The intended differences from PKIX. */
-  private enum Difference {
+  enum Difference {
     NONE,
     /** As in Fabric, a chain that was valid on the leaf's first day stays valid. */
     VALID_WHEN_ISSUED,
@@ -60,7 +60,7 @@ final class CaBundleTest {
   }
 
   /** The verifying node has the leaf's intermediates in its own certificate file. */
-  private record Row(
+  record Row(
       String name,
       boolean isAccepted,
       Difference difference,

@@ -92,8 +92,8 @@ public final class SigningKey {
     if (isExternal && !publicKey.verify(signature, message)) {
       throw failed(
           new KeyException(
-              "the signature does not match this node's certificate; if the key was rotated, use its"
-                  + " previous version or renew the certificate"));
+              "the signature does not match this node's certificate; if the key was rotated, use"
+                  + " its previous version or renew the certificate"));
     }
     return signature;
   }

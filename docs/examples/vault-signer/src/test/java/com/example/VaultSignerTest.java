@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
@@ -43,7 +44,7 @@ class VaultSignerTest {
   @BeforeEach
   void startStandIn(@TempDir Path folder) throws Exception {
     peer = TestPeer.withoutKeyFile(folder);
-    vault = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    vault = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     vault.createContext("/v1/transit/sign/peer0/sha2-256", this::respond);
     vault.start();
     Files.writeString(folder.resolve("vault-key"), "peer0:2\r\n");

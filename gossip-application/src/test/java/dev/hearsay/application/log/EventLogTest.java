@@ -219,7 +219,8 @@ class EventLogTest {
         .isEqualTo("INFO no external endpoint is set: other organizations cannot see this node");
     assertThat(lines.texts().getLast())
         .isEqualTo(
-            "WARN another node at peer0.org1:7051 uses this node's identity; give each node its own certificate");
+            "WARN another node at peer0.org1:7051 uses this node's identity; give each node its"
+                + " own certificate");
   }
 
   @Test

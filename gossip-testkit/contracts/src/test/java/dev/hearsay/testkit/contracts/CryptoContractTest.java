@@ -2,6 +2,7 @@
 package dev.hearsay.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.id.Bytes;
@@ -196,7 +197,7 @@ final class CryptoContractTest {
     Remote remote = new Remote();
     CryptoContract contract = contract(remote, Set.of(), directory);
 
-    contract.nodeDoesNotStartWithUnusableCredentials();
+    assertThatCode(contract::nodeDoesNotStartWithUnusableCredentials).doesNotThrowAnyException();
     assertThat(remote.unreleased).isGreaterThan(1);
     contract.releaseAdapters();
 

@@ -48,10 +48,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RefusedCertificatesTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  private static final DraftCertificate ROOT = DraftCertificate.root("root", Instant.now());
+  @SuppressWarnings("TimeInStaticInitializer") // TLS uses the real clock; the margins are days.
+  private static final Instant NOW = Instant.now();
+
+  private static final DraftCertificate ROOT = DraftCertificate.root("root", NOW);
   private static final DraftCertificate ISSUER = ROOT.intermediate("issuer");
   private static final DraftCertificate GOOD = ISSUER.leaf("good");
-  private static final DraftCertificate OTHER_ROOT = DraftCertificate.root("other", Instant.now());
+  private static final DraftCertificate OTHER_ROOT = DraftCertificate.root("other", NOW);
 
   @TempDir private Path directory;
   @AutoClose private final Closer closer = new Closer();
@@ -63,7 +66,7 @@ final class RefusedCertificatesTest {
    * @param warning a pattern for the certificate, the cause and the remedy
    * @param isHarmlessInAClient whether the nodes meet if the faulty one dials
    */
-  private record Violation(
+  record Violation(
       String org, DraftCertificate leaf, String warning, boolean isHarmlessInAClient) {}
 
   static Stream<Arguments> violations() {

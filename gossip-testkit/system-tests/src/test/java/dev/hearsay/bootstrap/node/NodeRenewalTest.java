@@ -17,6 +17,7 @@ import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
@@ -107,7 +108,8 @@ class NodeRenewalTest extends NodeFixture {
   @Test
   void gaugesDerivedFromEventsStayCorrect() throws Exception {
     PrometheusGossipMetrics derived = new PrometheusGossipMetrics();
-    try (NodeProcess first = start(NodeOptions.joining(List.of()), derived::on)) {
+    GossipMetrics plugin = event -> derived.on(event); // Has a queue, like any other backend.
+    try (NodeProcess first = start(NodeOptions.joining(List.of()), plugin)) {
       configureFollower();
       try (NodeProcess other = start()) {
         awaitOnly(other, first);

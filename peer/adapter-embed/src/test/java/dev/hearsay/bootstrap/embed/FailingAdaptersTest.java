@@ -50,6 +50,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,12 +106,12 @@ final class FailingAdaptersTest {
           .flatMap(rows -> rows)
           .toList();
 
-  private interface Behavior {
+  interface Behavior {
     void check(FailingAdaptersTest test) throws Exception;
   }
 
   /** The last method is under test. The node calls it only if the methods before it fail too. */
-  private record Row(List<String> methods, Behavior behavior) {
+  record Row(List<String> methods, Behavior behavior) {
     @Override
     public String toString() {
       return methods.getLast();
@@ -123,7 +124,7 @@ final class FailingAdaptersTest {
   private final Closer closer = new Closer();
   private final LogCapture log = closer.register(new LogCapture("hearsay.node"));
   private final MemoryNetwork links = new MemoryNetwork(Delivery.immediate());
-  private final BlockMaker orderer = network.orderer();
+  private BlockMaker orderer;
   private final List<Long> received = new CopyOnWriteArrayList<>();
   private final Set<String> called = ConcurrentHashMap.newKeySet();
   private List<String> methods = List.of();
@@ -136,6 +137,11 @@ final class FailingAdaptersTest {
   @BeforeAll
   static void generateKeys(@TempDir Path keys) {
     network = SampleChannel.create(keys);
+  }
+
+  @BeforeEach
+  void openOrderer() {
+    orderer = network.orderer();
   }
 
   @AfterEach
