@@ -34,7 +34,10 @@ public final class NodeRuntime implements AutoCloseable {
     this.offload = new OffloadPool(offloadThreads);
   }
 
-  /** Leaves the reminders of expiring certificates to the process, which knows their files. */
+  /**
+   * Leaves the reminders of expiring certificates to the process, which knows their files. This
+   * affects only the nodes that start later.
+   */
   @InternalApi
   public void disableExpiryReminders() {
     remindsOfExpiry = false;

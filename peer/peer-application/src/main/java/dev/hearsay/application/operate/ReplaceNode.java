@@ -40,6 +40,7 @@ public record ReplaceNode(
   public Runnable prepare() {
     NodeFactory.Prepared next = factory.prepare(current.get().port());
     return () -> {
+      // Admin requests wait until this call returns.
       current.set(() -> replace(current.get(), next));
       factory.replaced();
     };
@@ -49,7 +50,7 @@ public record ReplaceNode(
   private NodeGeneration replace(NodeGeneration old, NodeFactory.Prepared next) {
     try {
       List<Seed> contacts = old.contacts();
-      old.full().expectSuccessor();
+      old.full().expectSuccessor(); // Closing then resets the gauges.
       old.close();
       return start(
           next,
