@@ -180,7 +180,7 @@ public final class TrustRegistry implements ChannelConfigurations {
           CertificateRefusal.LOCAL_IDENTITY.describe(
               detail,
               rejected.reason() == Rejection.FOREIGN_IDENTITY
-                  ? "if it is one of your nodes, check that all nodes have loaded the same root"
+                  ? "if it is one of your nodes, check that all nodes have the same root"
                       + " and intermediate CAs"
                   : "if it is one of your nodes, correct its certificate or this node's CA files");
     } else if (rejected.equals(UNKNOWN_ORGANIZATION)) {

@@ -296,11 +296,11 @@ public final class Certificate {
     return encoded.hashCode();
   }
 
-  /** Returns the issuer's common name, or else its whole name, for use in logs. */
+  /** Returns the issuer's common name, for use in logs. */
   String issuerName() {
     try {
       X500Name name = X500Name.getInstance(issuer.toArray());
-      return PrintableText.name(attributes(name, BCStyle.CN).findFirst().orElseGet(name::toString));
+      return PrintableText.name(attributes(name, BCStyle.CN).findFirst().orElse("unnamed"));
     } catch (RuntimeException malformed) {
       return "?";
     }
