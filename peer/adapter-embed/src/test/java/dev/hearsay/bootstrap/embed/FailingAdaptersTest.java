@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.delivery.OrdererDelivery;
+import dev.hearsay.application.ledger.BlockSink;
+import dev.hearsay.application.ledger.LedgerFollower;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.privatedata.InMemoryTransientStore;
 import dev.hearsay.application.privatedata.PrivateDataHandler;
@@ -15,7 +18,9 @@ import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.connection.PeerAddress;
+import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
@@ -34,6 +39,8 @@ import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.ledger.FabricPrivateDataFormat;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
+import dev.hearsay.testkit.memory.MemoryOrderer;
+import dev.hearsay.testkit.memory.MemoryOrderers;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -47,6 +54,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -84,6 +92,7 @@ final class FailingAdaptersTest {
               rows(FailingAdaptersTest::revalidationStopsTheNode, "validate"),
               rows(FailingAdaptersTest::servesOldBlocksOnlyAfterTheOutage, "isReader"),
               rows(FailingAdaptersTest::backfillsAfterTheOutage, "verifyContent", "verifierOf"),
+              rows(FailingAdaptersTest::leavesAWithholdingOrderer, "verifyHeader"),
               rows(FailingAdaptersTest::refusesARequestForPrivateData, "signer"),
               rows(
                   FailingAdaptersTest::joinFailsAndCanBeRepeated,
@@ -157,9 +166,7 @@ final class FailingAdaptersTest {
     row.behavior().check(this);
   }
 
-  /**
-   * A node never calls {@code pkiIdOf}, and calls {@code verifyHeader} only with several orderers.
-   */
+  /** A node never calls {@code pkiIdOf}. */
   @Test
   void tableCoversThePorts() {
     Stream<String> untested =
@@ -173,7 +180,7 @@ final class FailingAdaptersTest {
             .map(Method::getName)
             .filter(name -> TABLE.stream().noneMatch(row -> row.methods().getLast().equals(name)));
 
-    assertThat(untested).containsExactlyInAnyOrder("pkiIdOf", "verifyHeader");
+    assertThat(untested).containsExactly("pkiIdOf");
   }
 
   // ---- The node recovers
@@ -250,6 +257,25 @@ final class FailingAdaptersTest {
     isDown = false;
     await().atMost(TIMEOUT).until(() -> log.contains("backfill is complete", 1));
     assertThat(node.termination().toCompletableFuture()).isNotDone();
+  }
+
+  private void leavesAWithholdingOrderer() throws IOException {
+    MemoryOrderers orderers = new MemoryOrderers(Delivery.immediate());
+    orderers.append(CHANNEL, genesis());
+    orderers.append(CHANNEL, nextBlock());
+    MemoryOrderer withholding = orderers.add("withholding");
+    withholding.stopAt(1);
+    List<OrderingService.Orderer> listed =
+        new CopyOnWriteArrayList<>(List.of(withholding.address()));
+    LedgerFollower ledger = startLeader(orderers, () -> new OrderingService("BFT", listed));
+    await().atMost(TIMEOUT).until(() -> withholding.requests() > 0);
+
+    isDown = true;
+    listed.add(orderers.add("honest").address());
+    await().atMost(TIMEOUT).until(() -> log.contains("stopped fetching blocks", 1));
+    isDown = false;
+
+    await().atMost(TIMEOUT).until(() -> ledger.height() == 2);
   }
 
   private void refusesARequestForPrivateData() {
@@ -416,6 +442,25 @@ final class FailingAdaptersTest {
   private EmbeddedNode startWithLedger(Path joinBlock) {
     return closer.register(
         faulty(crypto(1)).channel(joinBlock, folder.resolve("node.log"), block -> {}).start());
+  }
+
+  private LedgerFollower startLeader(MemoryOrderers orderers, Supplier<OrderingService> listed) {
+    BcCrypto crypto = crypto(1);
+    GossipService node = closer.register(faulty(crypto).start()).service();
+    ChannelConfig config = ChannelFile.read(network.genesis()).config();
+    LedgerFollower ledger =
+        closer.register(
+            LedgerFollower.join(node, config, BlockSink.counting(1)).toCompletableFuture().join());
+    Duration quickly = Duration.ofMillis(300);
+    OrdererDelivery delivery =
+        new OrdererDelivery(
+            node,
+            failing(MessageCryptoService.class, crypto.service()),
+            orderers.newClient(),
+            new DeliverySettings(quickly, quickly, quickly, TIMEOUT, quickly),
+            /* gossipsBlocks= */ false);
+    closer.register(delivery).start(ledger, listed);
+    return ledger;
   }
 
   private EmbeddedNode startPeer() {
