@@ -33,7 +33,14 @@ class HostedNodesTest {
     Events events = new Events();
     SimpleMeterRegistry meters = new SimpleMeterRegistry();
     PrometheusGossipMetrics prometheus = new PrometheusGossipMetrics();
-    GossipMetrics own = GossipMetrics.all(List.of(new MicrometerGossipMetrics(meters), prometheus));
+    GossipMetrics micrometer = new MicrometerGossipMetrics(meters);
+    Events counted = new Events();
+    GossipMetrics counting =
+        event -> {
+          micrometer.on(event);
+          counted.on(event);
+        };
+    GossipMetrics own = GossipMetrics.all(List.of(counting, prometheus));
     try (TestNetwork network = new TestNetwork(folder);
         HostServer first = start(network, 0, events);
         HostServer second = start(network, 1, own);
@@ -69,6 +76,9 @@ class HostedNodesTest {
       }
 
       assertThat(received).isEqualTo(published);
+      for (int i = 0; i < published.size(); i++) {
+        counted.await(GossipEvent.BlockDelivered.class); // A listener has its own thread.
+      }
       assertThat(
               meters.get("gossip.blocks.delivered").tag("channel", "mychannel").counter().count())
           .isEqualTo(3);
