@@ -13,8 +13,10 @@ import java.util.function.Function;
 /**
  * The use case that starts a peer's node, and replaces it when {@link CredentialRenewal} has found
  * new keys or certificates. A node with a new certificate is a different member of the network, so
- * it contacts the members that its predecessor knew, and publishes that node's last blocks again.
- * The channels and their ledgers stay open. Calls must not be concurrent.
+ * it contacts its bootstrap peers and a few members of each organization that its predecessor knew.
+ * It also publishes the last few blocks from the admin API again, which may not have reached any
+ * peer. The channels and their ledgers stay open. Admin requests that are running finish first, and
+ * later ones wait for the new node. Calls must not be concurrent.
  *
  * @param statuses creates the channel statuses of the node with the given PKI-ID
  * @param onFailure receives the reason if a node fails, or if a replacement cannot start
