@@ -78,13 +78,13 @@ final class FailingAdaptersTest {
                   "sign",
                   "validate",
                   "verify",
-                  "verifyByChannel",
                   "verifyBlock",
                   "linkOf",
                   "dial",
                   "request",
                   "write",
                   "write+abort"),
+              rows(FailingAdaptersTest::listsAChannelPeerOnlyAfterTheOutage, "verifyByChannel"),
               rows(FailingAdaptersTest::receivesBlocksDuringTheOutage, "nameOf", "on"),
               rows(FailingAdaptersTest::closesItsLinksAllTheSame, "finish"),
               rows(FailingAdaptersTest::rejectsAnInvalidBlock, "verifiableFrom"),
@@ -194,6 +194,19 @@ final class FailingAdaptersTest {
     assertThat(received).isEmpty();
 
     isDown = false;
+    awaitBlocks(node, 1L);
+  }
+
+  /** A pushed block may arrive during the outage, because the orderer's signature suffices. */
+  private void listsAChannelPeerOnlyAfterTheOutage() {
+    EmbeddedNode node = startReceiver();
+    isDown = true;
+    startPeer().publish(nextBlock());
+    awaitReport();
+    assertThat(node.service().peersOfChannel(CHANNEL)).isEmpty();
+
+    isDown = false;
+    awaitPeers(node, 1);
     awaitBlocks(node, 1L);
   }
 
