@@ -127,12 +127,16 @@ public final class StallDetector implements InlineListener {
     /** The last time that the ledger grew or had no {@linkplain #obstacle obstacle}. */
     private long healthyNanos;
 
+    /** The last time that the ledger grew or the channel's loop had answered its ping. */
+    private long responsiveNanos;
+
     /** The number of oversized messages when the ledger last grew or lacked no block. */
     private long oversizedBefore = oversizedMessages.get();
 
     Watch(ChannelLifecycle channel, Now now) {
       this.channel = channel;
       this.healthyNanos = now.elapsedNanos();
+      this.responsiveNanos = now.elapsedNanos();
     }
 
     Optional<Stall> observe(Heights heights, NodeView node, Now now) {
@@ -146,11 +150,15 @@ public final class StallDetector implements InlineListener {
       if (height != before || obstacle.isEmpty()) {
         healthyNanos = now.elapsedNanos();
       }
+      if (height != before || ping.isDone()) {
+        responsiveNanos = now.elapsedNanos();
+      }
       if (ping.isDone()) {
         ping = channel.ping().toCompletableFuture();
       }
       return failure()
           .or(() -> missingBlock(heights))
+          .or(() -> hungLoop(now))
           .or(() -> obstacle.filter(lasting -> now.hasPassed(GRACE_PERIOD, healthyNanos)));
     }
 
@@ -202,6 +210,13 @@ public final class StallDetector implements InlineListener {
           : Optional.empty();
     }
 
+    /** A short wait is normal, for example for a remote signer or a slow disk. */
+    private Optional<Stall> hungLoop(Now now) {
+      return now.hasPassed(GRACE_PERIOD, responsiveNanos)
+          ? stall(Cause.CANNOT_STORE, "the ledger is not responding; check the disk")
+          : Optional.empty();
+    }
+
     /**
      * Returns a condition that keeps blocks from arriving, but often clears by itself. A channel
      * without orderers needs no source, because its blocks are published by hand. A node that is
@@ -209,9 +224,6 @@ public final class StallDetector implements InlineListener {
      * ready.
      */
     private Optional<Stall> obstacle(Heights heights, NodeView node) {
-      if (!ping.isDone()) {
-        return stall(Cause.CANNOT_STORE, "the ledger is not responding; check the disk");
-      }
       if (channel.committer().orderers().orderers().isEmpty()) {
         return Optional.empty();
       }

@@ -146,6 +146,19 @@ class StallDetectorTest extends ChannelFixture {
   }
 
   @Test
+  void shortWaitOfTheLoopDoesNotReplaceAnotherCause() {
+    leadership = Leadership.STATIC;
+    orderer.isUnreachable = true;
+    ChannelLifecycle channel = join(CHAIN, 0);
+    after(GRACE + 1, channel);
+
+    loop.block(Duration.ofSeconds(3));
+    assertThat(observe(channel)).containsExactly(Cause.NO_ORDERER);
+    loop.block(StallDetector.GRACE_PERIOD);
+    assertThat(observe(channel)).containsExactly(Cause.CANNOT_STORE);
+  }
+
+  @Test
   void gapStallsTheChannelUntilTheBlockArrives() {
     claim("peer", 1);
     ChannelLifecycle channel = join(CHAIN, 0);
