@@ -3,6 +3,7 @@
 package dev.hearsay.application.eventloop;
 
 import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.log.RepeatFilter;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.time.Now;
@@ -24,6 +25,7 @@ public final class LoopScope implements EventLoop {
 
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
   private static final Duration RESTART_PAUSE = Duration.ofSeconds(5);
+  private static final int MAX_EXCEPTION_TYPES = 8;
 
   private final EventLoop loop;
   private final BiConsumer<LoopScope, RuntimeException> onException;
@@ -78,14 +80,29 @@ public final class LoopScope implements EventLoop {
 
   /**
    * Starts a state machine in a child scope. If one of its actions throws, logs an error, closes
-   * the child scope, and starts over after a pause.
+   * the child scope, and starts over after a pause. The errors are rate-limited, because an adapter
+   * can keep failing for a long time.
    */
   public void keepRunning(String errorMessage, Consumer<LoopScope> start) {
+    keepRunning(LOG, errorMessage, start);
+  }
+
+  void keepRunning(Logger logger, String errorMessage, Consumer<LoopScope> start) {
+    RepeatFilter<Class<?>> repeats = new RepeatFilter<>(Duration.ofMinutes(1), MAX_EXCEPTION_TYPES);
+    startOverOnFailure(
+        start,
+        exception ->
+            repeats
+                .tryPass(exception.getClass(), now().elapsedNanos())
+                .ifPresent(before -> logger.error(errorMessage + before.asSuffix(), exception)));
+  }
+
+  private void startOverOnFailure(Consumer<LoopScope> start, Consumer<RuntimeException> report) {
     LoopScope child =
         child((failed, exception) -> {
-          LOG.error(errorMessage, exception);
+          report.accept(exception);
           if (failed.isOpen()) {
-            after(RESTART_PAUSE, () -> keepRunning(errorMessage, start));
+            after(RESTART_PAUSE, () -> startOverOnFailure(start, report));
             failed.close();
           }
         });

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.testing.ManualLoop;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.slf4j.event.SubstituteLoggingEvent;
+import org.slf4j.helpers.SubstituteLogger;
 
 class LoopScopeTest {
   private final ManualLoop loop = new ManualLoop();
@@ -44,6 +48,25 @@ class LoopScopeTest {
 
     assertThat(child.isOpen()).isFalse();
     assertThat(seen).containsExactly(error);
+  }
+
+  @Test
+  void stateMachineThatKeepsFailingIsRestartedButRarelyLogged() {
+    Queue<SubstituteLoggingEvent> log = new ArrayDeque<>();
+    scope.keepRunning(
+        new SubstituteLogger("test", log, false),
+        "failed",
+        own -> {
+          seen.add("started");
+          raise(new IllegalStateException("the adapter is down"));
+        });
+
+    loop.advance(70);
+
+    assertThat(seen).hasSize(15);
+    assertThat(log)
+        .extracting(SubstituteLoggingEvent::getMessage)
+        .containsExactly("failed", "failed [repeated 11 more times]");
   }
 
   @Test
