@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -133,6 +134,9 @@ final class Acceptor {
         admit(current.accept(), handler);
         failures = 0;
         backoff = PAUSE_AFTER_ERROR;
+      } catch (ChannelServer.StillListeningException e) {
+        report(Objects.requireNonNull(e.getCause()));
+        pause(PAUSE_AFTER_ERROR);
       } catch (IOException | RuntimeException e) {
         failures++;
         report(e);
@@ -161,7 +165,7 @@ final class Acceptor {
     }
   }
 
-  private void report(Exception failure) {
+  private void report(Throwable failure) {
     if (!closed) {
       onFailure.accept(
           "transport '%s' at %s: %s"

@@ -21,6 +21,18 @@ record ChannelServer(ServerSocketChannel channel, SocketAddress address)
   /** The JDK's default of 50 is too small for the moment when a node rejoins a large network. */
   private static final int BACKLOG = 1024;
 
+  /**
+   * A failure that leaves the socket usable, such as too many open files. Replacing the socket
+   * would not help, and would refuse the clients that are waiting.
+   */
+  static final class StillListeningException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    StillListeningException(IOException cause) {
+      super(cause.getMessage(), cause);
+    }
+  }
+
   static ChannelServer bind(SocketAddress address) throws IOException {
     ServerSocketChannel channel;
     if (address instanceof UnixDomainSocketAddress unix) {
@@ -53,7 +65,11 @@ record ChannelServer(ServerSocketChannel channel, SocketAddress address)
 
   @Override
   public Connection accept() throws IOException {
-    return Connection.of(channel.accept());
+    try {
+      return Connection.of(channel.accept());
+    } catch (IOException e) {
+      throw channel.isOpen() ? new StillListeningException(e) : e;
+    }
   }
 
   @Override

@@ -24,7 +24,8 @@ public interface StreamTransport extends TransportProvider {
 
   /**
    * Starts listening. If {@link Server#accept} fails several times in a row, the node closes that
-   * server and calls this method again with the same address, until a call succeeds.
+   * server and calls this method again with the same address, until a call succeeds. A socket from
+   * {@link Server#bind} is kept for as long as it is open.
    *
    * @param address the local host and port. The port is never 0: for a node that can use any free
    *     port, this method is called with random ports until a call succeeds

@@ -22,11 +22,15 @@ final class AcceptorTest {
   private final CountDownLatch reached = new CountDownLatch(1);
 
   private Server server(Runnable onAccept) {
+    return server(onAccept, new IOException("the subscription has ended"));
+  }
+
+  private Server server(Runnable onAccept, IOException failure) {
     return new Server() {
       @Override
       public Connection accept() throws IOException {
         onAccept.run();
-        throw new IOException("the subscription has ended");
+        throw failure;
       }
 
       @Override
@@ -92,6 +96,25 @@ final class AcceptorTest {
     assertThat(failures.getFirst()).contains("'broker'", "the subscription has ended");
     assertThat(failures.getLast()).contains("the broker is down");
     assertThat(addresses).hasSize(3).containsOnly(Endpoint.of("localhost", acceptor.port()));
+  }
+
+  @Test
+  void socketThatIsStillListeningIsKept() throws InterruptedException {
+    IOException exhausted = new IOException("Too many open files");
+    Runnable tenFailures =
+        () -> {
+          if (failures.size() == 10) {
+            blockUntilInterrupted();
+          }
+        };
+    Acceptor acceptor =
+        start(attempt -> server(tenFailures, new ChannelServer.StillListeningException(exhausted)));
+    reached.await();
+
+    acceptor.close();
+
+    assertThat(addresses).hasSize(1);
+    assertThat(failures).hasSize(10).allMatch(line -> line.endsWith(exhausted.toString()));
   }
 
   @Test
