@@ -44,8 +44,8 @@ public final class VaultProvider implements CryptoProvider {
   }
 
   VaultSigner signerFor(Path keystore) {
-    if (!variable("VAULT_ADDR").matches("https?://.+")) {
-      throw new IllegalArgumentException("VAULT_ADDR must begin with https:// or http://");
+    if (!variable("VAULT_ADDR").matches("https?://[^@]+")) { // Failures quote the URL.
+      throw new IllegalArgumentException("VAULT_ADDR must be an HTTP(S) URL without a password");
     }
     Path file = keystore.resolve("vault-key");
     String expected = file + " must contain the key's name and version, such as peer0:1";
