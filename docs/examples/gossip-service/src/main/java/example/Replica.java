@@ -35,8 +35,8 @@ public final class Replica {
   /** The first block that the application lacks. The genesis block is number 0. */
   private volatile long height = 1;
 
-  /** Whether the last attempt failed, so that only the timer tries again. */
-  private volatile boolean isRetrying;
+  /** The block that the application has failed on last. Only the timer keeps retrying it. */
+  private volatile long failed;
 
   public Replica(GossipService node, ChannelConfig config, Consumer<Bytes> application)
       throws InterruptedException, TimeoutException {
@@ -66,7 +66,7 @@ public final class Replica {
   }
 
   private void applyUnlessRetrying() {
-    if (!isRetrying) {
+    if (failed != height) {
       tryToApply();
     }
   }
@@ -74,10 +74,12 @@ public final class Replica {
   private void tryToApply() {
     try {
       apply();
-      isRetrying = false;
     } catch (Throwable failure) { // Anything uncaught would end the retries.
-      isRetrying = true;
       LoggerFactory.getLogger(Replica.class).warn("will retry block {}", height, failure);
+      if (failed != height) {
+        failed = height;
+        applier.execute(this::tryToApply); // An occasional failure should not cost a second.
+      }
     }
   }
 

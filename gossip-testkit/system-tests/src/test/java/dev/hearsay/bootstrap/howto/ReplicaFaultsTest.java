@@ -31,7 +31,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -222,7 +224,7 @@ class ReplicaFaultsTest {
         reader,
         config,
         block -> {
-          if (failures.size() < 3) {
+          if (failures.size() < 5) {
             failures.add(System.nanoTime());
             throw new IllegalStateException("the database is down");
           }
@@ -232,9 +234,31 @@ class ReplicaFaultsTest {
     connectToA(reader);
 
     assertReceives(chain);
-    // A slow machine can only lengthen the pause.
-    assertThat(Duration.ofNanos(failures.get(2) - failures.get(1)))
+    // One retry is immediate, and may follow the timer. A slow machine only lengthens the pauses.
+    assertThat(Duration.ofNanos(failures.get(4) - failures.get(3)))
         .isGreaterThanOrEqualTo(Duration.ofSeconds(1));
+  }
+
+  /** With a pause after each failure, the blocks would take far longer than the timeout. */
+  @Test
+  void singleFailureCausesNoPause() throws Exception {
+    List<Bytes> chain = chain(200, "entry");
+    publishAtA(chain);
+    Set<Bytes> offered = ConcurrentHashMap.newKeySet();
+    GossipService reader = nodes.start("reader", ORG);
+    new Replica(
+        reader,
+        config,
+        block -> {
+          if (offered.add(block)) {
+            throw new IllegalStateException("the transaction conflicts with another one");
+          }
+          received.add(block);
+        });
+
+    connectToA(reader);
+
+    assertReceives(chain);
   }
 
   /** The application waits until far more blocks have arrived than a subscription may hold. */
