@@ -182,10 +182,17 @@ final class RefusedCertificatesTest {
     deploy(nodes, before, ROOT);
     deploy(nodes, before, ROOT, ISSUER, OTHER_ROOT, next);
     deploy(nodes, after, ROOT, ISSUER, OTHER_ROOT, next);
-    deploy(nodes, after, OTHER_ROOT, next);
+    assertThat(certificateWarnings()).isEmpty();
 
-    assertThat(log.lines())
-        .noneMatch(line -> line.matches("(WARN|ERROR).*(certificate|identity|too many links).*"));
+    deploy(nodes, after, OTHER_ROOT, next);
+    // Nodes that still have the old bundle may relay the retired identities.
+    assertThat(certificateWarnings()).allMatch(line -> line.contains("its issuer is 'issuer'"));
+  }
+
+  private List<String> certificateWarnings() {
+    return log.lines().stream()
+        .filter(line -> line.matches("(WARN|ERROR).*(certificate|identity|too many links).*"))
+        .toList();
   }
 
   /** Replaces one node at a time, and waits until each node lists exactly the others. */
