@@ -12,9 +12,17 @@ import org.jspecify.annotations.Nullable;
  * @param channel the channel, or null if the node could not even join it
  * @param height the unsigned height of the channel's ledger, or 0 if there is no channel
  * @param detail one line that says what is wrong and, if possible, how to fix it
+ * @param publicDetail the same line without any text from an orderer, for clients that have no
+ *     certificate
  */
 @InternalApi
-public record Stall(@Nullable ChannelId channel, long height, Cause cause, String detail) {
+public record Stall(
+    @Nullable ChannelId channel, long height, Cause cause, String detail, String publicDetail) {
+
+  /** Creates a stall whose detail any client may read. */
+  public Stall(@Nullable ChannelId channel, long height, Cause cause, String detail) {
+    this(channel, height, cause, detail, detail);
+  }
 
   /** The states in which a channel makes no progress. */
   public enum Cause {
@@ -43,7 +51,16 @@ public record Stall(@Nullable ChannelId channel, long height, Cause cause, Strin
 
   /** Returns one line with the channel, the cause and the detail. */
   public String describe() {
+    return describe(detail);
+  }
+
+  /** Like {@link #describe()}, but with the public detail. */
+  public String describePublicly() {
+    return describe(publicDetail);
+  }
+
+  private String describe(String text) {
     String subject = channel == null ? "a channel" : "channel '" + channel + "'";
-    return subject + " makes no progress (" + cause + "): " + detail;
+    return subject + " makes no progress (" + cause + "): " + text;
   }
 }

@@ -523,6 +523,15 @@ public final class ChannelLifecycle {
     return Optional.ofNullable(run).map(current -> current.delivery).map(ChannelDelivery::view);
   }
 
+  /** Returns the problem of the {@link #delivery} in words that any client may read. */
+  public String ordererOutage() {
+    return Optional.ofNullable(run)
+        .map(current -> current.delivery)
+        .map(ChannelDelivery::reportedOutage)
+        .filter(outage -> !outage.isEmpty())
+        .orElse("no orderer is sending blocks");
+  }
+
   /** Returns whether this node takes part in a leader election that no other peer has won. */
   public boolean isCandidate() {
     return Optional.ofNullable(run)

@@ -98,6 +98,7 @@ public final class ChannelDelivery {
   private final DeliveryLog log;
 
   private volatile DeliveryView view;
+  private volatile String reportedOutage = "";
   private @Nullable Attempt attempt;
   private long lastDelivery;
   private boolean wasStopped;
@@ -181,6 +182,11 @@ public final class ChannelDelivery {
   /** See {@link BlockStream#outage}. */
   public String outage() {
     return attempt == null || attempt.stream == null ? "" : attempt.stream.outage(scope.now());
+  }
+
+  /** Returns the {@link #outage} as of the current {@link #view}. Thread-safe. */
+  public String reportedOutage() {
+    return reportedOutage;
   }
 
   /** Returns the current delivery status. Thread-safe. */
@@ -306,6 +312,7 @@ public final class ChannelDelivery {
     }
 
     private void report() {
+      reportedOutage = outage();
       view = Objects.requireNonNull(stream).view();
       log.report(view);
       nextReportNanos = loop.now().elapsedNanos() + REPORT_INTERVAL.toNanos();

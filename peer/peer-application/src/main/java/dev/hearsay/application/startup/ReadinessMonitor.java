@@ -89,7 +89,7 @@ public final class ReadinessMonitor implements InlineListener {
             .toList();
     Optional<Readiness.Transition> change =
         readiness.observe(
-            Heights.of(node), awaited, stalls.stream().map(Stall::describe).toList(), now);
+            Heights.of(node), awaited, stalls.stream().map(Stall::describePublicly).toList(), now);
     problems = readiness.problems();
     change.ifPresent(this::log);
   }

@@ -186,8 +186,8 @@ public final class StallDetector implements InlineListener {
           .delivery()
           .filter(orderers -> !orderers.problem().isEmpty())
           .filter(orderers -> orderers.ends().containsKey(DeliveryEnd.BLOCK_TOO_LARGE))
-          .flatMap(
-              orderers -> stall(Cause.BLOCK_TOO_LARGE, orderers.problem() + ORDERER_SIZE_ADVICE));
+          .flatMap(orderers ->
+              ordererStall(Cause.BLOCK_TOO_LARGE, orderers.problem(), ORDERER_SIZE_ADVICE));
     }
 
     /**
@@ -236,7 +236,18 @@ public final class StallDetector implements InlineListener {
       }
       return ordererProblem
           .filter(problem -> !problem.isEmpty())
-          .flatMap(problem -> stall(Cause.NO_ORDERER, problem));
+          .flatMap(problem -> ordererStall(Cause.NO_ORDERER, problem, /* advice= */ ""));
+    }
+
+    /** The problem may quote the orderer, or a proxy in front of it. */
+    private Optional<Stall> ordererStall(Cause cause, String problem, String advice) {
+      return Optional.of(
+          new Stall(
+              channel.joinBlock().channel(),
+              height,
+              cause,
+              PrintableText.of(problem + advice),
+              PrintableText.of(channel.ordererOutage() + advice)));
     }
 
     private Optional<Stall> stall(Cause cause, String detail) {

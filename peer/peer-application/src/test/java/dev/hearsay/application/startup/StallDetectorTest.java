@@ -22,6 +22,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests when a channel counts as stalled, and when it stops being stalled. */
 class StallDetectorTest extends ChannelFixture {
@@ -117,6 +119,25 @@ class StallDetectorTest extends ChannelFixture {
     assertThat(detector.stalls().getFirst().describe())
         .contains("increase the heap")
         .doesNotContain("peer.maxRecvMsgSize");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"UNREACHABLE", "BLOCK_TOO_LARGE"})
+  void readinessNamesTheKindOfFailureButDoesNotQuoteTheOrderer(DeliveryEnd end) {
+    leadership = Leadership.STATIC;
+    ChannelLifecycle channel = join(CHAIN, 0);
+    loop.advance(1);
+    orderer.isUnreachable = end == DeliveryEnd.UNREACHABLE;
+    orderer.end(end);
+    after(orderer.isUnreachable ? GRACE + 1 : 1, channel);
+    ReadinessMonitor readiness = new ReadinessMonitor(Duration.ZERO, /* mayStartFirst= */ true);
+
+    readiness.observe(List.of(channel), detector.stalls(), gossip.view(), loop.now());
+
+    assertThat(detector.stalls().getFirst().describe()).contains("no route");
+    assertThat(readiness.problems())
+        .anyMatch(line -> line.matches(".*makes no progress.*:\\d+: " + end + ".*"))
+        .noneMatch(line -> line.contains("no route"));
   }
 
   @Test
