@@ -43,7 +43,8 @@ class StoredDataTest {
     "762d4229, 0",
     "68e2ab74, 0",
     "0d6ac458, 0",
-    "127530b7, 0"
+    "127530b7, 0",
+    "37434f7f, 0"
   })
   void everyBlockIsReadWithoutAWarning(String release, long firstVerified) throws IOException {
     unpack("data-" + release + ".zip");
