@@ -73,9 +73,16 @@ final class FirstMessageLimit extends ClientStreamTracer {
 
   private void check(long bytes) {
     if (bytes > maxBytes) {
-      throw Status.RESOURCE_EXHAUSTED
-          .withDescription("first message exceeds maximum size " + maxBytes)
-          .asRuntimeException();
+      throw new Exceeded(maxBytes);
+    }
+  }
+
+  /** The exception for an oversized first message, which {@link GrpcLogFilter} recognizes. */
+  static final class Exceeded extends StatusRuntimeException {
+    Exceeded(int maxBytes) {
+      super(
+          Status.RESOURCE_EXHAUSTED.withDescription(
+              "first message exceeds maximum size " + maxBytes));
     }
   }
 }

@@ -1,20 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
+import dev.hearsay.platform.Threads;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.logging.Filter;
+import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A filter that suppresses gRPC's log entries about errors caused by remote nodes: oversized
  * messages, failed TLS handshakes, invalid HTTP/2 and unknown host names. Without the filter, gRPC
  * would log a stack trace every time a remote node triggered one of these errors. The transport
- * reports them as closed links instead. All other gRPC entries are still logged.
+ * reports them as closed links instead.
+ *
+ * <p>The host application uses the same loggers, so the filter hides only entries that are known to
+ * be about a node, and leaves all others to the filter that the logger had before.
  */
-final class GrpcLogFilter {
+final class GrpcLogFilter implements Filter {
 
   private static final String NETTY = "io.grpc.netty.shaded.io.grpc.netty.";
   private static final String CORE = "io.grpc.internal.";
+  private static final List<String> LOGGERS =
+      List.of(
+          NETTY + "NettyServerStream",
+          NETTY + "NettyServerHandler",
+          NETTY + "NettyServerTransport.connections",
+          NETTY + "NettyClientHandler",
+          CORE + "AbstractClientStream",
+          CORE + "ManagedChannelImpl");
   private static final Set<String> SUPPRESSED =
       Set.of(
           "Exception processing message",
@@ -26,22 +43,60 @@ final class GrpcLogFilter {
           "Received unexpected ping ack. No ping outstanding",
           "[{0}] Failed to resolve name. status={1}");
 
-  /**
-   * Strong references to the loggers. The JDK discards an unreferenced logger along with its
-   * filter.
-   */
-  private final List<Logger> loggers =
-      List.of(
-          Logger.getLogger(NETTY + "NettyServerStream"),
-          Logger.getLogger(NETTY + "NettyServerHandler"),
-          Logger.getLogger(NETTY + "NettyServerTransport.connections"),
-          Logger.getLogger(NETTY + "NettyClientHandler"),
-          Logger.getLogger(CORE + "AbstractClientStream"),
-          Logger.getLogger(CORE + "ManagedChannelImpl"));
+  /** The installation that all {@link GrpcTransports} share, because they share the loggers. */
+  static final Installation SHARED = new Installation(LOGGERS);
 
-  GrpcLogFilter() {
-    for (Logger logger : loggers) {
-      logger.setFilter(entry -> !SUPPRESSED.contains(entry.getMessage()));
+  /** A strong reference, because the JDK discards an unreferenced logger along with its filter. */
+  private final Logger logger;
+
+  private final @Nullable Filter previous;
+
+  private GrpcLogFilter(Logger logger) {
+    this.logger = logger;
+    this.previous = logger.getFilter();
+  }
+
+  @Override
+  public boolean isLoggable(LogRecord entry) {
+    return !isCausedByARemoteNode(entry) && (previous == null || previous.isLoggable(entry));
+  }
+
+  /** On the application's server, only the exception shows that an entry is about a node. */
+  private static boolean isCausedByARemoteNode(LogRecord entry) {
+    return SUPPRESSED.contains(String.valueOf(entry.getMessage()))
+        && (Threads.isHearsayThread() || entry.getThrown() instanceof FirstMessageLimit.Exceeded);
+  }
+
+  /** Keeps one filter on each logger for as long as the filters have a user. Thread-safe. */
+  static final class Installation {
+    private final List<String> loggers;
+    private final Set<Object> users = new HashSet<>();
+    private final List<GrpcLogFilter> filters = new ArrayList<>();
+
+    Installation(List<String> loggers) {
+      this.loggers = loggers;
+    }
+
+    /** Adds a user. The first user installs the filters. */
+    synchronized void acquire(Object user) {
+      if (users.isEmpty()) {
+        loggers.forEach(name -> filters.add(new GrpcLogFilter(Logger.getLogger(name))));
+        filters.forEach(filter -> filter.logger.setFilter(filter));
+      }
+      users.add(user);
+    }
+
+    /**
+     * Removes a user. After the last user, each logger gets its previous filter back, unless the
+     * application has set another filter in the meantime.
+     */
+    synchronized void release(Object user) {
+      if (users.remove(user) && users.isEmpty()) {
+        filters.stream()
+            .filter(filter -> filter.equals(filter.logger.getFilter()))
+            .forEach(filter -> filter.logger.setFilter(filter.previous));
+        filters.clear();
+      }
     }
   }
 }

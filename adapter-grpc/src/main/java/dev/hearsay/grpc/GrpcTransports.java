@@ -28,8 +28,9 @@ import org.slf4j.LoggerFactory;
  * The resources shared by all nodes in a process: event loops, threads for name lookups, and a
  * limit on concurrent dials. Create one instance, and close it after closing the last node.
  *
- * <p>Creating an instance also stops gRPC from logging errors caused by remote nodes. These errors
- * are reported as closed links instead.
+ * <p>While an instance is open, gRPC does not log the errors that remote nodes cause on Hearsay's
+ * threads. These errors are reported as closed links instead. The application's own log entries and
+ * log filters are not affected.
  */
 public final class GrpcTransports implements AutoCloseable {
 
@@ -66,9 +67,6 @@ public final class GrpcTransports implements AutoCloseable {
   private final DialLimiter dials;
   private final NameLookups lookups;
   private final ReceiveWindowTuner windows;
-
-  @SuppressWarnings("unused") // Holding this reference keeps the filter in effect.
-  private final GrpcLogFilter logFilter = new GrpcLogFilter();
 
   /**
    * Creates the resources with one event loop per processor (at most four) and 16 concurrent dials
@@ -113,7 +111,10 @@ public final class GrpcTransports implements AutoCloseable {
     this.windows = windows;
     eventLoops =
         new MultiThreadIoEventLoopGroup(
-            threads, new DefaultThreadFactory("hearsay-grpc", true), NioIoHandler.newFactory());
+            threads,
+            new DefaultThreadFactory(Threads.nameOf("grpc"), true),
+            NioIoHandler.newFactory());
+    GrpcLogFilter.SHARED.acquire(this);
   }
 
   EventLoopGroup eventLoops() {
@@ -195,6 +196,7 @@ public final class GrpcTransports implements AutoCloseable {
     eventLoops
         .shutdownGracefully(QUIET_MILLIS, SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS)
         .awaitUninterruptibly(SHUTDOWN_MILLIS);
+    GrpcLogFilter.SHARED.release(this);
     releaseThread();
   }
 }

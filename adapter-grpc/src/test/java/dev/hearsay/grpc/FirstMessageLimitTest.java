@@ -37,7 +37,7 @@ class FirstMessageLimitTest {
 
   private final TestNodes nodes = new TestNodes();
   private final RawGrpcPeer rawPeer = new RawGrpcPeer();
-  private final CapturedLog log = new CapturedLog();
+  private final CapturedLog log = new CapturedLog(RawGrpcPeer::owns);
 
   @AfterEach
   void closeAllAndCheckTheLog() {

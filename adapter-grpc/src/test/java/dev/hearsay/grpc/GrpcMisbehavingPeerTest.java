@@ -45,7 +45,7 @@ class GrpcMisbehavingPeerTest {
 
   private final TestNodes nodes = new TestNodes();
   private final RawGrpcPeer rawPeer = new RawGrpcPeer();
-  private final CapturedLog log = new CapturedLog();
+  private final CapturedLog log = new CapturedLog(RawGrpcPeer::owns);
 
   @AfterEach
   void closeAllAndCheckTheLog() {

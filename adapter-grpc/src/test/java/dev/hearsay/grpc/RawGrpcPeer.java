@@ -14,6 +14,12 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
+import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -30,8 +36,18 @@ final class RawGrpcPeer implements AutoCloseable {
   private static final MethodDescriptor<byte[], byte[]> PING =
       RawMethods.of(GossipMethods.PING.getFullMethodName(), MethodDescriptor.MethodType.UNARY);
 
+  private static final String THREAD_NAME = "raw-peer";
+  private static final EventLoopGroup LOOP =
+      new MultiThreadIoEventLoopGroup(
+          1, new DefaultThreadFactory(THREAD_NAME, true), NioIoHandler.newFactory());
+
   private final List<ManagedChannel> channels = new ArrayList<>();
   private final List<Server> servers = new ArrayList<>();
+
+  /** Returns whether a thread belongs to a raw peer, whose log is not the node's. */
+  static boolean owns(Thread thread) {
+    return thread.getName().startsWith(THREAD_NAME);
+  }
 
   /** Opens a stream to a node without TLS. */
   ClientCall<byte[], byte[]> stream(Endpoint endpoint) {
@@ -41,7 +57,11 @@ final class RawGrpcPeer implements AutoCloseable {
   /** Opens a stream to a node without TLS, with call options. */
   ClientCall<byte[], byte[]> stream(Endpoint endpoint, CallOptions options) {
     return stream(
-        NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port()).usePlaintext().build(),
+        NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
+            .eventLoopGroup(LOOP)
+            .channelType(NioSocketChannel.class)
+            .usePlaintext()
+            .build(),
         options);
   }
 
@@ -67,6 +87,9 @@ final class RawGrpcPeer implements AutoCloseable {
       ServerCallHandler<byte[], byte[]> onPing, ServerCallHandler<byte[], byte[]> onStream) {
     Server server =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            .bossEventLoopGroup(LOOP)
+            .workerEventLoopGroup(LOOP)
+            .channelType(NioServerSocketChannel.class)
             .directExecutor()
             .addService(
                 ServerServiceDefinition.builder(GossipMethods.SERVICE)

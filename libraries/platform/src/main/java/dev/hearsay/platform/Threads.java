@@ -23,6 +23,8 @@ public final class Threads {
 
   static final int MAX_APPLICATION_THREADS = 1_024;
 
+  private static final String PREFIX = "hearsay-";
+
   /** Longer than the heartbeat interval, so that an idle node does not keep starting threads. */
   private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -74,6 +76,16 @@ public final class Threads {
     }
   }
 
+  /** Returns the name for a thread with the given role. */
+  public static String nameOf(String role) {
+    return PREFIX + role;
+  }
+
+  /** Returns whether the calling thread is one of Hearsay's. */
+  public static boolean isHearsayThread() {
+    return Thread.currentThread().getName().startsWith(PREFIX);
+  }
+
   /** The threads of a pool get the class loader of its creator, whichever thread starts them. */
   private static ThreadFactory factory(String role) {
     ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
@@ -99,9 +111,5 @@ public final class Threads {
         throw TaskLimit.explained(refused);
       }
     }
-  }
-
-  private static String nameOf(String role) {
-    return "hearsay-" + role;
   }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks the class path of an application that depends only on this artifact. */
 class ClassPathTest {
   /** Maven writes the runtime dependencies to this file before it runs the tests. */
-  private static final Path DEPENDENCIES = Path.of("target", "runtime-class-path.txt");
+  static final Path DEPENDENCIES = Path.of("target", "runtime-class-path.txt");
 
   @ParameterizedTest
   @ValueSource(
