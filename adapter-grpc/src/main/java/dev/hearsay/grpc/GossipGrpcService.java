@@ -17,6 +17,10 @@ import io.grpc.Status;
  * <p>While the node is running, the service answers pings from any client and turns each stream
  * into a link. When the node is not running, the service closes calls with {@code UNAVAILABLE}. Its
  * handlers never block, so the server may use a direct executor.
+ *
+ * <p>A gossip stream never ends on its own, so <b>close the node before you stop the server</b>.
+ * Then call {@code shutdown()}, wait with a timeout, and call {@code shutdownNow()}, because a
+ * frozen peer also blocks a graceful shutdown.
  */
 public final class GossipGrpcService implements BindableService {
 
@@ -42,8 +46,9 @@ public final class GossipGrpcService implements BindableService {
    *
    * @return {@code server}
    */
-  public <T extends ServerBuilder<T>> T addTo(T server) {
-    return server.addService(this).addStreamTracerFactory(tracers);
+  public <T extends ServerBuilder<?>> T addTo(T server) {
+    server.addService(this).addStreamTracerFactory(tracers);
+    return server;
   }
 
   /**

@@ -8,11 +8,13 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.testkit.contracts.CommStation;
 import io.grpc.Server;
+import io.grpc.ServerBuilder;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,12 +32,12 @@ class EmbeddedServiceTest {
     node =
         nodes.node(
             GrpcSettings.defaults(new Listen.EmbeddersServer(), new TransportSecurity.Plaintext()));
+    ServerBuilder<?> builder =
+        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     server =
         TestNodes.grpc(node)
             .service()
-            .addTo(
-                NettyServerBuilder.forAddress(
-                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
+            .addTo(builder)
             .addService(ServerServiceDefinition.builder("other.Service").build())
             .build()
             .start();
@@ -83,6 +85,17 @@ class EmbeddedServiceTest {
 
     assertThat(peer.recorder().awaitDown(LinkId.outbound(1)).detail()).contains("is stopping");
     assertThat(server.isShutdown()).isFalse();
+  }
+
+  @Test
+  void serverShutsDownGracefullyOnceTheNodeIsClosed() throws InterruptedException {
+    node.start();
+    nodes.startedPlaintext().comm().dial(LinkId.outbound(1), endpoint);
+    node.recorder().awaitInbound();
+
+    node.comm().close();
+
+    assertThat(server.shutdown().awaitTermination(1, TimeUnit.MINUTES)).isTrue();
   }
 
   @Test

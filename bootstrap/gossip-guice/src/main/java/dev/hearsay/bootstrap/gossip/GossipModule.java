@@ -133,7 +133,8 @@ public final class GossipModule extends AbstractModule {
    *
    * <p>The server must present the node's TLS certificate and request a certificate from each
    * client. Raise its {@code maxInboundMessageSize}, because gRPC's default of 4 MiB rejects larger
-   * blocks.
+   * blocks. To shut down, close the node first, and then stop the server as {@link
+   * dev.hearsay.grpc.GossipGrpcService} describes.
    *
    * @throws IllegalArgumentException if the endpoint has port 0
    * @throws IllegalStateException if a {@link #listen} address is set

@@ -32,6 +32,6 @@ final class SharedServerModule extends AbstractModule {
   @ForNode
   Runnable beforeStart(GrpcComm grpc) {
     GossipGrpcService service = grpc.service();
-    return () -> server.addService(service).addStreamTracerFactory(service.streamEndings());
+    return () -> service.addTo(server);
   }
 }

@@ -354,6 +354,8 @@ public final class NodeBuilder {
    * {@link #tls}.
    *
    * <p>The server must present the node's certificate and request a certificate from each client.
+   * To shut down, close the node first, and then stop the server as {@link GossipGrpcService}
+   * describes.
    */
   public GossipGrpcService grpcService() {
     GrpcComm comm = grpc(new Listen.EmbeddersServer());
