@@ -20,6 +20,7 @@
     <grpc.version>1.85.1</grpc.version>
     <guice.version>7.0.0</guice.version>
     <guava.version>33.8.0-jre</guava.version>
+    <error-prone-annotations.version>2.53.0</error-prone-annotations.version>
   </properties>
 
   <dependencyManagement>
@@ -185,6 +186,12 @@
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>${guava.version}</version>
+      </dependency>
+      <!-- Guava and gRPC depend on different versions. -->
+      <dependency>
+        <groupId>com.google.errorprone</groupId>
+        <artifactId>error_prone_annotations</artifactId>
+        <version>${error-prone-annotations.version}</version>
       </dependency>
 
       <!-- protobuf must come before gRPC, which pulls in an older version. -->

@@ -52,6 +52,10 @@
       <artifactId>gossip-testkit-containers</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-websocket</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
       <version>${micrometer.version}</version>
@@ -76,17 +80,19 @@
           <projectsDirectory>../..</projectsDirectory>
           <pomIncludes>
             <pomInclude>dist/embedder/program/pom.xml</pomInclude>
+            <pomInclude>dist/embedder/versions/pom.xml</pomInclude>
             <pomInclude>dist/course/pom.xml</pomInclude>
             <pomInclude>docs/examples/*/pom.xml</pomInclude>
           </pomIncludes>
           <pomExcludes>
-            <!-- .ci/packaged builds and runs this example. -->
-            <pomExclude>docs/examples/spring-boot/pom.xml</pomExclude>
+            <!-- .ci/packaged builds and runs these examples. -->
+            <pomExclude>docs/examples/spring-*/pom.xml</pomExclude>
           </pomExcludes>
           <!-- The projects to copy. Otherwise, the plugin follows each ../pom.xml and copies the whole checkout, which
                fails if another module's build deletes a file in the meantime. -->
           <collectedProjects>
             <collectedProject>dist/embedder/program/pom.xml</collectedProject>
+            <collectedProject>dist/embedder/versions/pom.xml</collectedProject>
             <collectedProject>dist/course/pom.xml</collectedProject>
             <collectedProject>docs/examples/embedded-node/pom.xml</collectedProject>
             <collectedProject>docs/examples/fabric-client-test/pom.xml</collectedProject>
