@@ -11,6 +11,7 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.CommException;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.LinkInfo;
+import dev.hearsay.fixtures.network.LoadBalancer;
 import dev.hearsay.grpc.TransportSecurity.ClientAuth;
 import dev.hearsay.grpc.TransportSecurity.TlsVersion;
 import dev.hearsay.testkit.contracts.CommReport;
@@ -24,6 +25,7 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Which TLS connections are accepted, and which certificate hashes are reported. */
@@ -115,6 +118,23 @@ class MutualTlsTest {
     CommReport.Refused refused = awaitRefused(node);
     assertThat(refused.reason()).isEqualTo(Rejection.NO_TLS_CERTIFICATE);
     assertThat(refused.remoteHost()).isEqualTo(TestNodes.HOST);
+  }
+
+  /** The signature scheme ed25519 makes a node use the JDK's TLS instead of BoringSSL. */
+  @ParameterizedTest
+  @CsvSource({
+    "TLSv1.3, ed25519",
+    "TLSv1.2, ed25519",
+    "TLSv1.3, rsa_pss_rsae_sha256",
+    "TLSv1.2, rsa_pss_rsae_sha256"
+  })
+  void clientWithoutCertificateReachesHttp2UnlessClientsAreVerified(String version, String scheme)
+      throws GeneralSecurityException {
+    LoadBalancer toLenientNode = new LoadBalancer(started(ours, ours).endpoint().port());
+    LoadBalancer toStrictNode = new LoadBalancer(verifyingClients().endpoint().port());
+
+    assertThat(toLenientNode.reachesHttp2(version, scheme)).isTrue();
+    assertThat(toStrictNode.reachesHttp2(version, scheme)).isFalse();
   }
 
   @Test
