@@ -17,9 +17,9 @@ import dev.hearsay.bootstrap.embed.NodeBuilder;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.fixtures.process.CommandResult;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
+import io.grpc.Grpc;
 import io.grpc.Server;
 import io.grpc.TlsServerCredentials;
-import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -119,7 +120,7 @@ class EmbedTest {
   }
 
   @Test
-  void nodeSharesTheServerOfTheProgram() throws IOException {
+  void nodeSharesTheServerOfTheProgram() throws IOException, InterruptedException {
     Path tls = peer.resolve("tls");
     TlsServerCredentials.Builder credentials =
         TlsServerCredentials.newBuilder()
@@ -130,13 +131,14 @@ class EmbedTest {
     Server server =
         builder
             .grpcService()
-            .addTo(NettyServerBuilder.forPort(0, credentials.build()))
+            .addTo(Grpc.newServerBuilderForPort(0, credentials.build()))
             .maxInboundMessageSize(100 << 20)
             .build()
             .start();
     try (EmbeddedNode node = builder.endpoint("localhost:" + server.getPort()).start()) {
       assertThat(node.endpoint()).isEqualTo("localhost:" + server.getPort());
     } finally {
+      server.shutdown().awaitTermination(1, TimeUnit.SECONDS);
       server.shutdownNow();
     }
   }

@@ -35,6 +35,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -147,6 +148,7 @@ class UseTheServiceTest {
 
       assertThat(messages.poll(TIMEOUT)).isPresent();
     } finally {
+      server.shutdown().awaitTermination(1, TimeUnit.SECONDS);
       server.shutdownNow();
     }
   }
