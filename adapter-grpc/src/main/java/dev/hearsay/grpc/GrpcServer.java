@@ -2,6 +2,7 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.domain.port.CommException;
+import dev.hearsay.net.BindAddress;
 import dev.hearsay.net.ConnectionLimiter;
 import dev.hearsay.net.RejectionListener;
 import io.grpc.Server;
@@ -14,6 +15,7 @@ import io.grpc.netty.shaded.io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -80,8 +82,7 @@ final class GrpcServer {
     try {
       return new GrpcServer(server.start(), connections, transports);
     } catch (IOException e) {
-      Throwable reason = e.getCause() == null ? e : e.getCause();
-      throw cannotListen(listen, String.valueOf(reason.getMessage()), e);
+      throw cannotListen(listen, e);
     }
   }
 
@@ -102,20 +103,18 @@ final class GrpcServer {
   }
 
   private static InetSocketAddress resolve(Listen.OwnServer listen) {
-    InetSocketAddress address = new InetSocketAddress(listen.host(), listen.port());
-    if (address.isUnresolved()) {
-      throw cannotListen(
-          listen, "the host name is unknown", new IOException("unknown host " + listen.host()));
+    try {
+      return BindAddress.of(new InetSocketAddress(listen.host(), listen.port()));
+    } catch (UnknownHostException e) {
+      throw cannotListen(listen, e);
     }
-    return address;
   }
 
-  private static CommException cannotListen(
-      Listen.OwnServer listen, String reason, Throwable cause) {
+  private static CommException cannotListen(Listen.OwnServer listen, IOException cause) {
     return new CommException(
         StatusText.oneLine(
             "cannot listen on %s: %s; choose another listen address or stop the process that is using it"
-                .formatted(listen, reason)),
+                .formatted(listen, BindAddress.causeOf(cause))),
         cause);
   }
 

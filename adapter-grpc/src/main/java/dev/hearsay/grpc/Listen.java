@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
+import dev.hearsay.net.BindAddress;
+
 /** The server on which a node accepts connections. */
 public sealed interface Listen {
 
@@ -23,7 +25,7 @@ public sealed interface Listen {
 
     @Override
     public String toString() {
-      return host + ":" + port;
+      return BindAddress.text(host, port);
     }
   }
 

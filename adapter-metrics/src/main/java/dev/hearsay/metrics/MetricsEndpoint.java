@@ -4,6 +4,7 @@ package dev.hearsay.metrics;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+import dev.hearsay.net.BindAddress;
 import dev.hearsay.net.http.OperationsServer;
 import io.prometheus.metrics.exporter.common.PrometheusScrapeHandler;
 import io.prometheus.metrics.exporter.httpserver.HttpExchangeAdapter;
@@ -46,8 +47,9 @@ public final class MetricsEndpoint implements AutoCloseable {
               LOG::warn));
     } catch (IOException e) {
       throw new IOException(
-          "cannot serve metrics on %s:%s (%s): choose another address, or port 0 for any free port"
-              .formatted(settings.host(), settings.port(), e.getMessage()),
+          "cannot serve metrics on %s (%s): choose another address, or port 0 for any free port"
+              .formatted(
+                  BindAddress.text(settings.host(), settings.port()), BindAddress.causeOf(e)),
           e);
     }
   }

@@ -6,13 +6,13 @@ import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.bootstrap.configuration.ValueParser.Result.Invalid;
 import dev.hearsay.bootstrap.configuration.ValueParser.Result.Valid;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.net.BindAddress;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -23,8 +23,6 @@ import java.util.function.Supplier;
  * addresses. Otherwise, the machine's first address is chosen, as in a Fabric peer.
  */
 final class AddressSection {
-  private static final Set<String> ALL_INTERFACES = Set.of("0.0.0.0", "::");
-
   private final ConfigValues values;
   private final Supplier<List<String>> machineAddresses;
 
@@ -61,7 +59,7 @@ final class AddressSection {
           case Invalid<Endpoint>(String reason, String remedy) ->
               throw values.invalid(PeerKeys.ADDRESS, reason, remedy);
         };
-    return values.get(PeerKeys.ADDRESS_AUTO_DETECT) || ALL_INTERFACES.contains(address.host())
+    return values.get(PeerKeys.ADDRESS_AUTO_DETECT) || BindAddress.isWildcard(address.host())
         ? detectedHosts().stream().map(host -> Endpoint.of(host, address.port())).toList()
         : List.of(address);
   }

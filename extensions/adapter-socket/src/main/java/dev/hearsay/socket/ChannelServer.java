@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.socket;
 
+import dev.hearsay.net.BindAddress;
 import dev.hearsay.socket.StreamTransport.Connection;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -42,7 +44,8 @@ record ChannelServer(ServerSocketChannel channel, SocketAddress address)
       channel = ServerSocketChannel.open();
     }
     try {
-      return new ChannelServer(channel.bind(address, BACKLOG), address);
+      SocketAddress local = address instanceof InetSocketAddress ip ? BindAddress.of(ip) : address;
+      return new ChannelServer(channel.bind(local, BACKLOG), address);
     } catch (IOException | RuntimeException e) {
       channel.close();
       throw e;

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.hearsay.net.BindAddress;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
@@ -61,11 +62,8 @@ public final class OperationsServer implements AutoCloseable {
       Map<String, HttpHandler> handlers,
       BiConsumer<String, Throwable> log)
       throws IOException {
-    if (address.isUnresolved()) {
-      throw new IOException("unknown host " + address.getHostString());
-    }
     System.getProperties().putIfAbsent(NO_DELAY, "true");
-    HttpServer server = create(address, tls);
+    HttpServer server = create(BindAddress.of(address), tls);
     HttpExchangeExecutor threads = new HttpExchangeExecutor(timeLimit);
     server.setExecutor(threads);
     Map<String, HttpHandler> all = new HashMap<>(handlers);

@@ -3,6 +3,7 @@ package dev.hearsay.wire.tls;
 
 import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.domain.port.TlsFailure;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,6 +17,7 @@ public final class FailureText {
 
   private static final int MAX_LENGTH = 300;
   private static final int MAX_CAUSES = 10;
+  private static final String NO_IPV6 = "IPv6 is not available on this host or in this JVM";
 
   /** Matches the errors that Netty and the JDK report for input that is not TLS. */
   private static final Pattern NOT_TLS =
@@ -52,7 +54,7 @@ public final class FailureText {
   /** Describes the root cause of a failure. */
   public static String rootCause(Throwable cause) {
     Throwable root = root(cause);
-    String message = root.getMessage();
+    String message = root instanceof UnsupportedAddressTypeException ? NO_IPV6 : root.getMessage();
     return Stream.iterate(cause, Objects::nonNull, Throwable::getCause)
         .limit(MAX_CAUSES)
         .flatMap(failure -> Stream.of(failure.getSuppressed()))

@@ -11,8 +11,8 @@ import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.net.BindAddress;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.InstantSource;
@@ -116,11 +116,8 @@ final class PeerChecks {
   private boolean isRunningHere() {
     ListenAddress listen = node.settings().listen();
     try (Socket socket = new Socket()) {
-      InetAddress address = InetAddress.getByName(listen.host());
       socket.connect(
-          new InetSocketAddress(
-              address.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : address,
-              listen.port()),
+          new InetSocketAddress(BindAddress.localHost(listen.host()), listen.port()),
           (int) node.settings().dialTimeout().toMillis());
       return true;
     } catch (IOException | IllegalArgumentException closed) {

@@ -26,6 +26,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.CommException;
 import dev.hearsay.http.operations.JsonResponse;
 import dev.hearsay.http.operations.OperationsTls;
+import dev.hearsay.net.BindAddress;
 import dev.hearsay.net.http.OperationsServer;
 import dev.hearsay.platform.Threads;
 import java.io.ByteArrayInputStream;
@@ -179,7 +180,7 @@ public final class AdminServer implements AutoCloseable {
     } catch (IOException e) {
       throw new SetupException(
           "%s: cannot listen on %s (%s); choose another address, or port 0 for any free port"
-              .formatted(key, listen, e.getMessage()),
+              .formatted(key, listen, BindAddress.causeOf(e)),
           e);
     }
   }

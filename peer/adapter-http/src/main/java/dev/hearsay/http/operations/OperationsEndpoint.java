@@ -11,6 +11,7 @@ import dev.hearsay.application.admin.HttpAddress;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.net.BindAddress;
 import dev.hearsay.net.http.OperationsServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -91,14 +92,14 @@ public final class OperationsEndpoint implements AutoCloseable {
       if (settings.metrics()) {
         throw new SetupException(
             "%s: cannot serve metrics on %s (%s): choose another address, or port 0 for any free port"
-                .formatted(key, listen, e.getMessage()),
+                .formatted(key, listen, BindAddress.causeOf(e)),
             e);
       }
       LOG.warn(
           "{}: cannot listen on {} ({}), so the health and log level endpoints are unavailable",
           key,
           listen,
-          e.getMessage());
+          BindAddress.causeOf(e));
       return Optional.empty();
     }
   }
