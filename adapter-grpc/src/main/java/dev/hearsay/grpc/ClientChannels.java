@@ -3,6 +3,7 @@ package dev.hearsay.grpc;
 
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.net.DialOrder;
+import dev.hearsay.wire.tls.TlsName;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NegotiationType;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -11,11 +12,14 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.ChannelPromise;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
+import io.grpc.netty.shaded.io.netty.handler.ssl.DelegatingSslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,7 +130,7 @@ record ClientChannels(
     if (tls == null) {
       builder.usePlaintext();
     } else {
-      builder.negotiationType(NegotiationType.TLS).sslContext(tls);
+      builder.negotiationType(NegotiationType.TLS).sslContext(withServerName(tls, endpoint));
     }
     ManagedChannel channel =
         builder
@@ -144,6 +148,17 @@ record ClientChannels(
             .keepAliveWithoutCalls(true)
             .build();
     return new Channel(channel, resolver);
+  }
+
+  private static SslContext withServerName(SslContext tls, Endpoint server) {
+    return new DelegatingSslContext(tls) {
+      @Override
+      protected void initEngine(SSLEngine engine) {
+        SSLParameters parameters = engine.getSSLParameters();
+        TlsName.indicate(server.host(), parameters);
+        engine.setSSLParameters(parameters);
+      }
+    };
   }
 
   private static NioSocketChannel newSocket(

@@ -10,6 +10,7 @@ import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.wire.tls.FabricTrustManager;
 import dev.hearsay.wire.tls.SingleKeyManager;
 import dev.hearsay.wire.tls.TlsFileReader;
+import dev.hearsay.wire.tls.TlsName;
 import dev.hearsay.wire.tls.UnderscoreHostName;
 import java.io.IOException;
 import java.net.Socket;
@@ -79,11 +80,12 @@ final class StreamTls implements TlsTrust {
 
   /** Performs the handshake as the client of the node at {@code server}. */
   SSLSocket connect(Socket socket, Endpoint server) throws IOException {
-    String host = server.host();
+    String host = TlsName.of(server.host());
     boolean jdkChecksHost = !UnderscoreHostName.appliesTo(host);
     SSLSocket tls = (SSLSocket) factory(clientKey).createSocket(socket, host, server.port(), true);
     SSLParameters parameters = tls.getSSLParameters();
     parameters.setEndpointIdentificationAlgorithm(jdkChecksHost ? "HTTPS" : null);
+    TlsName.indicate(host, parameters);
     handshake(tls, parameters);
     if (!jdkChecksHost) {
       try {

@@ -7,6 +7,7 @@ import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.socket.StreamTransport;
 import dev.hearsay.socket.TcpTransport;
 import dev.hearsay.wire.tls.TlsFileReader;
+import dev.hearsay.wire.tls.TlsName;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandler;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
@@ -126,10 +127,13 @@ public final class WebSocketTransport implements StreamTransport {
     List<ChannelHandler> handlers = new ArrayList<>();
     if (secure) {
       SslHandler tls =
-          known.tls().newHandler(ByteBufAllocator.DEFAULT, address.host(), address.port());
+          known
+              .tls()
+              .newHandler(ByteBufAllocator.DEFAULT, TlsName.of(address.host()), address.port());
       // Netty 4.1 does not verify the host name by default.
       SSLParameters parameters = tls.engine().getSSLParameters();
       parameters.setEndpointIdentificationAlgorithm("HTTPS");
+      TlsName.indicate(address.host(), parameters);
       tls.engine().setSSLParameters(parameters);
       handlers.add(tls);
     }

@@ -9,7 +9,10 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.limit.PrintableText;
+import dev.hearsay.net.BindAddress;
 import dev.hearsay.net.http.AdminProof;
+import dev.hearsay.wire.tls.FailureText;
+import dev.hearsay.wire.tls.TlsName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -27,13 +30,13 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -50,7 +53,6 @@ public final class AdminClient implements AutoCloseable {
   private static final String DATA = "data: ";
   private static final String CHECK_ADDRESS =
       "; pass the hearsay.adminAddress of a running node to --admin";
-  private static final Set<String> WILDCARD_HOSTS = Set.of("0.0.0.0", "::");
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
 
@@ -70,6 +72,9 @@ public final class AdminClient implements AutoCloseable {
 
   /** The proof derived from the node's token file, or null if the node has not asked for one. */
   private volatile @Nullable Proof proof;
+
+  /** The address of the latest request, or null if the node's name has none. */
+  private volatile @Nullable InetAddress tried;
 
   /** A value for {@link AdminProof#HEADER}, and the only address to which it may be sent. */
   private record Proof(Endpoint server, String header) {}
@@ -144,7 +149,7 @@ public final class AdminClient implements AutoCloseable {
   public void follow(Consumer<Map<String, Object>> onEvent) throws InterruptedException {
     CompletableFuture<HttpResponse<InputStream>> response =
         http.sendAsync(
-            authorized(HttpRequest.newBuilder(uri("/events")).GET().build()),
+            prepared(HttpRequest.newBuilder(uri("/events")).GET().build()),
             BodyHandlers.ofInputStream());
     try (ResponseBody events =
         new ResponseBody(
@@ -244,6 +249,24 @@ public final class AdminClient implements AutoCloseable {
   }
 
   /**
+   * Authorizes a request, and notes its address for error messages. The JDK's HTTP client tries
+   * only the first address of a name, and gets the same answer from the JVM's DNS cache.
+   */
+  private HttpRequest prepared(HttpRequest request) {
+    HttpRequest authorized = authorized(request);
+    tried = new InetSocketAddress(authorized.uri().getHost(), node.port()).getAddress();
+    return authorized;
+  }
+
+  /** Returns the node's endpoint, followed by the address that was tried if the host is a name. */
+  private String triedEndpoint() {
+    InetAddress address = tried;
+    return address == null || TlsName.isAddress(node.host())
+        ? node.text()
+        : "%s (address %s)".formatted(node, address.getHostAddress());
+  }
+
+  /**
    * Adds the proof to a request, and directs the request to the IP address that the proof is for.
    * If the host name were resolved again, another server could receive the proof and reuse it.
    */
@@ -289,16 +312,21 @@ public final class AdminClient implements AutoCloseable {
   }
 
   /**
-   * Returns the address to use in URLs. The JDK's HTTP client needs an IP address if the host name
-   * contains an underscore. A wildcard address stands for this machine.
+   * Returns the address to use in URLs. The JDK's HTTP client needs an IP address if {@link URI}
+   * cannot parse the host name, such as {@code peer0_org1}. A wildcard address stands for this
+   * machine.
    */
   private Endpoint urlAddress() {
-    if (WILDCARD_HOSTS.contains(node.host())) {
-      return Endpoint.of("127.0.0.1", node.port());
+    Endpoint named = Endpoint.of(TlsName.of(BindAddress.localHost(node.host())), node.port());
+    try {
+      var ignored = new URI("//" + named).parseServerAuthority();
+      return named;
+    } catch (URISyntaxException unusualName) {
+      return resolved();
     }
-    if (node.host().indexOf('_') < 0) {
-      return node;
-    }
+  }
+
+  private Endpoint resolved() {
     try {
       return Endpoint.of(InetAddress.getByName(node.host()).getHostAddress(), node.port());
     } catch (UnknownHostException e) {
@@ -307,12 +335,17 @@ public final class AdminClient implements AutoCloseable {
   }
 
   private AdminException noResponse(Exception cause) {
-    return new AdminException.Unavailable("no node responds at " + node + CHECK_ADDRESS, cause);
+    String advice =
+        FailureText.root(cause) instanceof UnsupportedAddressTypeException
+            ? ": " + FailureText.rootCause(cause)
+            : CHECK_ADDRESS;
+    return new AdminException.Unavailable("no node responds at " + triedEndpoint() + advice, cause);
   }
 
   private AdminException timedOut(Duration timeout, Exception cause) {
     return new AdminException.Unavailable(
-        "%s did not respond within %s s; the node may be hung".formatted(node, timeout.toSeconds()),
+        "%s did not respond within %s s; the node may be hung"
+            .formatted(triedEndpoint(), timeout.toSeconds()),
         cause);
   }
 
@@ -334,7 +367,7 @@ public final class AdminClient implements AutoCloseable {
     Duration timeout = request.timeout().orElse(RESPONSE_TIMEOUT);
     try {
       HttpResponse<InputStream> response =
-          http.send(authorized(request), BodyHandlers.ofInputStream());
+          http.send(prepared(request), BodyHandlers.ofInputStream());
       byte[] body = read(response, timeout);
       if (isPlain(response)) {
         throw new AdminException(
@@ -368,7 +401,7 @@ public final class AdminClient implements AutoCloseable {
       }
       throw new AdminException.Unavailable(
           "%s closed the connection without a response (%s); check the node's log, and make sure that this is its hearsay.adminAddress"
-              .formatted(node, e),
+              .formatted(triedEndpoint(), e),
           e);
     }
   }
