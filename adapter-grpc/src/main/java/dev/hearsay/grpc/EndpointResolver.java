@@ -4,13 +4,20 @@ package dev.hearsay.grpc;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.net.DialOrder;
 import dev.hearsay.net.NameLookups;
+import dev.hearsay.wire.tls.TlsName;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.Status;
 import io.grpc.StatusOr;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.grpc.netty.shaded.io.netty.channel.ChannelPromise;
+import io.grpc.netty.shaded.io.netty.channel.ConnectTimeoutException;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
+import io.grpc.netty.shaded.io.netty.handler.proxy.ProxyHandler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -45,6 +52,9 @@ final class EndpointResolver extends NameResolver {
   private volatile @Nullable Future<?> lookup;
   private volatile boolean isLookupSlow;
 
+  /** The handler that asks the proxy for a tunnel on the latest socket, if there is a proxy. */
+  private volatile @Nullable ProxyHandler tunnel;
+
   /**
    * Creates a resolver for one gRPC channel to {@code endpoint}.
    *
@@ -73,7 +83,7 @@ final class EndpointResolver extends NameResolver {
     this.transports = transports;
     this.timeout = timeout;
     this.order = next.equals(endpoint) ? order : DialOrder.AS_RESOLVED;
-    this.authority = authorityOf(endpoint);
+    this.authority = authorityOf(Endpoint.of(TlsName.of(endpoint.host()), endpoint.port()));
   }
 
   /**
@@ -86,14 +96,36 @@ final class EndpointResolver extends NameResolver {
     return known ? endpoint.text() : endpoint.host();
   }
 
-  /**
-   * Creates a socket whose connect timeout is the total timeout divided by the number of addresses.
-   */
+  /** Creates a socket for one address, which gets its share of the timeout. */
   NioSocketChannel newSocket() {
     NioSocketChannel socket = new NioSocketChannel();
     var ignored =
-        socket.config().setConnectTimeoutMillis((int) timeout.dividedBy(addresses).toMillis());
+        socket
+            .config()
+            .setConnectTimeoutMillis((int) DialOrder.shareOf(timeout, addresses).toMillis());
+    socket.pipeline().addFirst(new ConnectObserver());
     return socket;
+  }
+
+  private final class ConnectObserver extends ChannelOutboundHandlerAdapter {
+    @Override
+    public void connect(
+        ChannelHandlerContext context,
+        SocketAddress remote,
+        SocketAddress local,
+        ChannelPromise promise) {
+      tunnel = context.pipeline().get(ProxyHandler.class);
+      var ignored =
+          context
+              .connect(remote, local, promise)
+              .addListener(connect -> {
+                if (connect.isSuccess()) {
+                  transports.silentAddresses().answered(remote);
+                } else if (connect.cause() instanceof ConnectTimeoutException) {
+                  transports.silentAddresses().timedOut(remote);
+                }
+              });
+    }
   }
 
   /** Returns the name that gRPC checks the server's certificate against. */
@@ -135,8 +167,28 @@ final class EndpointResolver extends NameResolver {
     return found;
   }
 
+  /** Returns the status of a failed call, with the proxy named if the connection failed there. */
+  Status explain(Status status) {
+    return !status.isOk() && isAtProxy()
+        ? Status.fromCode(status.getCode()).withDescription(atProxy(StatusText.of(status)))
+        : status;
+  }
+
   /** Explains why there is no connection at the end of the connect timeout. */
   String explainTimeout() {
+    return isAtProxy() ? atProxy(timeoutReason()) : timeoutReason();
+  }
+
+  private boolean isAtProxy() {
+    ProxyHandler latest = tunnel;
+    return !next.equals(endpoint) && (latest == null || !latest.isConnected());
+  }
+
+  private String atProxy(String reason) {
+    return "the connection failed at the proxy " + next + ": " + reason;
+  }
+
+  private String timeoutReason() {
     Future<?> started = lookup;
     if (started != null && !started.isDone()) {
       return NameLookups.unfinished(next.host(), timeout);
@@ -146,8 +198,9 @@ final class EndpointResolver extends NameResolver {
   }
 
   private StatusOr<List<EquivalentAddressGroup>> resolved(InetAddress[] found) {
-    addresses = found.length;
-    return StatusOr.fromValue(order.of(found, next.port()).stream().map(this::reachedAt).toList());
+    List<InetSocketAddress> ordered = order.of(found, next.port(), transports.silentAddresses());
+    addresses = ordered.size();
+    return StatusOr.fromValue(ordered.stream().map(this::reachedAt).toList());
   }
 
   private StatusOr<List<EquivalentAddressGroup>> unresolved(Throwable failure) {
@@ -157,8 +210,7 @@ final class EndpointResolver extends NameResolver {
             .withCause(failure.getCause()));
   }
 
-  private EquivalentAddressGroup reachedAt(InetAddress address) {
-    InetSocketAddress socket = new InetSocketAddress(address, next.port());
+  private EquivalentAddressGroup reachedAt(InetSocketAddress socket) {
     return new EquivalentAddressGroup(next.equals(endpoint) ? socket : proxy.to(endpoint, socket));
   }
 

@@ -165,7 +165,7 @@ final class GrpcConnector {
                 channel.enterIdle(); // The next connection uses the other TLS library.
                 var ignored = transports.schedule(Duration.ZERO, Attempt.this::start);
               } else {
-                end(status);
+                end(resolver.explain(status));
               }
             }
           },

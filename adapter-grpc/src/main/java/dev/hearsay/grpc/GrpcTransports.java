@@ -3,6 +3,7 @@ package dev.hearsay.grpc;
 
 import dev.hearsay.domain.limit.Require;
 import dev.hearsay.net.NameLookups;
+import dev.hearsay.net.SilentAddresses;
 import dev.hearsay.platform.Threads;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
@@ -66,6 +67,7 @@ public final class GrpcTransports implements AutoCloseable {
   private final ExecutorService blocking = Threads.pool("dial", MAX_DIAL_THREADS);
   private final DialLimiter dials;
   private final NameLookups lookups;
+  private final SilentAddresses silentAddresses = new SilentAddresses();
   private final ReceiveWindowTuner windows;
 
   /**
@@ -128,6 +130,10 @@ public final class GrpcTransports implements AutoCloseable {
 
   NameLookups lookups() {
     return lookups;
+  }
+
+  SilentAddresses silentAddresses() {
+    return silentAddresses;
   }
 
   DialLimiter dials() {

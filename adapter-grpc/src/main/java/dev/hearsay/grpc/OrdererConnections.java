@@ -255,7 +255,7 @@ final class OrdererConnections {
 
     /** Returns the reason why a stream has ended, given the status that gRPC has reported. */
     Status explain(Status status) {
-      return Objects.requireNonNullElse(dropReason, status);
+      return Objects.requireNonNullElse(dropReason, resolver.explain(status));
     }
 
     private void onRead() {

@@ -7,20 +7,20 @@ import static org.assertj.core.api.Assertions.catchIOException;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.port.Comm;
+import dev.hearsay.fixtures.network.SilentHosts;
 import dev.hearsay.testkit.contracts.CommStation;
 import dev.hearsay.wire.tls.TestAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,9 @@ class EndpointResolverTest {
           "peer0_org1", List.of(TestNodes.HOST),
           "peer0_org1.example.com", List.of(TestNodes.HOST),
           "peer0.1org", List.of(TestNodes.HOST),
-          "two.addresses", List.of(SILENT, TestNodes.HOST));
+          "two.addresses", List.of(SILENT, TestNodes.HOST),
+          "seven.addresses",
+              Stream.concat(SilentHosts.addresses(6).stream(), Stream.of(TestNodes.HOST)).toList());
 
   @AutoClose
   private final TestNodes nodes =
@@ -93,9 +95,28 @@ class EndpointResolverTest {
     CommStation server = nodes.startedPlaintext();
     CommStation client = nodes.startedPlaintext(settings -> settings.withTimeouts(timeouts));
 
-    try (SilentAddress ignored = new SilentAddress(server.endpoint().port())) {
+    try (SilentHosts ignored = new SilentHosts(1, server.endpoint().port())) {
       client.comm().dial(LINK, at("two.addresses", server));
       client.recorder().awaitUp(LINK);
+    }
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
+  void repeatedDialsGetPastMoreSilentAddressesThanOneDialHasTimeFor() throws IOException {
+    Duration ample = TestNodes.LONG_TIMEOUTS.dial();
+    GrpcTimeouts timeouts = new GrpcTimeouts(Duration.ofMillis(900), ample, ample, ample, ample);
+    CommStation server = nodes.startedPlaintext();
+    Supplier<Boolean> newNodeConnects =
+        () ->
+            TestNodes.isAnswered(
+                nodes.startedPlaintext(settings -> settings.withTimeouts(timeouts)),
+                at("seven.addresses", server));
+
+    try (SilentHosts ignored = new SilentHosts(6, server.endpoint().port())) {
+      assertThat(newNodeConnects.get()).as("each address gets a third of the timeout").isFalse();
+      assertThat(Stream.generate(newNodeConnects).limit(30).anyMatch(answered -> answered))
+          .isTrue();
     }
   }
 
@@ -152,31 +173,5 @@ class EndpointResolverTest {
 
   private static Endpoint at(String host, CommStation server) {
     return Endpoint.of(host, server.endpoint().port());
-  }
-
-  /** An address that answers no request for a connection, since its queue of them is full. */
-  private static final class SilentAddress implements AutoCloseable {
-
-    private final ServerSocket listening;
-    private final List<SocketChannel> waiting = new ArrayList<>();
-
-    SilentAddress(int port) throws IOException {
-      InetSocketAddress address = new InetSocketAddress(SILENT, port);
-      listening = new ServerSocket(port, 1, address.getAddress());
-      for (int i = 0; i < 8; i++) {
-        SocketChannel channel = SocketChannel.open();
-        waiting.add(channel);
-        channel.configureBlocking(false);
-        channel.connect(address);
-      }
-    }
-
-    @Override
-    public void close() throws IOException {
-      for (SocketChannel channel : waiting) {
-        channel.close();
-      }
-      listening.close();
-    }
   }
 }

@@ -16,9 +16,13 @@ import dev.hearsay.testkit.contracts.OrdererRecorder;
 import dev.hearsay.testkit.contracts.OrdererRecorder.Ended;
 import dev.hearsay.wire.tls.TestAuthority;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -112,6 +116,51 @@ class HttpsProxyTest {
       Ended end = recorder.awaitEnd(1);
       assertThat(end.cause()).isEqualTo(DeliveryEnd.UNREACHABLE);
       assertThat(end.detail()).contains(proxy.endpoint().text(), HOST, "403 Forbidden");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void proxyThatIsDownOrHangsIsNamedWithoutItsPassword(boolean hangs, @TempDir Path folder)
+      throws IOException {
+    OrdererRecorder recorder = new OrdererRecorder();
+    try (ServerSocket hanging = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+        TestOrderers orderers = new TestOrderers(new TestAuthority(folder, "authority"));
+        TestNodes nodes = new TestNodes()) {
+      Endpoint proxy = Endpoint.of(TestNodes.HOST, hangs ? hanging.getLocalPort() : 1);
+      String url = "http://me:sesame@" + proxy;
+      Duration timeout = hangs ? Duration.ofMillis(200) : TestNodes.LONG_TIMEOUTS.dial();
+      GrpcOrdererClient client = orderers.client(timeout, Map.of("HTTPS_PROXY", url));
+      client.start(recorder);
+      GrpcSettings settings =
+          TestNodes.settings(new TransportSecurity.Plaintext())
+              .withTimeouts(new GrpcTimeouts(timeout, timeout, timeout, timeout, timeout));
+
+      client.deliver(1, new Orderer(Endpoint.of(HOST, 7050), orderers.tlsRoots()), request());
+      String toPeer = nodes.failedDial(nodes.node(settings, url).start(), Endpoint.of(HOST, 7051));
+
+      assertThat(List.of(recorder.awaitEnd(1).detail(), toPeer))
+          .allSatisfy(detail ->
+              assertThat(detail).contains("failed at the proxy " + proxy).doesNotContain("sesame"));
+    }
+  }
+
+  @Test
+  void failureBehindAWorkingProxyDoesNotBlameTheProxy(@TempDir Path folder) throws IOException {
+    TestAuthority authority = new TestAuthority(folder, "authority");
+    OrdererRecorder recorder = new OrdererRecorder();
+    try (ConnectProxy proxy = new ConnectProxy("200 OK");
+        TestOrderers orderers = new TestOrderers(authority)) {
+      TestOrderer orderer = orderers.start(authority.issue("orderer", "other.example"));
+      Endpoint named = Endpoint.of(HOST, orderer.orderer().endpoint().port());
+      GrpcOrdererClient client = orderers.client(Map.of("HTTPS_PROXY", proxy.endpoint().text()));
+      client.start(recorder);
+
+      client.deliver(1, new Orderer(named, orderers.tlsRoots()), request());
+
+      assertThat(recorder.awaitEnd(1).detail())
+          .contains("No subject alternative")
+          .doesNotContain("proxy");
     }
   }
 

@@ -102,8 +102,13 @@ final class TestOrderers implements AutoCloseable {
 
   /** A client in a process with these environment variables. */
   GrpcOrdererClient client(Map<String, String> environment) {
+    return client(TestNodes.LONG_TIMEOUTS.dial(), environment);
+  }
+
+  /** The same with a timeout for connecting. */
+  GrpcOrdererClient client(Duration connectTimeout, Map<String, String> environment) {
     return client(
-        settings(),
+        settings(connectTimeout),
         UnaryOperator.identity(),
         InstantSource.system(),
         GrpcLimits.Sizes.DEFAULTS,

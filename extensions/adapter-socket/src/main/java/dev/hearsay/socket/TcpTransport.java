@@ -4,10 +4,12 @@ package dev.hearsay.socket;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.net.DialOrder;
 import dev.hearsay.net.NameLookups;
+import dev.hearsay.net.SilentAddresses;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.List;
@@ -24,13 +26,12 @@ import java.util.concurrent.TimeoutException;
 /** The transport named {@code tcp}. The channel of each connection is a {@link SocketChannel}. */
 public final class TcpTransport implements StreamTransport {
 
-  /** How long one address of a host may take to respond before the next address is tried. */
-  private static final int FALLBACK_MILLIS = 1_500;
-
   private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
 
   /** Shared by all instances, because a transport that wraps this one may create one per dial. */
   static final NameLookups LOOKUPS = newLookups(InetAddress::getAllByName);
+
+  private static final SilentAddresses SILENT = new SilentAddresses();
 
   /**
    * The node for which the current thread dials. A field cannot hold it, because several nodes may
@@ -85,18 +86,21 @@ public final class TcpTransport implements StreamTransport {
     InetAddress[] found = lookUp(address.hostToDial(), timeout);
     DialOrder order =
         caller == null || found.length == 1 ? DialOrder.AS_RESOLVED : orderFor(caller);
-    List<InetAddress> hosts = order.of(found, address.port());
+    List<InetSocketAddress> hosts = order.of(found, address.port(), SILENT);
     for (int i = 0; ; i++) {
       boolean last = i == hosts.size() - 1;
       SocketChannel channel = SocketChannel.open();
       try {
         channel
             .socket()
-            .connect(
-                new InetSocketAddress(hosts.get(i), address.port()), last ? 0 : FALLBACK_MILLIS);
+            .connect(hosts.get(i), last ? 0 : (int) DialOrder.STREAM_FALLBACK.toMillis());
+        SILENT.answered(hosts.get(i));
         return Connection.of(channel);
       } catch (IOException e) {
         channel.close();
+        if (e instanceof SocketTimeoutException) {
+          SILENT.timedOut(hosts.get(i));
+        }
         if (last) {
           throw e;
         }
