@@ -9,6 +9,7 @@ import dev.hearsay.bootstrap.node.SampleOrderer;
 import dev.hearsay.bootstrap.node.StartedNode;
 import dev.hearsay.cli.doctor.TwoOrganizations.Diagnosis;
 import dev.hearsay.grpc.TestOrderer;
+import dev.hearsay.wire.tls.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -137,6 +138,22 @@ class RefusingPeersTest {
         .assertFound(
             Problem.CERTIFICATE_PURPOSE,
             "of " + network.second() + " is not valid for server authentication");
+  }
+
+  @Test
+  void findsAPeerWhoseIntermediateCaHasExpired() throws IOException {
+    TestAuthority root = new TestAuthority(temporary, "root");
+    TestAuthority intermediate = root.intermediate("intermediate");
+    TestAuthority.Issued server = intermediate.issue("peer", "localhost");
+    Path tls = network.folder().peer(1).tlsFolder();
+    Files.writeString(tls.resolve("server.key"), Files.readString(server.key()));
+    Files.writeString(
+        tls.resolve("server.crt"),
+        Files.readString(server.certificate()) + root.expiredCertificateOf(intermediate));
+    network.startSecond(ownChannel());
+    network.folder().with("peer.tls.rootcert.file", root.root().toString());
+
+    examine().assertFound(Problem.CERTIFICATE_ENDS, "'intermediate' expired at");
   }
 
   private void renewFirst(KeyPurposeId purpose) {

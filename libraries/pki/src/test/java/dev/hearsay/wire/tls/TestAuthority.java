@@ -98,6 +98,12 @@ public final class TestAuthority {
         this);
   }
 
+  /** Returns an expired certificate for the name and key of another CA, as PEM text. */
+  public String expiredCertificateOf(TestAuthority intermediate) {
+    Instant past = Instant.now().minus(VALID.multipliedBy(2));
+    return pem(sign(intermediate.name, intermediate.keys, true, past, ANYTHING));
+  }
+
   /** The PEM file of its own certificate. */
   public Path root() {
     return write(name.toString() + ".pem", certificate);
@@ -159,7 +165,16 @@ public final class TestAuthority {
 
   private X509Certificate sign(
       X500Name subject, KeyPair of, boolean authority, Extensions extensions, String... hosts) {
-    Instant now = Instant.now();
+    return sign(subject, of, authority, Instant.now(), extensions, hosts);
+  }
+
+  private X509Certificate sign(
+      X500Name subject,
+      KeyPair of,
+      boolean authority,
+      Instant now,
+      Extensions extensions,
+      String... hosts) {
     X509v3CertificateBuilder builder =
         new JcaX509v3CertificateBuilder(
             name,
@@ -193,7 +208,7 @@ public final class TestAuthority {
   }
 
   private static boolean isAddress(String host) {
-    return Character.isDigit(host.charAt(0));
+    return Character.isDigit(host.charAt(0)) || host.contains(":");
   }
 
   private Path write(String file, Object content) {

@@ -3,7 +3,10 @@
 package dev.hearsay.cli.doctor;
 
 import dev.hearsay.cli.node.NodePreview;
+import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.platform.Threads;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -11,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A helper that runs checks concurrently, so that waiting for several unresponsive targets takes no
@@ -32,6 +36,33 @@ final class ConcurrentChecks {
   static <T, R> List<R> ask(Collection<T> all, Question<T, R> question)
       throws InterruptedException {
     return askUntil(all, question, answer -> false);
+  }
+
+  /**
+   * Asks a host by its name. If the answer is not enough and the name has several addresses, also
+   * asks each address, because one dial reaches only a few of them, and a node keeps dialing.
+   *
+   * @return the answers, of which only the last one can be enough
+   */
+  static <R> List<R> askEveryAddress(
+      Endpoint name, Question<Endpoint, R> question, Predicate<R> isEnough)
+      throws InterruptedException {
+    List<R> answers = new ArrayList<>(List.of(question.ask(name)));
+    List<Endpoint> addresses = isEnough.test(answers.getFirst()) ? List.of() : addressesOf(name);
+    if (addresses.size() > 1) {
+      answers.addAll(askUntil(addresses, question, isEnough));
+    }
+    return answers;
+  }
+
+  private static List<Endpoint> addressesOf(Endpoint name) {
+    try {
+      return Stream.of(InetAddress.getAllByName(name.host()))
+          .map(address -> name.pinnedTo(address.getHostAddress()))
+          .toList();
+    } catch (UnknownHostException | IllegalStateException malformedOrUnknown) {
+      return List.of();
+    }
   }
 
   /**

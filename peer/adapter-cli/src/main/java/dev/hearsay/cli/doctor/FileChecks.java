@@ -227,13 +227,23 @@ final class FileChecks {
             Problem.TLS_ROOTS_MISSING,
             "the configuration of channel %s has no TLS CA for %s"
                 .formatted(channel.channel(), org.org()));
-      } else if (org.org().equals(own()) && !server.isIssuedBy(org.tlsCertificates())) {
-        add(
-            Problem.TLS_ROOTS_MISSING,
-            ("in the configuration of channel %s, none of the TLS CAs of %s issued this node's"
-                    + " certificate %s")
-                .formatted(channel.channel(), own(), server));
+      } else if (org.org().equals(own())) {
+        server
+            .refusalBy(org.tlsCertificates())
+            .ifPresent(refusal -> addRefusal(refusal, channel, server));
       }
+    }
+  }
+
+  private void addRefusal(Finding refusal, ChannelConfig channel, TlsCertificate server) {
+    if (refusal.problem() == Problem.TLS_ROOTS_MISSING) {
+      add(
+          Problem.TLS_ROOTS_MISSING,
+          ("in the configuration of channel %s, none of the TLS CAs of %s issued this node's"
+                  + " certificate %s")
+              .formatted(channel.channel(), own(), server));
+    } else if (findings.stream().noneMatch(found -> found.problem() == refusal.problem())) {
+      add(refusal.problem(), "peers refuse this node's certificate: " + refusal.evidence());
     }
   }
 }

@@ -296,6 +296,20 @@ final class OrdererChecks {
    * @return a failure, or the requested block, which is empty if it does not exist yet
    */
   private Answer ask(Orderer orderer, JoinBlock channel, long number) throws InterruptedException {
+    List<Answer> answers =
+        ConcurrentChecks.askEveryAddress(
+            orderer.endpoint(),
+            address -> askOnce(new Orderer(address, orderer.tlsRoots()), channel, number),
+            OrdererChecks::isReached);
+    return isReached(answers.getLast()) ? answers.getLast() : answers.getFirst();
+  }
+
+  private static boolean isReached(Answer answer) {
+    return !(answer instanceof Failure failure && failure.cause() == DeliveryEnd.UNREACHABLE);
+  }
+
+  private Answer askOnce(Orderer orderer, JoinBlock channel, long number)
+      throws InterruptedException {
     Answers answers = new Answers();
     try (OrdererClient client = node.adapters().newOrdererClient()) {
       client.start(answers);

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -54,6 +55,14 @@ final class PeerDiagnosis {
     boolean isOutside(OrgId expected) {
       return org != null && !org.equals(expected);
     }
+
+    private boolean isPeer() {
+      return org != null || finding == null;
+    }
+
+    private boolean isReachable() {
+      return finding == null || finding.problem() != Problem.PEER_UNREACHABLE;
+    }
   }
 
   private PeerDiagnosis(
@@ -64,8 +73,21 @@ final class PeerDiagnosis {
     this.probe = probe;
   }
 
-  /** Contacts an address on behalf of a node. */
+  /**
+   * Contacts an endpoint on behalf of a node. Of several addresses, the result describes one at
+   * which a peer identified itself, or else one that was reachable.
+   */
   static Contact of(NodePreview node, InstantSource clock, Endpoint endpoint)
+      throws InterruptedException {
+    List<Contact> contacts =
+        ConcurrentChecks.askEveryAddress(
+            endpoint, address -> at(node, clock, address), Contact::isPeer);
+    return contacts.getLast().isPeer()
+        ? contacts.getLast()
+        : contacts.stream().filter(Contact::isReachable).findFirst().orElse(contacts.getFirst());
+  }
+
+  private static Contact at(NodePreview node, InstantSource clock, Endpoint endpoint)
       throws InterruptedException {
     try (GossipProbe probe = new GossipProbe(node, clock, endpoint)) {
       probe.start();
@@ -163,7 +185,7 @@ final class PeerDiagnosis {
       // Wait longer if the server has presented a certificate before. Such a server may be slow,
       // but it will present the certificate again.
       socket.setSoTimeout(failure.tls() == null ? millis : 4 * millis);
-      socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), millis);
+      socket.connect(new InetSocketAddress(endpoint.hostToDial(), endpoint.port()), millis);
       if (node.settings().tls() != null) {
         server = TlsCertificate.presentedTo(socket, endpoint.host());
       }
@@ -198,8 +220,11 @@ final class PeerDiagnosis {
           "the TLS certificate of %s is not valid for server authentication: %s"
               .formatted(endpoint, server));
     }
-    if (!server.isIssuedBy(node.tlsRoots())) {
-      return untrusted(server);
+    Optional<Finding> refusal = server.refusalBy(node.tlsRoots());
+    if (refusal.isPresent()) {
+      return refusal.get().problem() == Problem.TLS_ROOTS_MISSING
+          ? untrusted(server)
+          : failed(refusal.get().problem(), endpoint + ": " + refusal.get().evidence());
     }
     // If the certificate is valid, the first attempt may have timed out, because the first
     // handshakes in this process are slow and compete with each other for the CPU.

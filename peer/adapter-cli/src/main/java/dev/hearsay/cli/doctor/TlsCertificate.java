@@ -8,7 +8,9 @@ import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.wire.HashFunction;
 import dev.hearsay.wire.der.PemFile;
 import dev.hearsay.wire.tls.FabricTrustManager;
+import dev.hearsay.wire.tls.FailureText;
 import dev.hearsay.wire.tls.TlsFileReader;
+import dev.hearsay.wire.tls.TlsName;
 import dev.hearsay.wire.tls.UnderscoreHostName;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,7 +18,11 @@ import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
+import java.security.SignatureException;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Collection;
@@ -82,9 +88,12 @@ record TlsCertificate(List<X509Certificate> chain) {
       context.init(null, new TrustManager[] {presented}, null);
       SSLSocket tls =
           (SSLSocket)
-              context.getSocketFactory().createSocket(socket, host, socket.getPort(), false);
+              context
+                  .getSocketFactory()
+                  .createSocket(socket, TlsName.of(host), socket.getPort(), false);
       SSLParameters parameters = tls.getSSLParameters();
       parameters.setApplicationProtocols(new String[] {"h2"});
+      TlsName.indicate(host, parameters);
       tls.setSSLParameters(parameters);
       tls.startHandshake();
     } catch (GeneralSecurityException e) {
@@ -151,22 +160,36 @@ record TlsCertificate(List<X509Certificate> chain) {
   }
 
   /**
-   * Returns whether one of {@code authorities} issued this certificate as a server certificate.
-   * Each authority may be PEM- or DER-encoded.
+   * Returns why a node that trusts {@code authorities} refuses this chain from a server, in the
+   * node's words, or empty if it accepts the chain. Each authority may be PEM- or DER-encoded.
    */
-  boolean isIssuedBy(Collection<Bytes> authorities) {
+  Optional<Finding> refusalBy(Collection<Bytes> authorities) {
     List<X509Certificate> roots =
         authorities.stream().flatMap(authority -> parse(authority).stream()).toList();
     if (roots.isEmpty()) {
-      return false;
+      return Optional.of(new Finding(Problem.TLS_ROOTS_MISSING, "no TLS CA is trusted"));
     }
     try {
       new FabricTrustManager(roots)
           .checkServerTrusted(chain.toArray(X509Certificate[]::new), "UNKNOWN");
-      return true;
-    } catch (CertificateException untrusted) {
-      return false;
+      return Optional.empty();
+    } catch (CertificateException refusal) {
+      return Optional.of(new Finding(problemOf(refusal), FailureText.rootCause(refusal)));
     }
+  }
+
+  private static Problem problemOf(CertificateException refusal) {
+    return switch (FailureText.root(refusal)) {
+      case CertificateExpiredException ignored -> Problem.CERTIFICATE_ENDS;
+      case CertificateNotYetValidException ignored -> Problem.CLOCK_OFF;
+      // A trusted CA has the issuer's name, but another key.
+      case SignatureException ignored -> Problem.TLS_ROOTS_MISSING;
+      case InvalidKeyException ignored -> Problem.TLS_ROOTS_MISSING;
+      default ->
+          FailureText.tlsFailure(refusal).isPresent()
+              ? Problem.TLS_ROOTS_MISSING
+              : Problem.CERTIFICATE_PURPOSE;
+    };
   }
 
   /** Returns whether this certificate is valid for server authentication. */
@@ -197,13 +220,13 @@ record TlsCertificate(List<X509Certificate> chain) {
    * Returns whether this certificate is valid for {@code host}. As in Go, the subject is ignored.
    */
   boolean isFor(String host) {
-    if (looksLikeAddress(host)) {
+    if (TlsName.isAddress(host)) {
       return alternativeNames().stream()
           .filter(name -> name.get(0).equals(IP_ADDRESS))
           .anyMatch(name -> isAddress(String.valueOf(name.get(1)), host));
     }
     try {
-      UnderscoreHostName.verify(host, leaf()); // Its rules hold for any DNS name.
+      UnderscoreHostName.verify(TlsName.of(host), leaf()); // Its rules hold for any DNS name.
       return true;
     } catch (CertificateException mismatch) {
       return false;
@@ -216,14 +239,6 @@ record TlsCertificate(List<X509Certificate> chain) {
     } catch (UnknownHostException e) {
       return false;
     }
-  }
-
-  /**
-   * Returns whether a host looks like an IP address. An IP address does not need a DNS lookup and
-   * never matches a certificate's DNS names.
-   */
-  private static boolean looksLikeAddress(String host) {
-    return host.contains(":") || host.matches("[0-9.]+");
   }
 
   private Collection<List<?>> alternativeNames() {
@@ -246,7 +261,7 @@ record TlsCertificate(List<X509Certificate> chain) {
   }
 
   private static String describe(int type, String name) {
-    return type == DNS_NAME && looksLikeAddress(name)
+    return type == DNS_NAME && TlsName.isAddress(name)
         ? "%1$s as a DNS name instead of IP:%1$s".formatted(name)
         : name;
   }

@@ -109,15 +109,26 @@ class TlsCertificateTest {
             der(authority))) {
       Bytes root = Bytes.wrap(saved.getBytes(ISO_8859_1));
 
-      assertThat(server.isIssuedBy(List.of(root))).as(saved).isTrue();
+      assertThat(server.refusalBy(List.of(root))).as(saved).isEmpty();
     }
-    assertThat(server.isIssuedBy(List.of(Bytes.utf8(key)))).isFalse();
+    assertThat(server.refusalBy(List.of(Bytes.utf8(key))))
+        .map(Finding::problem)
+        .contains(Problem.TLS_ROOTS_MISSING);
   }
 
   @Test
   void authorityIsFoundWhateverTheKeyUsageIs() throws IOException {
-    assertThat(forEncryption().isIssuedBy(List.of(Bytes.utf8(ITS_AUTHORITY)))).isTrue();
-    assertThat(forEncryption().isIssuedBy(List.of(Bytes.utf8(authority)))).isFalse();
+    assertThat(forEncryption().refusalBy(List.of(Bytes.utf8(ITS_AUTHORITY)))).isEmpty();
+    assertThat(forEncryption().refusalBy(List.of(Bytes.utf8(authority))))
+        .map(Finding::problem)
+        .contains(Problem.TLS_ROOTS_MISSING);
+  }
+
+  @Test
+  void finalDotIsNotPartOfTheName() throws IOException {
+    Path file = Files.writeString(folder.resolve("server.crt"), certificate);
+
+    assertThat(TlsCertificate.in(file).orElseThrow().isFor("localhost.")).isTrue();
   }
 
   @Test
