@@ -207,7 +207,19 @@ final class EndpointResolver extends NameResolver {
     return StatusOr.fromStatus(
         Status.UNAVAILABLE
             .withDescription("Unable to resolve host " + next.host())
-            .withCause(failure.getCause()));
+            .withCause(new LookupException(failure.getCause())));
+  }
+
+  /** Returns whether a value in gRPC's log is the status of one of this class's lookups. */
+  static boolean isLookupFailure(@Nullable Object value) {
+    return value instanceof Status status
+        && (status.getCause() instanceof LookupException || status.equals(GrpcTransports.CLOSED));
+  }
+
+  private static final class LookupException extends Exception {
+    LookupException(@Nullable Throwable cause) {
+      super(cause);
+    }
   }
 
   private EquivalentAddressGroup reachedAt(InetSocketAddress socket) {

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.logging.Filter;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,8 +41,7 @@ final class GrpcLogFilter implements Filter {
           "Received data on closed stream",
           "Received trailers on closed stream:\n {1}\n {2}",
           "Received unexpected ping ack. Expecting {0}, got {1}",
-          "Received unexpected ping ack. No ping outstanding",
-          "[{0}] Failed to resolve name. status={1}");
+          "Received unexpected ping ack. No ping outstanding");
 
   /** The installation that all {@link GrpcTransports} share, because they share the loggers. */
   static final Installation SHARED = new Installation(LOGGERS);
@@ -61,10 +61,17 @@ final class GrpcLogFilter implements Filter {
     return !isCausedByARemoteNode(entry) && (previous == null || previous.isLoggable(entry));
   }
 
-  /** On the application's server, only the exception shows that an entry is about a node. */
+  /**
+   * Only a node's connections run on its event loops, whereas its other threads also run the
+   * application's code. On the application's server, and for a failed lookup, which any thread may
+   * log, only the exception shows that an entry is about a node.
+   */
   private static boolean isCausedByARemoteNode(LogRecord entry) {
-    return SUPPRESSED.contains(String.valueOf(entry.getMessage()))
-        && (Threads.isHearsayThread() || entry.getThrown() instanceof FirstMessageLimit.Exceeded);
+    Object[] parameters = entry.getParameters();
+    return entry.getThrown() instanceof FirstMessageLimit.Exceeded
+        || (parameters != null && Stream.of(parameters).anyMatch(EndpointResolver::isLookupFailure))
+        || (SUPPRESSED.contains(String.valueOf(entry.getMessage()))
+            && Threads.hasRole(GrpcTransports.EVENT_LOOP_ROLE));
   }
 
   /** Keeps one filter on each logger for as long as the filters have a user. Thread-safe. */

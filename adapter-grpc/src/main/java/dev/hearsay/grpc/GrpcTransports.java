@@ -29,9 +29,9 @@ import org.slf4j.LoggerFactory;
  * The resources shared by all nodes in a process: event loops, threads for name lookups, and a
  * limit on concurrent dials. Create one instance, and close it after closing the last node.
  *
- * <p>While an instance is open, gRPC does not log the errors that remote nodes cause on Hearsay's
- * threads. These errors are reported as closed links instead. The application's own log entries and
- * log filters are not affected.
+ * <p>While an instance is open, gRPC does not log the errors that remote nodes cause on its own
+ * connections. These errors are reported as closed links instead. The application's own log entries
+ * and log filters are not affected.
  */
 public final class GrpcTransports implements AutoCloseable {
 
@@ -40,6 +40,8 @@ public final class GrpcTransports implements AutoCloseable {
   /** The result of a dial, lookup or delivery that starts during or after {@link #close}. */
   static final Status CLOSED =
       Status.UNAVAILABLE.withDescription("the shared transports are closed");
+
+  static final String EVENT_LOOP_ROLE = "grpc";
 
   private static final int MAX_DEFAULT_THREADS = 4;
   private static final int DIALS_PER_PROCESSOR = 16;
@@ -114,7 +116,7 @@ public final class GrpcTransports implements AutoCloseable {
     eventLoops =
         new MultiThreadIoEventLoopGroup(
             threads,
-            new DefaultThreadFactory(Threads.nameOf("grpc"), true),
+            new DefaultThreadFactory(Threads.nameOf(EVENT_LOOP_ROLE), true),
             NioIoHandler.newFactory());
     GrpcLogFilter.SHARED.acquire(this);
   }

@@ -33,11 +33,12 @@ class GrpcLogFilterTest {
   }
 
   @Test
-  void remoteErrorIsHiddenOnlyOnHearsayThreads() {
+  void remoteErrorIsHiddenOnlyOnANodesEventLoops() {
     installation.acquire("node");
 
-    assertThat(isLoggedOnAHearsayThread(REMOTE_ERROR)).isFalse();
-    assertThat(isLoggedOnAHearsayThread("another entry")).isTrue();
+    assertThat(isLoggedOn("grpc", REMOTE_ERROR)).isFalse();
+    assertThat(isLoggedOn("grpc", "another entry")).isTrue();
+    assertThat(isLoggedOn("callback", REMOTE_ERROR)).isTrue();
     assertThat(logger.getFilter().isLoggable(entry(REMOTE_ERROR))).isTrue();
   }
 
@@ -46,7 +47,7 @@ class GrpcLogFilterTest {
     installation.acquire("node");
 
     assertThat(logger.getFilter().isLoggable(entry("unwanted"))).isFalse();
-    assertThat(isLoggedOnAHearsayThread("unwanted")).isFalse();
+    assertThat(isLoggedOn("grpc", "unwanted")).isFalse();
   }
 
   @Test
@@ -63,7 +64,7 @@ class GrpcLogFilterTest {
     assertThat(logger.getFilter()).isSameAs(applicationFilter);
 
     installation.acquire("third");
-    assertThat(isLoggedOnAHearsayThread(REMOTE_ERROR)).isFalse();
+    assertThat(isLoggedOn("grpc", REMOTE_ERROR)).isFalse();
   }
 
   @Test
@@ -97,10 +98,21 @@ class GrpcLogFilterTest {
     }
   }
 
-  private boolean isLoggedOnAHearsayThread(String message) {
+  @Test
+  void failedLookupOfANodeIsHiddenOnAnyThread() {
+    try (TestNodes nodes = new TestNodes();
+        CapturedLog log = new CapturedLog()) {
+      // An address with an unknown zone fails without a name server, and therefore on the calling
+      // thread.
+      nodes.failedDial(nodes.startedPlaintext(), new Endpoint("[fe80::1%missing]:1"));
+
+      assertThat(log.entries()).isEmpty();
+    }
+  }
+
+  private boolean isLoggedOn(String role, String message) {
     return CompletableFuture.supplyAsync(
-            () -> logger.getFilter().isLoggable(entry(message)),
-            task -> Threads.start("grpc", task))
+            () -> logger.getFilter().isLoggable(entry(message)), task -> Threads.start(role, task))
         .join();
   }
 

@@ -23,8 +23,6 @@ public final class Threads {
 
   static final int MAX_APPLICATION_THREADS = 1_024;
 
-  private static final String PREFIX = "hearsay-";
-
   /** Longer than the heartbeat interval, so that an idle node does not keep starting threads. */
   private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -78,12 +76,12 @@ public final class Threads {
 
   /** Returns the name for a thread with the given role. */
   public static String nameOf(String role) {
-    return PREFIX + role;
+    return "hearsay-" + role;
   }
 
-  /** Returns whether the calling thread is one of Hearsay's. */
-  public static boolean isHearsayThread() {
-    return Thread.currentThread().getName().startsWith(PREFIX);
+  /** Returns whether the calling thread has the given role. */
+  public static boolean hasRole(String role) {
+    return Thread.currentThread().getName().startsWith(nameOf(role));
   }
 
   /** The threads of a pool get the class loader of its creator, whichever thread starts them. */
