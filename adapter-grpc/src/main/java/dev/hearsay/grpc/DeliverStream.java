@@ -209,7 +209,7 @@ final class DeliverStream extends ClientCall.Listener<byte[]> {
       close();
     } else if (reader != null && !isEstablished) {
       connection.retire();
-      reader.onConnectTimeout(connection.explainTimeout());
+      reader.onConnectTimeout(connection.onConnectTimeout());
     } else if (reader != null && connection.isShared() && connection.heardNanos() < sentNanos) {
       connection.retire();
       reader.onConnectTimeout("no answer on an open connection");

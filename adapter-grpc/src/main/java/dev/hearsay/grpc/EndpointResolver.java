@@ -55,6 +55,11 @@ final class EndpointResolver extends NameResolver {
   /** The handler that asks the proxy for a tunnel on the latest socket, if there is a proxy. */
   private volatile @Nullable ProxyHandler tunnel;
 
+  /** The latest address that accepted a connection. */
+  private volatile @Nullable SocketAddress connected;
+
+  private volatile boolean hasSkippedSilence;
+
   /**
    * Creates a resolver for one gRPC channel to {@code endpoint}.
    *
@@ -121,8 +126,10 @@ final class EndpointResolver extends NameResolver {
               .addListener(connect -> {
                 if (connect.isSuccess()) {
                   transports.silentAddresses().answered(remote);
+                  connected = remote;
                 } else if (connect.cause() instanceof ConnectTimeoutException) {
                   transports.silentAddresses().timedOut(remote);
+                  hasSkippedSilence = true;
                 }
               });
     }
@@ -174,8 +181,15 @@ final class EndpointResolver extends NameResolver {
         : status;
   }
 
-  /** Explains why there is no connection at the end of the connect timeout. */
-  String explainTimeout() {
+  /**
+   * Records that there is no connection at the end of the connect timeout, and explains why. An
+   * address that had the whole timeout counts as silent, or a frozen server would hide the others.
+   */
+  String onTimeout() {
+    SocketAddress frozen = connected;
+    if (frozen != null && !hasSkippedSilence) {
+      transports.silentAddresses().timedOut(frozen);
+    }
     return isAtProxy() ? atProxy(timeoutReason()) : timeoutReason();
   }
 

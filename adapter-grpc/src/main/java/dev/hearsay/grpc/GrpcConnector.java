@@ -128,7 +128,7 @@ final class GrpcConnector {
     }
 
     private void onDialTimeout() {
-      end(Status.UNAVAILABLE.withDescription(resolver.explainTimeout()));
+      end(Status.UNAVAILABLE.withDescription(resolver.onTimeout()));
     }
 
     private void awaitConnection(Future<?> timeout) {

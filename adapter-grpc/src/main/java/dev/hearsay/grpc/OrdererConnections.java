@@ -221,8 +221,8 @@ final class OrdererConnections {
       return isShared;
     }
 
-    String explainTimeout() {
-      return resolver.explainTimeout();
+    String onConnectTimeout() {
+      return resolver.onTimeout();
     }
 
     void onStarted(DeliverStream stream) {

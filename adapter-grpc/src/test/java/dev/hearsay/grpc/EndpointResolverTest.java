@@ -12,6 +12,7 @@ import dev.hearsay.testkit.contracts.CommStation;
 import dev.hearsay.wire.tls.TestAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -19,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -104,20 +104,33 @@ class EndpointResolverTest {
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
   void repeatedDialsGetPastMoreSilentAddressesThanOneDialHasTimeFor() throws IOException {
+    Endpoint server = at("seven.addresses", nodes.startedPlaintext());
+
+    try (SilentHosts ignored = new SilentHosts(6, server.port())) {
+      assertThat(impatientPings(server).findFirst())
+          .as("each address gets a third")
+          .contains(false);
+      assertThat(impatientPings(server).limit(30).anyMatch(answered -> answered)).isTrue();
+    }
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
+  void repeatedDialsGetPastAFrozenServer() throws IOException {
+    Endpoint server = at("two.addresses", nodes.startedPlaintext());
+
+    try (ServerSocket frozen = new ServerSocket(server.port(), 50, lookUp(SILENT)[0])) {
+      assertThat(impatientPings(server).limit(30).anyMatch(answered -> answered)).isTrue();
+    }
+  }
+
+  /** Returns whether each ping is answered. The pings come from new nodes with a short timeout. */
+  private Stream<Boolean> impatientPings(Endpoint server) {
     Duration ample = TestNodes.LONG_TIMEOUTS.dial();
     GrpcTimeouts timeouts = new GrpcTimeouts(Duration.ofMillis(900), ample, ample, ample, ample);
-    CommStation server = nodes.startedPlaintext();
-    Supplier<Boolean> newNodeConnects =
-        () ->
-            TestNodes.isAnswered(
-                nodes.startedPlaintext(settings -> settings.withTimeouts(timeouts)),
-                at("seven.addresses", server));
-
-    try (SilentHosts ignored = new SilentHosts(6, server.endpoint().port())) {
-      assertThat(newNodeConnects.get()).as("each address gets a third of the timeout").isFalse();
-      assertThat(Stream.generate(newNodeConnects).limit(30).anyMatch(answered -> answered))
-          .isTrue();
-    }
+    return Stream.generate(
+            () -> nodes.startedPlaintext(settings -> settings.withTimeouts(timeouts)))
+        .map(client -> TestNodes.isAnswered(client, server));
   }
 
   @Test

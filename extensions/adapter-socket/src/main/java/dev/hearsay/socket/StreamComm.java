@@ -205,6 +205,17 @@ public final class StreamComm implements Comm, Comm.Resolver, TlsTrust {
         new TcpTransport.Caller(host, acceptor == null ? port : port(), settings.openTimeout));
     Connection connection =
         transport.dial(Endpoint.parse(endpoint.text()).pinnedTo(endpoint.pinnedAddress()));
+    try {
+      return handshake(session, connection, endpoint, purpose);
+    } catch (IOException e) {
+      TcpTransport.handshakeFailed();
+      throw e;
+    }
+  }
+
+  private Established handshake(
+      Session session, Connection connection, Endpoint endpoint, Signal purpose)
+      throws IOException {
     Socket socket = session.attach(connection);
     Established established =
         establish(session, tls == null ? socket : tls.connect(socket, endpoint), connection);

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.net.SocketTimeoutException;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
@@ -38,6 +39,9 @@ public final class TcpTransport implements StreamTransport {
    * share this transport, or call it through another transport.
    */
   static final ThreadLocal<Caller> CALLER = new ThreadLocal<>();
+
+  /** The address to which the current thread has connected with the whole timeout left. */
+  private static final ThreadLocal<SocketAddress> CONNECTED = new ThreadLocal<>();
 
   /** A node's listen address, and the total time that it allows for a dial. */
   record Caller(String host, int port, Duration timeout) {}
@@ -87,6 +91,7 @@ public final class TcpTransport implements StreamTransport {
     DialOrder order =
         caller == null || found.length == 1 ? DialOrder.AS_RESOLVED : orderFor(caller);
     List<InetSocketAddress> hosts = order.of(found, address.port(), SILENT);
+    boolean hasSkippedSilence = false;
     for (int i = 0; ; i++) {
       boolean last = i == hosts.size() - 1;
       SocketChannel channel = SocketChannel.open();
@@ -95,17 +100,29 @@ public final class TcpTransport implements StreamTransport {
             .socket()
             .connect(hosts.get(i), last ? 0 : (int) DialOrder.STREAM_FALLBACK.toMillis());
         SILENT.answered(hosts.get(i));
+        if (caller != null && !hasSkippedSilence) {
+          CONNECTED.set(hosts.get(i));
+        }
         return Connection.of(channel);
       } catch (IOException e) {
         channel.close();
         if (e instanceof SocketTimeoutException) {
           SILENT.timedOut(hosts.get(i));
+          hasSkippedSilence = true;
         }
         if (last) {
           throw e;
         }
       }
     }
+  }
+
+  /**
+   * Records that the current thread's connection did not lead to a node. Its address then counts as
+   * silent, or a frozen server would hide the others.
+   */
+  static void handshakeFailed() {
+    Optional.ofNullable(CONNECTED.get()).ifPresent(SILENT::timedOut);
   }
 
   /** Gives up before the dial's timeout, so that the failure names the lookup. */

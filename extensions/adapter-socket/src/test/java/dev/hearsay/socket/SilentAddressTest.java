@@ -8,18 +8,19 @@ import dev.hearsay.fixtures.network.SilentHosts;
 import dev.hearsay.net.NameLookups;
 import dev.hearsay.testkit.contracts.CommReport;
 import dev.hearsay.testkit.contracts.CommStation;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A name whose first two addresses give no TCP answer. */
+/** A name whose first two addresses do not lead to a node. */
 @Tag("slow")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
 class SilentAddressTest {
@@ -29,8 +30,10 @@ class SilentAddressTest {
         .toArray(InetAddress[]::new);
   }
 
-  @Test
-  void repeatedDialsGetPastMoreSilentAddressesThanOneDialHasTimeFor() throws IOException {
+  /** A frozen server accepts connections, and then sends nothing. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void repeatedDialsGetPastSilentAddressesAndAFrozenServer(boolean isFrozen) throws Exception {
     try (NameLookups lookups = TcpTransport.newLookups(SilentAddressTest::lookUp);
         TestNodes nodes = new TestNodes()) {
       Endpoint named = Endpoint.of("three.test", nodes.start(values -> {}).endpoint().port());
@@ -40,7 +43,10 @@ class SilentAddressTest {
               null,
               values -> values.openTimeout = Duration.ofMillis(2_500));
 
-      try (SilentHosts ignored = new SilentHosts(2, named.port())) {
+      try (AutoCloseable ignored =
+          isFrozen
+              ? new ServerSocket(named.port(), 50, lookUp("")[0])
+              : new SilentHosts(2, named.port())) {
         assertThat(LongStream.range(0, 10).anyMatch(token -> isAnswered(client, token, named)))
             .isTrue();
       }

@@ -4,6 +4,7 @@ package dev.hearsay.net;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.wire.tls.FailureText;
 import dev.hearsay.wire.tls.TlsName;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 
@@ -34,7 +35,7 @@ public final class BindAddress {
 
   /** Returns the host at which this machine reaches a server that listens on {@code host}. */
   public static String localHost(String host) {
-    return isWildcard(host) ? "127.0.0.1" : host;
+    return isWildcard(host) ? InetAddress.getLoopbackAddress().getHostAddress() : host;
   }
 
   /** Formats an address for a message, with brackets around an IPv6 address. */

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The order in which a node tries the addresses of a host name, and the time that each one gets.
  *
- * <p>Addresses that gave no TCP answer come after the others, with the most recent one last.
- * Repeated dials therefore reach every address.
+ * <p>{@link SilentAddresses} come after the others, with the most recent one last. Repeated dials
+ * therefore reach every address.
  *
  * <p>A name that includes the node's own address stands for a group, as a headless Service does.
  * The node then tries its own address last, so that its first call finds another member even if the

@@ -6,9 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /**
- * The addresses that gave no TCP answer when a transport last dialed them, for {@link DialOrder}. A
- * dial has time for only a few silent addresses, so without this memory they would hide the working
- * ones on every attempt. Thread-safe.
+ * The addresses that gave no TCP answer when a transport last dialed them, or that accepted the
+ * connection and then used up the dial, for {@link DialOrder}. A dial has time for only a few
+ * silent addresses, so without this memory they would hide the working ones on every attempt.
+ * Thread-safe.
  */
 public final class SilentAddresses {
   static final int MAX_ADDRESSES = 4_096;
