@@ -37,9 +37,10 @@ import java.util.function.Predicate;
  * The component that exchanges peer identities using the pull protocol.
  *
  * <p>Each peer signs one message that contains its identity, and all other peers forward that
- * message's original bytes. A node offers its own message and the messages it has pulled.
- * Identities learned from handshakes or heartbeats are stored only in the {@link IdentityMapper},
- * because they arrive without a signed identity message that could be forwarded.
+ * message's original bytes. A node offers its own message and the messages it has pulled, for as
+ * long as it knows their authors as members. Identities learned from handshakes or heartbeats are
+ * stored only in the {@link IdentityMapper}, because they arrive without a signed identity message
+ * that could be forwarded.
  *
  * <p>Each message in a pull response is checked individually, so an invalid message does not affect
  * the others. Expired identities are rejected. This class is confined to the node loop.
@@ -174,7 +175,9 @@ public final class CertStore {
     }
   }
 
-  /** Returns the peers whose identities are offered, including this node, in arrival order. */
+  /**
+   * Returns the peers whose identity messages are stored, including this node, in arrival order.
+   */
   public List<PkiId> offered() {
     return messages.identities().stream().map(ValidatedIdentity::pkiId).toList();
   }

@@ -124,16 +124,15 @@ public final class IdentityMapper implements IdentityStore {
   }
 
   /**
-   * Removes unused identities, and then returns the remaining identities that match the filter and
-   * marks them as used. The caller should revalidate the returned identities outside the node loop
-   * and pass the results to {@link #revalidated}.
+   * Removes unused identities, and then returns the remaining identities that match the filter. The
+   * caller should revalidate them outside the node loop and pass the results to {@link
+   * #revalidated}. This does not count as a use, because regular revalidations would then keep
+   * every identity.
    */
   public List<ValidatedIdentity> identitiesToRevalidate(
       Predicate<ValidatedIdentity> filter, Now now) {
     dropUnused(now);
-    List<ValidatedIdentity> found = table.all().stream().filter(filter).toList();
-    found.forEach(identity -> table.use(identity.pkiId(), now.elapsedNanos()));
-    return found;
+    return table.all().stream().filter(filter).toList();
   }
 
   /**

@@ -56,10 +56,13 @@ final class IdentityOffers {
 
   /**
    * Returns whether peers in {@code org} may receive an identity. An expired identity is never
-   * offered.
+   * offered, and neither is the identity of a member that discovery does not know. Each node
+   * removes an unused identity at a different time, so the nodes would keep pulling it back from
+   * each other.
    */
   boolean isFor(OrgId org, ValidatedIdentity identity, Now now) {
     return !identity.isExpiredAt(now.wall())
+        && members.lookup(identity.pkiId()).isPresent()
         && policy.mayOfferIdentity(
             org, identity.org(), members.hasExternalEndpoint(identity.pkiId()));
   }

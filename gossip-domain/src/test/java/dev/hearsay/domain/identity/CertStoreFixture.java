@@ -33,10 +33,12 @@ import dev.hearsay.domain.trust.VerifiedMessage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
@@ -101,6 +103,7 @@ final class CertStoreFixture {
     final IdentityMapper mapper;
     final CertStore store;
     private final Map<PkiId, NetworkMember> members = new LinkedHashMap<>();
+    private final Set<PkiId> forgotten = new HashSet<>();
     private long membersVersion;
 
     Node(ValidatedIdentity self, int maxItems) {
@@ -145,6 +148,14 @@ final class CertStoreFixture {
     Node knows(Node other) {
       membersVersion++;
       members.put(other.self.pkiId(), TestIdentities.member(nameOf(other.self)));
+      return this;
+    }
+
+    /** Makes a peer unknown. Any other peer is alive if it was added, and otherwise dead. */
+    Node forgets(PkiId peer) {
+      membersVersion++;
+      members.remove(peer);
+      forgotten.add(peer);
       return this;
     }
 
@@ -245,7 +256,10 @@ final class CertStoreFixture {
 
     @Override
     public Optional<NetworkMember> lookup(PkiId peer) {
-      return Optional.ofNullable(members.get(peer));
+      NetworkMember dead = TestIdentities.member(peer.value().toUtf8().trim(), "");
+      return forgotten.contains(peer)
+          ? Optional.empty()
+          : Optional.of(members.getOrDefault(peer, dead));
     }
 
     @Override

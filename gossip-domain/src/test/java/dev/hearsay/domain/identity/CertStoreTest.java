@@ -346,10 +346,7 @@ class CertStoreTest {
   private List<String> offeredTo(ValidatedIdentity requester, String ownExternalEndpoint) {
     Node asked = fixture.node(peer("asked", ORG1)).withExternalEndpoint(ownExternalEndpoint);
     asked.stores(peer("open1", ORG1)).stores(peer("open2", ORG2)).stores(peer("open3", ORG3));
-    asked
-        .stores(peer("hidden1", ORG1))
-        .stores(peer("hidden2", ORG2))
-        .stores(peer("nomember", ORG1));
+    asked.stores(peer("hidden1", ORG1)).stores(peer("hidden2", ORG2)).stores(peer("dead", ORG1));
     asked
         .knowsMember("open1:1", "open1")
         .knowsMember("open2:1", "open2")
@@ -367,7 +364,7 @@ class CertStoreTest {
   @Test
   void requesterOfTheOwnOrganizationIsOfferedAll() {
     assertThat(offeredTo(peer("r", ORG1), ""))
-        .containsExactly("asked", "hidden1", "hidden2", "nomember", "open1", "open2", "open3");
+        .containsExactly("asked", "dead", "hidden1", "hidden2", "open1", "open2", "open3");
   }
 
   @Test

@@ -216,7 +216,7 @@ class IdentityMapperTest {
   }
 
   @Test
-  void revalidationCountsAsUse() {
+  void revalidationDoesNotCountAsUse() {
     IdentityMapper mapper = mapper();
     mapper.put(peer("a", ORG1), time.now());
     mapper.put(peer("b", ORG2), time.now());
@@ -224,7 +224,7 @@ class IdentityMapperTest {
     mapper.identitiesToRevalidate(identity -> identity.org().equals(ORG1), time.now());
     time.advance(Duration.ofMinutes(50));
 
-    assertThat(purged).containsExactly("b UNUSED");
+    assertThat(purged).containsExactly("a UNUSED", "b UNUSED");
   }
 
   @Test

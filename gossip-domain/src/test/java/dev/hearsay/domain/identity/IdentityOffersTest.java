@@ -48,6 +48,20 @@ class IdentityOffersTest {
   }
 
   @Test
+  void identityOfAForgottenMemberIsNeitherOfferedNorServed() {
+    a.stores(peer("x", ORG1)).stores(peer("y", ORG1));
+    assertThat(offer(a)).hasSize(3);
+
+    a.forgets(pki("x"));
+
+    assertThat(offer(a)).containsExactly(pki("a").value(), pki("y").value());
+    a.receive(
+        fixture.node(peer("r", ORG1)),
+        new Content.DataRequest(7, List.of(pki("x").value(), pki("y").value()), PullType.IDENTITY));
+    assertThat(fixture.sent(Content.DataUpdate.class).getLast().data()).hasSize(1);
+  }
+
+  @Test
   void offerChangesWhenIdentitiesAreAddedOrRemoved() {
     a.stores(peer("x", ORG1));
     assertThat(offer(a, pki("a"), pki("x"))).isEmpty();

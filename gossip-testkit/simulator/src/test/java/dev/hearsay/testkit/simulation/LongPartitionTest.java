@@ -2,54 +2,39 @@
 package dev.hearsay.testkit.simulation;
 
 import static dev.hearsay.testkit.simulation.Networks.ORG1;
-import static dev.hearsay.testkit.simulation.Networks.alive;
-import static dev.hearsay.testkit.simulation.Networks.seeEachOther;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Partitions that last longer than nodes remember members and identities. */
-@Tag("slow")
+/** A partition that lasts until each side has removed the other side's identities. */
+@Tag("nightly")
 class LongPartitionTest {
-
-  /**
-   * Longer than unused identities are kept, and than 120 attempts to reach a bootstrap peer take.
-   */
-  private static final Duration LONG = Duration.ofMinutes(130);
-
-  private static final Duration SOON = Duration.ofSeconds(90);
-
-  private final Simulation simulation = Networks.empty(1);
-  private final List<SimulatedNode> nodes = Networks.organization(simulation, ORG1, 3);
-
   @ParameterizedTest
-  @ValueSource(ints = {0, 2})
-  void nodeSeparatedForHoursReconnects(int index) {
-    simulation.runUntil(() -> seeEachOther(nodes), Duration.ofSeconds(10));
-    SimulatedNode isolated = nodes.get(index);
-    Networks.isolate(simulation, isolated);
-    simulation.run(LONG);
-    assertThat(alive(isolated)).isEmpty();
+  @ValueSource(ints = {1, 2, 4, 7})
+  void eightNodesMergeWithinTenSecondsOfTheFirstContact(int firstGroup) {
+    Simulation simulation = Networks.empty(firstGroup);
+    simulation.keepNoHistory();
+    List<SimulatedNode> nodes = Networks.organization(simulation, ORG1, 8);
+    simulation.run(Duration.ofMinutes(1));
+    List<SimulatedNode> first = nodes.subList(0, firstGroup);
+    for (SimulatedNode other : nodes.subList(firstGroup, 8)) {
+      first.forEach(node -> simulation.network().separate(node.name(), other.name()));
+    }
+    simulation.run(Duration.ofMinutes(85).plusSeconds(7L * firstGroup));
+    assertThat(first.getFirst().view().identities()).hasSize(firstGroup);
 
     simulation.network().rejoinAll();
 
-    assertThat(simulation.runUntil(() -> seeEachOther(nodes), SOON)).isPresent();
-  }
-
-  @Test
-  void nodeThatStartsSeparatedReachesItsBootstrapPeerHoursLater() {
-    SimulatedNode isolated = nodes.getLast();
-    Networks.isolate(simulation, isolated);
-    simulation.run(LONG);
-    assertThat(alive(isolated)).isEmpty();
-
-    simulation.network().rejoinAll();
-
-    assertThat(simulation.runUntil(() -> seeEachOther(nodes), SOON)).isPresent();
+    // By now, the nodes call their bootstrap peer only once per reconnect interval.
+    var met =
+        simulation.runUntil(
+            () -> Networks.alive(first.getFirst()).size() >= firstGroup, Duration.ofSeconds(26));
+    var merged = simulation.runUntil(() -> Networks.seeEachOther(nodes), Duration.ofSeconds(10));
+    assertThat(met).isPresent();
+    assertThat(merged).isPresent();
   }
 }
