@@ -33,7 +33,7 @@ public sealed interface ConnectionTimer {
    */
   record RedialDue(PkiId peer, long backOff) implements ConnectionTimer {}
 
-  /** The deadline for a message to be acknowledged. */
+  /** The time to check whether an unacknowledged message has reached its deadline. */
   record AckTimeout(long nonce, PkiId peer) implements ConnectionTimer {}
 
   /** The time to call {@link ConnectionListener#disconnected}. */

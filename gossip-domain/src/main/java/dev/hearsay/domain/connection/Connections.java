@@ -475,8 +475,7 @@ public final class Connections {
       case ConnectionTimer.DuplicateLinkTimeout(var peer) -> opening.closeDuplicate(peer, now);
       case ConnectionTimer.Disconnected(var peer) -> context.listener().disconnected(peer, now);
       case ConnectionTimer.RedialDue due -> dialer.redialDue(due, now);
-      case ConnectionTimer.AckTimeout(long nonce, var peer) ->
-          acks.complete(nonce, peer, "timed out", now);
+      case ConnectionTimer.AckTimeout due -> sender.checkAck(due, now);
     }
   }
 }

@@ -32,6 +32,12 @@ import java.util.Optional;
  */
 final class MessageSender {
 
+  /**
+   * A timer cannot be canceled, so it uses memory until it fires, however early the acknowledgment
+   * arrives. A longer timeout therefore takes several timers.
+   */
+  private static final Duration MAX_ACK_TIMER = Duration.ofSeconds(3);
+
   private final ConnectionContext context;
   private final Dialer dialer;
   private final PendingAcks acks;
@@ -199,12 +205,26 @@ final class MessageSender {
       return;
     }
     long nonce = newNonce(peer);
-    acks.add(nonce, peer, token);
-    context.schedule(timeout, new AckTimeout(nonce, peer));
+    acks.add(nonce, peer, token, timeout, now);
+    scheduleCheck(new AckTimeout(nonce, peer), timeout);
     GossipMessage numbered =
         new GossipMessage(nonce, message.channel(), message.tag(), message.content());
     send(target, numbered, now)
         .ifPresent(reason -> acks.complete(nonce, peer, "not sent: " + reason, now));
+  }
+
+  /** Fails a pending message if its deadline has passed, and otherwise checks it again later. */
+  void checkAck(AckTimeout timer, Now now) {
+    Duration left = acks.timeLeft(timer.nonce(), timer.peer(), now);
+    if (left.isPositive()) {
+      scheduleCheck(timer, left);
+    } else {
+      acks.complete(timer.nonce(), timer.peer(), "timed out", now);
+    }
+  }
+
+  private void scheduleCheck(AckTimeout timer, Duration left) {
+    context.schedule(left.compareTo(MAX_ACK_TIMER) < 0 ? left : MAX_ACK_TIMER, timer);
   }
 
   private long newNonce(PkiId peer) {

@@ -4,6 +4,7 @@ package dev.hearsay.domain.connection;
 import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.time.Now;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +18,11 @@ final class PendingAcks {
 
   private record Key(long nonce, PkiId peer) {}
 
+  private record Pending(long token, long sentNanos, Duration timeout) {}
+
   private final ConnectionListener listener;
   private final int limit;
-  private final Map<Key, Long> tokens = new LinkedHashMap<>();
+  private final Map<Key, Pending> messages = new LinkedHashMap<>();
 
   PendingAcks(ConnectionListener listener, int limit) {
     this.listener = listener;
@@ -27,15 +30,15 @@ final class PendingAcks {
   }
 
   boolean isFull() {
-    return tokens.size() >= limit;
+    return messages.size() >= limit;
   }
 
   ResourceUsage usage() {
-    return new ResourceUsage("pending acknowledgments", tokens.size(), limit);
+    return new ResourceUsage("pending acknowledgments", messages.size(), limit);
   }
 
   boolean contains(long nonce, PkiId peer) {
-    return tokens.containsKey(new Key(nonce, peer));
+    return messages.containsKey(new Key(nonce, peer));
   }
 
   /**
@@ -43,8 +46,16 @@ final class PendingAcks {
    *
    * @param token the identifier that is passed to the listener when the message is completed
    */
-  void add(long nonce, PkiId peer, long token) {
-    tokens.put(new Key(nonce, peer), token);
+  void add(long nonce, PkiId peer, long token, Duration timeout, Now now) {
+    messages.put(new Key(nonce, peer), new Pending(token, now.elapsedNanos(), timeout));
+  }
+
+  /** Returns the time until a message's deadline, or zero if it is not pending. */
+  Duration timeLeft(long nonce, PkiId peer, Now now) {
+    Pending pending = messages.get(new Key(nonce, peer));
+    return pending == null
+        ? Duration.ZERO
+        : pending.timeout().minus(now.since(pending.sentNanos()));
   }
 
   /**
@@ -54,21 +65,21 @@ final class PendingAcks {
    * @param error the reason for the failure; empty on success
    */
   void complete(long nonce, PkiId peer, String error, Now now) {
-    Long token = tokens.remove(new Key(nonce, peer));
-    if (token != null) {
-      listener.acknowledged(token, peer, error, now);
+    Pending pending = messages.remove(new Key(nonce, peer));
+    if (pending != null) {
+      listener.acknowledged(pending.token(), peer, error, now);
     }
   }
 
   /** Completes all pending messages that were sent to a peer. */
   void completeAll(PkiId peer, String error, Now now) {
-    List.copyOf(tokens.keySet()).stream()
+    List.copyOf(messages.keySet()).stream()
         .filter(key -> key.peer().equals(peer))
         .forEach(key -> complete(key.nonce(), key.peer(), error, now));
   }
 
   /** Completes all pending messages. */
   void completeAll(String error, Now now) {
-    List.copyOf(tokens.keySet()).forEach(key -> complete(key.nonce(), key.peer(), error, now));
+    List.copyOf(messages.keySet()).forEach(key -> complete(key.nonce(), key.peer(), error, now));
   }
 }

@@ -18,6 +18,8 @@ import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.port.LinkEnd;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AcknowledgementsTest {
 
@@ -117,6 +119,20 @@ class AcknowledgementsTest {
 
     assertThat(node.listener.reports)
         .containsExactly("proved ann@Org1", "acknowledged 5 ann 'timed out'");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {2, 2_999, 3_000, 3_001, 6_000, 100_007})
+  void timeoutOfAnyLengthIsPunctual(long millis) {
+    node.openInbound(ANN);
+    node.connections.sendAcked(
+        ConnectionsFixture.addressOf(ANN), 5, privateData(), Duration.ofMillis(millis), node.now());
+
+    node.advance(Duration.ofMillis(millis - 1));
+    assertThat(node.listener.reports).containsExactly("proved ann@Org1");
+
+    node.advance(Duration.ofMillis(1));
+    assertThat(node.listener.reports).endsWith("acknowledged 5 ann 'timed out'");
   }
 
   @Test
