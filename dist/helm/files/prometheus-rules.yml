@@ -193,6 +193,9 @@ groups:
         expr: >-
           sum by (job, instance, reason) (increase(gossip_rejections_total{reason=~"NOT_STORED|STORE_FAILED"}[10m]))
           > 0
+          or label_replace(
+            sum by (job, instance) (increase(gossip_private_data_crypto_failure_timestamp_seconds[10m])) > 0,
+            "reason", "CRYPTO_ADAPTER_FAILED", "", "")
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} cannot store private data: {{ $labels.reason }}"

@@ -63,7 +63,7 @@ public final class HandshakeVerifier {
         case IdentityVerdict.Valid valid -> verifyClaim(claim, valid.identity(), first, info, wall);
       };
     } catch (AdapterException failure) {
-      return new Rejected(Rejection.OVERLOADED, failure.getMessage());
+      return new Rejected(Rejection.CRYPTO_ADAPTER_FAILED, failure.getMessage());
     }
   }
 

@@ -92,6 +92,8 @@ public enum Rejection {
   OVERLOADED,
 
   // ---- Verify ----
+  /** The crypto adapter threw an exception, so the input could not be verified. */
+  CRYPTO_ADAPTER_FAILED,
   /** No trusted organization accepts the identity. */
   INVALID_IDENTITY,
   /** The identity's organization is not trusted. */

@@ -14,7 +14,10 @@ public enum Metric {
       "gossip_leader_election_standing_in", "1 if this node fetches blocks in place of the leader"),
   WATCHING_ORDERER(
       "gossip_orderer_watching",
-      "1 if this follower is connected to an orderer that has no new block");
+      "1 if this follower is connected to an orderer that has no new block"),
+  PRIVATE_DATA_CRYPTO_FAILURE(
+      "gossip_private_data_crypto_failure_timestamp_seconds",
+      "when the crypto adapter's failure last made this node refuse private data, or 0");
 
   /** An optional capability of a {@link GossipMetrics} listener, with the same threading rules. */
   public interface Sink {

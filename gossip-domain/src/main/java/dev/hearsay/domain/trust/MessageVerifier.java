@@ -25,8 +25,8 @@ import java.util.Optional;
  * secret's signature. For a block, it checks that the channel's policy is satisfied. The verifier
  * is stateless and is called outside the node loop.
  *
- * <p>If the crypto adapter fails, the input is rejected as {@code OVERLOADED}, which does not count
- * against the sender. Gossip repeats its messages and pulls missing blocks later.
+ * <p>If the crypto adapter fails, the input is rejected as {@code CRYPTO_ADAPTER_FAILED}, which
+ * does not count against the sender. Gossip repeats its messages and pulls missing blocks later.
  */
 public final class MessageVerifier {
 
@@ -50,10 +50,7 @@ public final class MessageVerifier {
     try {
       return verifyMessage(request, wall, secretVerified);
     } catch (AdapterException failure) {
-      // After a configuration update, an overload would let the author remain in the channel.
-      boolean isOfReader = request.signer() instanceof MessageCheck.Signer.Reader;
-      return new Failed<>(
-          isOfReader ? Rejection.READERS_RULE_NOT_MET : Rejection.OVERLOADED, failure.getMessage());
+      return new Failed<>(Rejection.CRYPTO_ADAPTER_FAILED, failure.getMessage());
     }
   }
 
@@ -84,7 +81,7 @@ public final class MessageVerifier {
             new Failed<>(isEarly(check) ? Rejection.EARLY_BLOCK : Rejection.BAD_BLOCK, detail);
       };
     } catch (AdapterException failure) {
-      return new Failed<>(Rejection.OVERLOADED, failure.getMessage());
+      return new Failed<>(Rejection.CRYPTO_ADAPTER_FAILED, failure.getMessage());
     }
   }
 

@@ -250,7 +250,7 @@ public final class StateTransferResponder {
       case Completed.NotReader(PkiId peer, ChannelId channel) ->
           rejections.add(Rejection.READERS_RULE_NOT_MET, peer, channel + ": a block range request");
       case Completed.Unchecked failed ->
-          rejections.add(Rejection.OVERLOADED, failed.requester(), failed.detail());
+          rejections.add(Rejection.CRYPTO_ADAPTER_FAILED, failed.requester(), failed.detail());
     }
     startReads(now);
   }

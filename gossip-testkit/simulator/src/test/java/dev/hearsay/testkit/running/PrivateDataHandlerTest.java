@@ -33,6 +33,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.PrivateDataDigest;
 import dev.hearsay.domain.message.Content.PrivateDataElement;
@@ -43,6 +44,8 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.policy.Policy;
 import dev.hearsay.domain.policy.Principal;
+import dev.hearsay.domain.port.ForwardingCryptoService;
+import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.TransientStore;
 import dev.hearsay.domain.port.TransientStore.Lifetime;
 import dev.hearsay.domain.port.TransientStore.Purge;
@@ -86,6 +89,7 @@ class PrivateDataHandlerTest {
       EnumSet.of(
           Rejection.BAD_COLLECTION,
           Rejection.COLLECTION_RULE_NOT_MET,
+          Rejection.CRYPTO_ADAPTER_FAILED,
           Rejection.MISSING_PART,
           Rejection.NOT_STORED,
           Rejection.STORE_FAILED,
@@ -295,6 +299,23 @@ class PrivateDataHandlerTest {
     assertRefused("{\"failures\":{\"store failed\":1}}", push(CHANNEL, data("tx1", "content")));
     assertThat(request(endorser, digest("tx1", 9, 3))).isEmpty();
     assertThat(rejections()).containsExactly(Rejection.STORE_FAILED, Rejection.STORE_FAILED);
+  }
+
+  @Test
+  void aFailureOfTheCryptoAdapterHasItsOwnReasonAndHidesItsDetails() throws InterruptedException {
+    MessageCryptoService down =
+        new ForwardingCryptoService(nodes.cryptoOf(keeper)) {
+          @Override
+          public boolean isReader(ChannelId channel, ConnectionInfo peer) {
+            throw new IllegalStateException("kms.internal is down");
+          }
+        };
+    closer.register(PrivateDataHandler.start(keeper, down, store, new TextFormat(), RETENTION));
+
+    assertRefused(
+        "{\"failures\":{\"crypto adapter failed\":1}}", push(CHANNEL, data("tx1", "content")));
+    assertThat(request(endorser, digest("tx1", 9, 3))).isEmpty();
+    assertThat(rejections()).hasSize(2).containsOnly(Rejection.CRYPTO_ADAPTER_FAILED);
   }
 
   /** Runs only its first task by itself, so a ledger that waits for a later task times out. */

@@ -22,8 +22,9 @@ final class SeedsReport {
 
   /**
    * Reasons of {@code PrivateDataHandler}, which runs above a node and not in simulations; of
-   * orderers that change, which those of simulated channels do not; and of an application that
-   * sends without waiting, which no scenario does.
+   * orderers that change, which those of simulated channels do not; of an application that sends
+   * without waiting, which no scenario does; and of a crypto adapter that throws, which the
+   * simulated one cannot.
    */
   private static final Set<Rejection> NOT_SIMULATED =
       EnumSet.of(
@@ -32,6 +33,7 @@ final class SeedsReport {
           Rejection.COLLECTION_RULE_NOT_MET,
           Rejection.NOT_STORED,
           Rejection.STORE_FAILED,
+          Rejection.CRYPTO_ADAPTER_FAILED,
           Rejection.TOO_MANY_PENDING_ACKS);
 
   private final Map<FaultKind, Long> faults = new EnumMap<>(FaultKind.class);

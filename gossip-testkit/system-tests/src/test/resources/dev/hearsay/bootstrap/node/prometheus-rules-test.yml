@@ -25,6 +25,21 @@ tests:
     promql_expr_test:
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 1h}
 
+  - name: a crypto failure is critical only if it refuses private data
+    interval: 1m
+    input_series:
+      - {series: 'gossip_rejections_total{job="a", instance="refusing", reason="CRYPTO_ADAPTER_FAILED"}', values: '0x25 1x35'}
+      - {series: 'gossip_private_data_crypto_failure_timestamp_seconds{job="a", instance="refusing", channel="c"}', values: '0x25 1800000000x35'}
+      - {series: 'gossip_rejections_total{job="a", instance="other", reason="CRYPTO_ADAPTER_FAILED"}', values: '0x25 1x35'}
+      - {series: 'gossip_private_data_crypto_failure_timestamp_seconds{job="a", instance="other", channel="c"}', values: '0x60'}
+      - {series: 'gossip_private_data_crypto_failure_timestamp_seconds{job="a", instance="restarted", channel="c"}', values: '1800000000x25 0x35'}
+    promql_expr_test:
+      - expr: count by (alertname, instance, reason) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="HearsayPrivateDataRefused", instance="refusing", reason="CRYPTO_ADAPTER_FAILED"}', value: 1}
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 1h}
+
   - name: a node stops responding, and its peers declare it dead
     interval: 1m
     input_series:

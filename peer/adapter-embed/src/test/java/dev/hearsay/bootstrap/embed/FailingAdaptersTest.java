@@ -26,21 +26,25 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.TagRules;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.Metric;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.ledger.FabricPrivateDataFormat;
+import dev.hearsay.metrics.PrometheusGossipMetrics;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
 import dev.hearsay.testkit.memory.MemoryOrderer;
 import dev.hearsay.testkit.memory.MemoryOrderers;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -294,7 +298,9 @@ final class FailingAdaptersTest {
   private void refusesARequestForPrivateData() {
     EmbeddedNode peer = startPeer();
     BcCrypto crypto = crypto(1);
-    EmbeddedNode node = closer.register(faulty(crypto).channel(network.genesis()).start());
+    PrometheusGossipMetrics metrics = new PrometheusGossipMetrics();
+    EmbeddedNode node =
+        closer.register(faulty(crypto).metrics(metrics).channel(network.genesis()).start());
     closer.register(
         PrivateDataHandler.start(
             node.service(),
@@ -315,6 +321,9 @@ final class FailingAdaptersTest {
 
     awaitReport();
     assertThat(node.termination().toCompletableFuture()).isNotDone();
+    String alertSource = Metric.PRIVATE_DATA_CRYPTO_FAILURE.seriesName();
+    GaugeSnapshot failure = (GaugeSnapshot) metrics.registry().scrape(alertSource::equals).get(0);
+    assertThat(failure.getDataPoints().getFirst().getValue()).isPositive();
   }
 
   private void joinFailsAndCanBeRepeated() {
@@ -421,6 +430,9 @@ final class FailingAdaptersTest {
         .untilAsserted(() ->
             assertThat(log.lines())
                 .anyMatch(line -> !line.startsWith("INFO") && line.contains(text)));
+    assertThat(log.lines())
+        .filteredOn(line -> line.contains("rejected data from") && line.contains(outage()))
+        .allMatch(line -> line.contains(Rejection.CRYPTO_ADAPTER_FAILED.words()));
   }
 
   private void awaitBlocks(EmbeddedNode node, Long... numbers) {

@@ -27,7 +27,9 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.policy.Signers;
+import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.Metric;
 import dev.hearsay.domain.port.TransientStore;
 import dev.hearsay.domain.port.TransientStore.Lifetime;
 import dev.hearsay.domain.port.TransientStore.Outcome;
@@ -198,13 +200,19 @@ public final class PrivateDataHandler implements AutoCloseable {
     try {
       if (service.view().channel(channel).isEmpty()) {
         refuse(message, Rejection.UNKNOWN_CHANNEL, "channel '" + channel + "'");
-      } else if (!crypto.isReader(channel, message.from())) {
+      } else if (!AdapterException.call(
+          crypto, "isReader", () -> crypto.isReader(channel, message.from()))) {
         refuse(message, Rejection.READERS_RULE_NOT_MET, "channel '" + channel + "'");
       } else if (message.content() instanceof PrivateDataMessage(PrivatePayload payload)) {
         keep(message, channel, payload);
       } else if (message.content() instanceof RemotePrivateDataRequest(var digests)) {
         respond(message, elements(message.from(), channel, digests));
       }
+    } catch (AdapterException failure) {
+      // The count of rejections does not show whether the failure affects private data.
+      Metric.PRIVATE_DATA_CRYPTO_FAILURE.report(
+          service.metrics(), channel, clock.get().wall().getEpochSecond());
+      refuse(message, Rejection.CRYPTO_ADAPTER_FAILED, failure.getMessage());
     } catch (RuntimeException failure) {
       refuse(message, Rejection.STORE_FAILED, failure.toString());
     }
@@ -251,9 +259,10 @@ public final class PrivateDataHandler implements AutoCloseable {
     if (message.content() instanceof RemotePrivateDataRequest) {
       respond(message, List.of());
     } else {
-      // The details of a store failure include local file paths, which other peers should not see.
-      message.acknowledge(
-          reason == Rejection.STORE_FAILED ? reason.words() : reason.explained(detail));
+      // An exception's text can include local paths and hosts, which other peers should not see.
+      boolean isException =
+          reason == Rejection.STORE_FAILED || reason == Rejection.CRYPTO_ADAPTER_FAILED;
+      message.acknowledge(isException ? reason.words() : reason.explained(detail));
     }
   }
 
@@ -278,7 +287,8 @@ public final class PrivateDataHandler implements AutoCloseable {
   private List<PrivateDataElement> elements(
       ConnectionInfo from, ChannelId channel, List<PrivateDataDigest> digests) {
     long begin = clock.get().elapsedNanos();
-    Signers signer = crypto.signer(channel, from.peer());
+    Signers signer =
+        AdapterException.call(crypto, "signer", () -> crypto.signer(channel, from.peer()));
     List<PrivateDataElement> elements = new ArrayList<>();
     long bytes = 0;
     int denied = 0;
@@ -328,7 +338,8 @@ public final class PrivateDataHandler implements AutoCloseable {
   private boolean isEntitled(Signers signer, PrivatePayload data) {
     return format
         .collection(data.collectionConfigs(), data.collection())
-        .filter(collection -> collection.admits(signer))
+        .filter(
+            collection -> AdapterException.call(crypto, "signer", () -> collection.admits(signer)))
         .isPresent();
   }
 
