@@ -346,7 +346,8 @@ public final class PullEngine {
       rejections.add(Rejection.TOO_MANY_ELEMENTS, from, "a name of " + name.length() + " bytes");
       return;
     }
-    if (active.wants(name) || mediator.wants(name, from, now)) {
+    if (mediator.mayAsk(name, from.peer().pkiId(), now)
+        && (active.wants(name) || mediator.wants(name, from, now))) {
       active.offer(name, owner);
     }
   }

@@ -66,6 +66,11 @@ public interface PullMediator {
    */
   boolean wants(Bytes digest, ConnectionInfo owner, Now now);
 
+  /** Returns whether a peer may be asked for an item, even one that the round already wants. */
+  default boolean mayAsk(Bytes digest, PkiId owner, Now now) {
+    return true;
+  }
+
   /**
    * Called when a peer answers this node's {@code hello} message with a list of digests.
    *

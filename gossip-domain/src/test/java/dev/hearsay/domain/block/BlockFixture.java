@@ -194,6 +194,10 @@ public final class BlockFixture {
     public Duration checkDuration = Duration.ofMillis(1);
     public Duration readDuration = Duration.ofMillis(1);
     public boolean overloaded;
+
+    /** Whether the crypto adapter throws for the blocks of a sender. */
+    public Predicate<PkiId> adapterFailsFor = sender -> false;
+
     public boolean connected = true;
 
     /** The blocks that are still being sent to every peer. */
@@ -389,8 +393,15 @@ public final class BlockFixture {
       VerificationResult<VerifiedBlock> result =
           overloaded
               ? new VerificationResult.Failed<>(Rejection.OVERLOADED, "")
-              : verifier.verify(check);
+              : verifyUnlessAdapterFails(check, from);
       time.after(checkDuration, later -> callback.accept(result, later));
+    }
+
+    private VerificationResult<VerifiedBlock> verifyUnlessAdapterFails(
+        BlockCheck check, PkiId from) {
+      return adapterFailsFor.test(from)
+          ? new VerificationResult.Failed<>(Rejection.CRYPTO_ADAPTER_FAILED, "")
+          : verifier.verify(check);
     }
 
     private void happened(BlockEvent event, Now now) {

@@ -256,6 +256,7 @@ public final class ChannelBlocks {
   /** Another copy may have passed first, and valid signatures do not rule out a fork. */
   private void passed(VerifiedBlock block, Copy copy, Duration sinceArrival, Now now) {
     long number = block.number();
+    gate.unverified().remove(copy.from());
     if (delivered.isPast(number)) {
       reports.rejected(gate.rejectionOfKnown(number), copy.from(), number);
       fetcher.duplicateVerified(number, now);

@@ -17,6 +17,7 @@ import dev.hearsay.domain.block.state.BlockGate;
 import dev.hearsay.domain.block.state.DeliveredBlocks;
 import dev.hearsay.domain.block.state.PendingBlocks;
 import dev.hearsay.domain.block.state.PendingBlocks.Copy;
+import dev.hearsay.domain.block.state.UnverifiedSenders;
 import dev.hearsay.domain.block.transfer.StateTransfer;
 import dev.hearsay.domain.block.transfer.TransferPeers;
 import dev.hearsay.domain.connection.NodeServices;
@@ -48,6 +49,8 @@ import java.util.function.Supplier;
  *   <li>Blocks that the {@link BlockGate} would reject are not requested.
  *   <li>Blocks that are already {@linkplain MissingBlocks#isInTransit in transit} are not
  *       requested.
+ *   <li>If the crypto adapter has failed on a peer's block, {@link UnverifiedSenders} limits the
+ *       requests to that peer.
  *   <li>Blocks are skipped once {@link LostBlockDetector} concludes that no peer has them, unless
  *       the lowest of them is arriving.
  * </ul>
@@ -99,7 +102,7 @@ public final class BlockFetcher {
     this.requests = new BlockRequests(gate.lookAhead(), services.messenger());
     this.largePushes = new LargePushDetector(context, requests);
     this.missing = new MissingBlocks(context, requests, largePushes, this::gapTimeout);
-    TransferPeers ranges = new TransferPeers(peers, gate.oversized(), services.randomness());
+    TransferPeers ranges = new TransferPeers(peers, gate, services.randomness());
     this.lost = new LostBlockDetector(context, ranges);
     this.stateTransfer = new StateTransfer(context, ranges, missing, requests, receiver);
     PullTopic topic = PullTopic.blocksOf(context.channel());
@@ -155,11 +158,15 @@ public final class BlockFetcher {
 
   /**
    * Called when a copy of a block is rejected. If the copy was invalid, the block is immediately
-   * requested from another peer. If the copy was rejected only because it arrived too early or the
-   * node was overloaded, the block simply remains missing.
+   * requested from another peer. If the copy was rejected only because it arrived too early, the
+   * node was overloaded or the crypto adapter failed, the block simply remains missing.
    */
   public void rejected(Copy copy, Rejection reason, Now now) {
-    if (reason == Rejection.OVERLOADED || reason == Rejection.EARLY_BLOCK) {
+    boolean isUnverified = reason == Rejection.CRYPTO_ADAPTER_FAILED;
+    if (isUnverified) {
+      gate.unverified().add(copy.from(), now);
+    }
+    if (isUnverified || reason == Rejection.OVERLOADED || reason == Rejection.EARLY_BLOCK) {
       pull.dropped(BlockName.of(copy.number()), now);
     } else {
       pull.rejected(BlockName.of(copy.number()), now);
@@ -223,6 +230,7 @@ public final class BlockFetcher {
    * See {@code SlowTransfersTest} and {@code OVERSIZED_RESPONSES}.
    */
   public void disconnected(PkiId peer, Now now) {
+    gate.unverified().remove(peer);
     boolean wasExpected = requests.disconnected(peer);
     if (wasExpected) {
       gate.lookAhead().interrupted();

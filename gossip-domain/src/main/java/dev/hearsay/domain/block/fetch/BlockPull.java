@@ -12,6 +12,7 @@ import dev.hearsay.domain.block.state.DeliveredBlocks;
 import dev.hearsay.domain.block.state.LookAhead;
 import dev.hearsay.domain.block.state.OversizedBlocks;
 import dev.hearsay.domain.block.state.PendingBlocks;
+import dev.hearsay.domain.block.state.UnverifiedSenders;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.id.BlockNumbers;
@@ -76,6 +77,7 @@ final class BlockPull implements PullMediator {
   private final ChannelId channel;
   private final int maxBlockBytes;
   private final OversizedBlocks oversized;
+  private final UnverifiedSenders unverified;
   private final int maxNames;
   private final int inFlightLimit;
   private final MessageCodec codec;
@@ -102,6 +104,7 @@ final class BlockPull implements PullMediator {
     this.channel = context.channel();
     this.maxBlockBytes = context.settings().checks().maxBlockBytes();
     this.oversized = context.gate().oversized();
+    this.unverified = context.gate().unverified();
     this.maxNames = context.settings().pull().limits().maxDigests();
     this.inFlightLimit = Math.max(1, context.settings().checks().maxNumbers() / 2);
     this.codec = context.services().codec();
@@ -157,6 +160,13 @@ final class BlockPull implements PullMediator {
         && !rejectIfOversized(owner.peer().pkiId(), number.getAsLong())
         && !requests.hasFailed(owner.peer().pkiId(), number.getAsLong(), now)
         && ++offered <= lookAhead.offers();
+  }
+
+  @Override
+  public boolean mayAsk(Bytes digest, PkiId owner, Now now) {
+    return !unverified.contains(owner)
+        || BlockName.parse(digest).stream()
+            .allMatch(number -> unverified.mayAsk(owner, number, now));
   }
 
   /**

@@ -20,6 +20,7 @@ public final class BlockGate {
   private final PendingBlocks pending;
   private final BlockStore store;
   private final LookAhead lookAhead;
+  private final UnverifiedSenders unverified;
   private BlockAdmission admission = BlockAdmission.ALL;
 
   public BlockGate(
@@ -33,6 +34,7 @@ public final class BlockGate {
     this.pending = pending;
     this.store = store;
     this.lookAhead = new LookAhead(memory);
+    this.unverified = new UnverifiedSenders(delivered);
   }
 
   /** Sets which blocks are accepted, and returns whether the new setting is more permissive. */
@@ -55,6 +57,11 @@ public final class BlockGate {
   /** Returns the copies that are too large, and should not be requested again. */
   public OversizedBlocks oversized() {
     return oversized;
+  }
+
+  /** Returns the peers whose latest block made the crypto adapter fail. */
+  public UnverifiedSenders unverified() {
+    return unverified;
   }
 
   /** Returns the detail with which to report a peer's copy that was not admitted. */

@@ -6,7 +6,9 @@ import static dev.hearsay.domain.id.BlockNumbers.lower;
 
 import dev.hearsay.domain.block.BlockPeers;
 import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.block.state.BlockGate;
 import dev.hearsay.domain.block.state.OversizedBlocks;
+import dev.hearsay.domain.block.state.UnverifiedSenders;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
@@ -39,6 +41,7 @@ public final class TransferPeers {
 
   private final BlockPeers peers;
   private final OversizedBlocks oversized;
+  private final UnverifiedSenders unverified;
   private final Randomness randomness;
   private final Map<PkiId, TransferPeer> known = new LinkedHashMap<>();
 
@@ -52,9 +55,10 @@ public final class TransferPeers {
   /** A request to send. */
   record Target(Reachable peer, RemoteStateRequest range) {}
 
-  public TransferPeers(BlockPeers peers, OversizedBlocks oversized, Randomness randomness) {
+  public TransferPeers(BlockPeers peers, BlockGate gate, Randomness randomness) {
     this.peers = peers;
-    this.oversized = oversized;
+    this.oversized = gate.oversized();
+    this.unverified = gate.unverified();
     this.randomness = randomness;
   }
 
@@ -71,7 +75,8 @@ public final class TransferPeers {
     }
     return anyOf(suitable, peer -> inFlight.sentTo(peer.pkiId()).isEmpty())
         .map(peer -> {
-          long span = lower(of(peer).span(), lower(limit, missing.to() - missing.from()) - 1);
+          long longest = unverified.contains(peer.pkiId()) ? 0 : of(peer).span();
+          long span = lower(longest, lower(limit, missing.to() - missing.from()) - 1);
           return new Target(peer, new RemoteStateRequest(missing.from(), missing.from() + span));
         });
   }
@@ -138,6 +143,7 @@ public final class TransferPeers {
         above(gap.from()).stream()
             .filter(peer -> mayHaveBelow(end, peer, now) && of(peer).pauseLeft(now).isZero())
             .filter(peer -> !oversized.contains(peer.pkiId(), gap.from()))
+            .filter(peer -> unverified.mayAsk(peer.pkiId(), gap.from(), now))
             .sorted(rank)
             .toList();
     return ranked.stream().filter(peer -> rank.compare(peer, ranked.getFirst()) == 0).toList();

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.block.fetch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.domain.block.BlockFixture;
+import dev.hearsay.domain.block.BlockFixture.Node;
+import dev.hearsay.domain.message.Content;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What a node fetches while its crypto adapter throws, for all blocks or for one peer's. */
+class VerifierOutageTest {
+
+  /**
+   * The peers from which the node can fetch.
+   *
+   * @param isForeign whether they are in another organization, and so serve only ranges
+   */
+  record Sources(int count, int backlog, boolean isForeign) {}
+
+  /** A node that is behind all of its peers. */
+  private static final class Network {
+    final BlockFixture fixture = new BlockFixture();
+    final Node node = fixture.node("node");
+    final List<Node> peers;
+
+    Network(Sources sources) {
+      peers = IntStream.range(0, sources.count()).mapToObj(i -> fixture.node("peer" + i)).toList();
+      for (Node peer : peers) {
+        peer.has(LongStream.range(0, sources.backlog()).toArray());
+        LongStream.range(0, sources.backlog())
+            .forEach(number ->
+                peer.ledger.put(
+                    number,
+                    ((Content.DataMessage) fixture.block(number).content()).payload().block()));
+        (sources.isForeign() ? node.foreign : node.known).add(peer);
+        node.statedHeights.put(peer, (long) sources.backlog());
+      }
+      node.started();
+      if (sources.isForeign()) {
+        node.blocks.heightClaimedByOtherOrg(sources.backlog(), fixture.time.now());
+      } else {
+        node.blocks.heightClaimed(sources.backlog());
+      }
+    }
+
+    long millisUntilHeight(long height) {
+      long millis = 0;
+      for (; node.height() < height && millis < 60_000; millis += 10) {
+        fixture.advanceMillis(10);
+      }
+      return millis;
+    }
+  }
+
+  static Stream<Sources> sources() {
+    return Stream.of(1, 2, 8)
+        .flatMap(count ->
+            Stream.of(2, 20, 200)
+                .flatMap(backlog ->
+                    Stream.of(false, true)
+                        .map(isForeign -> new Sources(count, backlog, isForeign))));
+  }
+
+  @ParameterizedTest
+  @MethodSource("sources")
+  void outageCostsAtMostOneBlockPerPeerInThreeSeconds(Sources sources) {
+    Network network = new Network(sources);
+    network.node.adapterFailsFor = sender -> true;
+    network.fixture.advance(Duration.ofSeconds(20));
+    network.node.checks = 0;
+
+    network.fixture.advance(Duration.ofSeconds(60));
+
+    // Pull and state transfer may both ask before the first answer has failed.
+    assertThat(network.node.checks).isBetween(1, sources.count() * 20 + 15);
+  }
+
+  @ParameterizedTest
+  @MethodSource("sources")
+  void blocksFlowWithinTenSecondsOfTheRecovery(Sources sources) {
+    for (long outageMillis = 500; outageMillis < 200_000; outageMillis = outageMillis * 8 / 5) {
+      Network network = new Network(sources);
+      network.node.adapterFailsFor = sender -> true;
+      network.fixture.advanceMillis(outageMillis);
+
+      network.node.adapterFailsFor = sender -> false;
+
+      assertThat(network.millisUntilHeight(sources.backlog()))
+          .as("after %s ms", outageMillis)
+          .isLessThan(10_000);
+    }
+  }
+
+  static Stream<Sources> severalSources() {
+    return sources().filter(sources -> sources.count() > 1);
+  }
+
+  @ParameterizedTest
+  @MethodSource("severalSources")
+  void peerWhoseBlocksMakeTheAdapterThrowDoesNotHoldUpTheOthers(Sources sources) {
+    long healthyMillis = new Network(sources).millisUntilHeight(sources.backlog());
+    for (int faulty = 0; faulty < sources.count(); faulty++) {
+      Network network = new Network(sources);
+      network.node.adapterFailsFor = network.peers.get(faulty).identity.pkiId()::equals;
+
+      // The first request to that peer cannot be avoided.
+      assertThat(network.millisUntilHeight(sources.backlog())).isLessThan(healthyMillis + 1_000);
+    }
+  }
+}
