@@ -25,8 +25,9 @@ public final class Closer implements AutoCloseable {
    * Closes all resources, even if one of them fails. Closing twice has no effect. An interrupt is
    * deferred, so that it does not cut the remaining steps short.
    *
-   * @throws IllegalStateException if a resource could not be closed; the cause is the last failure
-   * @throws Error if closing a resource threw an error
+   * @throws IllegalStateException if a resource could not be closed; the cause is the first
+   *     failure, and later ones are suppressed
+   * @throws Error if closing a resource threw an error, which takes precedence over exceptions
    */
   @Override
   public void close() {
@@ -37,7 +38,14 @@ public final class Closer implements AutoCloseable {
       try {
         resources.pop().close();
       } catch (Exception | Error e) {
-        failure = failure instanceof Error ? failure : e;
+        if (failure == null) {
+          failure = e;
+        } else if (e instanceof Error && !(failure instanceof Error)) {
+          suppress(failure, e);
+          failure = e;
+        } else {
+          suppress(e, failure);
+        }
       }
     }
     if (wasInterrupted) {
@@ -52,13 +60,27 @@ public final class Closer implements AutoCloseable {
   }
 
   /**
-   * Closes all resources after {@code failure}, which the caller then throws. An exception from
+   * Closes all resources after {@code failure}, which the caller then throws. A failure from
    * closing is added to {@code failure} as suppressed, so that it does not hide the cause.
    */
   public void closeAfter(Throwable failure) {
     try {
       close();
-    } catch (IllegalStateException secondary) {
+    } catch (IllegalStateException | Error secondary) {
+      suppress(secondary, failure);
+    }
+  }
+
+  /** Closes one resource after {@code failure}, like {@link #closeAfter(Throwable)}. */
+  public static void closeAfter(Throwable failure, AutoCloseable resource) {
+    Closer closer = new Closer();
+    closer.register(resource);
+    closer.closeAfter(failure);
+  }
+
+  /** An adapter may throw the same instance twice, and a throwable cannot suppress itself. */
+  private static void suppress(Throwable secondary, Throwable failure) {
+    if (!secondary.equals(failure) && !failure.equals(secondary.getCause())) {
       failure.addSuppressed(secondary);
     }
   }

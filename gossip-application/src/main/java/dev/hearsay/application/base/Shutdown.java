@@ -49,8 +49,13 @@ public final class Shutdown {
   /** Releases the resources on a new thread, for a caller that the shutdown has to wait for. */
   public void runInBackground() {
     if (hasBegun.compareAndSet(false, true)) {
-      var ignored =
-          CompletableFuture.runAsync(this::release, task -> Threads.start("shutdown", task));
+      try {
+        var ignored =
+            CompletableFuture.runAsync(this::release, task -> Threads.start("shutdown", task));
+      } catch (OutOfMemoryError noThread) {
+        hasBegun.set(false); // The next caller releases the resources.
+        throw noThread;
+      }
     }
   }
 

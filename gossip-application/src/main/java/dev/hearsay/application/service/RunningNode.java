@@ -153,8 +153,8 @@ public final class RunningNode extends NodeApi implements GossipService {
       Arguments.requirePresent("maker", maker);
       Arguments.requireComplete("loop", loop);
       running = create(settings, self, ports, comm, runtime, maker, loop);
-    } catch (RuntimeException | Error refused) {
-      closeAfter(refused, ports.comm());
+    } catch (Throwable refused) {
+      Closer.closeAfter(refused, ports.comm());
       throw refused;
     }
     running.begin(comm);
@@ -202,23 +202,17 @@ public final class RunningNode extends NodeApi implements GossipService {
       comm.start(ingress);
     } catch (IllegalStateException alreadyStarted) {
       throw alreadyStarted; // The transport may belong to another node.
-    } catch (RuntimeException | Error refused) {
-      closeAfter(refused, ports.comm());
+    } catch (Throwable refused) {
+      Closer.closeAfter(refused, ports.comm());
       throw refused;
     }
     try {
       thread.start();
       listeners.start(() -> batch.join(), this::fail);
     } catch (OutOfMemoryError noThread) {
-      closeAfter(noThread, this);
+      Closer.closeAfter(noThread, this);
       throw noThread;
     }
-  }
-
-  private static void closeAfter(Throwable failure, AutoCloseable resource) {
-    Closer closer = new Closer();
-    closer.register(resource);
-    closer.closeAfter(failure);
   }
 
   private RunningNode(

@@ -66,4 +66,32 @@ class CloserTest {
         .extracting(Throwable::getCause)
         .containsExactly(whileClosing);
   }
+
+  @Test
+  void firstFailureIsThrownAndLaterOnesAreSuppressed() {
+    RuntimeException first = new RuntimeException("first");
+    RuntimeException second = new RuntimeException("second");
+    closer.register(() -> {
+      throw second;
+    });
+    closer.register(() -> {
+      throw first;
+    });
+
+    assertThatThrownBy(closer::close).cause().isSameAs(first);
+    assertThat(first.getSuppressed()).containsExactly(second);
+  }
+
+  @Test
+  void errorWhileClosingDoesNotHideTheEarlierFailure() {
+    RuntimeException earlier = new RuntimeException("could not start");
+    Error error = new NoClassDefFoundError("planted");
+    closer.register(() -> {
+      throw error;
+    });
+
+    closer.closeAfter(earlier);
+
+    assertThat(earlier.getSuppressed()).containsExactly(error);
+  }
 }
