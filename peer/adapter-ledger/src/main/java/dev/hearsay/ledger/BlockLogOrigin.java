@@ -2,6 +2,7 @@
 
 package dev.hearsay.ledger;
 
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.ForeignChainException;
 import dev.hearsay.application.commit.JoinBlock;
@@ -89,8 +90,8 @@ final class BlockLogOrigin {
       try {
         check(ledger);
         return withHistory(ledger);
-      } catch (RuntimeException unusable) {
-        ledger.close();
+      } catch (Throwable unusable) {
+        Closer.closeAfter(unusable, ledger);
         throw unusable;
       }
     } catch (UncheckedIOException e) {

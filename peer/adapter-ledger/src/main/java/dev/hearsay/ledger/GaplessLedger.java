@@ -2,6 +2,7 @@
 
 package dev.hearsay.ledger;
 
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.ledger.FileNames;
 import dev.hearsay.application.ledger.UnusableBlockLogException;
@@ -69,8 +70,8 @@ final class GaplessLedger implements Ledger {
       BlockLog.delete(copy);
       BlockLog.delete(unfinished);
       start(start);
-    } catch (RuntimeException failure) {
-      log.close();
+    } catch (Throwable failure) {
+      Closer.closeAfter(failure, log);
       throw failure;
     }
   }

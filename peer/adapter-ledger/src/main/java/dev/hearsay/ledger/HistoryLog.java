@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.ledger;
 
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.ledger.FileNames;
 import dev.hearsay.application.ledger.UnusableBlockLogException;
@@ -127,8 +128,8 @@ final class HistoryLog implements AutoCloseable {
     Run opened;
     try {
       opened = new Run(log, openAudit(log, end), end);
-    } catch (RuntimeException failure) {
-      log.close();
+    } catch (Throwable failure) {
+      Closer.closeAfter(failure, log);
       throw failure;
     }
     run = opened;

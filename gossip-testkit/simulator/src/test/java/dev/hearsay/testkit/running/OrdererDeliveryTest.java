@@ -22,13 +22,18 @@ import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.DeliveryEnd;
+import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryOrderer;
 import dev.hearsay.testkit.memory.MemoryOrderers;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,6 +108,34 @@ class OrdererDeliveryTest {
               LongStream.rangeClosed(1, 201).mapToObj(log::read).map(block -> block.orElseThrow()))
           .containsExactlyElementsOf(chain.subList(0, 201));
     }
+  }
+
+  @Test
+  void clientIsClosedEvenIfItCannotCancelADelivery() {
+    Set<String> calls = ConcurrentHashMap.newKeySet();
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          calls.add(method.getName());
+          if (method.getName().equals("cancel")) {
+            throw new UnsupportedOperationException("planted");
+          }
+          return null;
+        };
+    OrdererClient client =
+        (OrdererClient)
+            Proxy.newProxyInstance(
+                OrdererClient.class.getClassLoader(),
+                new Class<?>[] {OrdererClient.class},
+                handler);
+    OrdererDelivery delivery =
+        new OrdererDelivery(
+            alice, nodes.cryptoOf(alice), client, DeliverySettings.defaults(), false);
+    delivery.start(follow(alice, BlockSink.counting(1)), () -> configured);
+    awaitUntil(() -> calls.contains("deliver"));
+
+    assertThatThrownBy(delivery::close).hasRootCauseMessage("planted");
+
+    assertThat(calls).contains("close");
   }
 
   @Test

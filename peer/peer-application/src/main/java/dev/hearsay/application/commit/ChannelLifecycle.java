@@ -202,10 +202,14 @@ public final class ChannelLifecycle {
 
   /** Closes the ledger. Call this only after {@link #detach} or {@link #leave} has completed. */
   public void close() {
-    loop.call(scope::close);
-    loop.cancelTimers();
-    historyLoop.cancelTimers();
-    committer.close();
+    try (committer) {
+      try {
+        loop.call(scope::close);
+      } finally {
+        loop.cancelTimers();
+        historyLoop.cancelTimers();
+      }
+    }
   }
 
   private CompletionStage<Void> onLoop(Supplier<CompletionStage<Void>> transition) {

@@ -101,13 +101,28 @@ public final class ChannelManager implements AutoCloseable {
 
   private ChannelLifecycle open(JoinBlock start, CommitPorts ports, boolean canFetchFromOutside) {
     Committer committer = Committer.open(start, ports, new CommitWarningLog(start.channel()));
+    try {
+      checkMembership(start, committer, ports, canFetchFromOutside);
+      return new ChannelLifecycle(
+          start,
+          committer,
+          new ThreadLoop("channel-" + start.channel(), threads),
+          new ThreadLoop("history-" + start.channel(), threads),
+          this::fail);
+    } catch (Throwable unusable) {
+      Closer.closeAfter(unusable, committer);
+      throw unusable;
+    }
+  }
+
+  private static void checkMembership(
+      JoinBlock start, Committer committer, CommitPorts ports, boolean canFetchFromOutside) {
     if (!committer.isMember()) {
       OrgId org = ports.crypto().self().org();
       boolean wasRemoved = ports.ledgers().isOptional() && committer.isMember(start.config());
       // A channel without orderers never adds an organization.
       boolean mayBeAdded = canFetchFromOutside && !committer.orderers().orderers().isEmpty();
       if (!mayBeAdded && !wasRemoved) {
-        committer.close();
         throw new SetupException(
             "%s: %s is not a member of channel '%s'; use a newer configuration block, or start the node without this channel"
                 .formatted(start.source(), org, start.channel()));
@@ -127,12 +142,6 @@ public final class ChannelManager implements AutoCloseable {
             Long.toUnsignedString(committer.position().height() - 1));
       }
     }
-    return new ChannelLifecycle(
-        start,
-        committer,
-        new ThreadLoop("channel-" + start.channel(), threads),
-        new ThreadLoop("history-" + start.channel(), threads),
-        this::fail);
   }
 
   /** Dependent stages may close this manager, which they could not do on a channel's loop. */
@@ -193,8 +202,8 @@ public final class ChannelManager implements AutoCloseable {
     try {
       requireMemory();
       join(start, node, canFetchFromOutside);
-    } catch (RuntimeException | Error failed) {
-      remove(start.channel());
+    } catch (Throwable failed) {
+      Closer.closeAfter(failed, () -> remove(start.channel()));
       throw failed;
     }
   }

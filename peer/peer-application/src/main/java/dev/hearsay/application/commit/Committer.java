@@ -6,6 +6,7 @@ import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import static dev.hearsay.domain.id.BlockNumbers.lower;
 
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.history.ChannelLedger;
 import dev.hearsay.application.history.VerifiedBlocks;
@@ -140,8 +141,8 @@ public final class Committer implements ChannelLedger, AutoCloseable {
       Consumer<CommitWarning> warnings) {
     try {
       return new Committer(start, block, ports, ledger, warnings);
-    } catch (RuntimeException unusable) {
-      ledger.close();
+    } catch (Throwable unusable) {
+      Closer.closeAfter(unusable, ledger);
       throw unusable;
     }
   }
@@ -640,7 +641,8 @@ public final class Committer implements ChannelLedger, AutoCloseable {
   /** Closes the ledger. No node may pass blocks to this committer afterward. */
   @Override
   public void close() {
-    configurations.release();
-    ledger.close();
+    try (ledger) {
+      configurations.release();
+    }
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.delivery;
 
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.ledger.LedgerFollower;
 import dev.hearsay.application.ledger.ServiceGossip;
 import dev.hearsay.application.service.CommitService;
@@ -109,6 +110,8 @@ public final class ElectedDelivery implements AutoCloseable {
    */
   @Override
   public void close() {
-    withdrawals.keySet().forEach(this::withdraw);
+    Closer candidates = new Closer();
+    withdrawals.keySet().forEach(channel -> candidates.register(() -> withdraw(channel)));
+    candidates.close();
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.delivery;
 
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.ledger.LedgerFollower;
 import dev.hearsay.application.ledger.ServiceGossip;
 import dev.hearsay.application.service.GossipService;
@@ -138,7 +139,9 @@ public final class OrdererDelivery implements AutoCloseable {
   /** Stops fetching for all channels and closes the client. */
   @Override
   public void close() {
-    channels.keySet().forEach(this::stop);
-    client.close();
+    try (client;
+        Closer deliveries = new Closer()) {
+      channels.keySet().forEach(channel -> deliveries.register(() -> stop(channel)));
+    }
   }
 }

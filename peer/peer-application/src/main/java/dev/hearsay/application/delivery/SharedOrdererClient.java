@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.delivery;
 
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.delivery.ProbeListener;
@@ -136,7 +137,9 @@ public final class SharedOrdererClient implements AutoCloseable {
     @Override
     public void close() {
       listener = null;
-      numbers.keySet().forEach(this::cancel);
+      Closer deliveries = new Closer();
+      numbers.keySet().forEach(delivery -> deliveries.register(() -> cancel(delivery)));
+      deliveries.close();
     }
   }
 }

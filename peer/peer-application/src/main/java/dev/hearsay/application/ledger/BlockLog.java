@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.ledger;
 
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.ledger.BlockIndex.Entry;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
@@ -151,12 +152,12 @@ public final class BlockLog implements BlockSink, Ledger {
           BlockLog log = new BlockLog(file, disk, index, first, isLedger);
           log.resume(configures);
           return log;
-        } catch (IOException | RuntimeException | Error failure) {
-          index.close();
+        } catch (Throwable failure) {
+          Closer.closeAfter(failure, index);
           throw failure;
         }
-      } catch (IOException | RuntimeException | Error failure) {
-        disk.close();
+      } catch (Throwable failure) {
+        Closer.closeAfter(failure, disk);
         throw failure;
       }
     } catch (IOException failure) {

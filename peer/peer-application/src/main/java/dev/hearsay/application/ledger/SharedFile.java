@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.ledger;
 
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.platform.DurableFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -70,8 +71,8 @@ final class SharedFile implements AutoCloseable {
         DurableFiles.forceOrDelete(this.path);
       }
       this.forcing = DurableFiles.openForForcing(path);
-    } catch (IOException failure) {
-      main.close();
+    } catch (Throwable failure) {
+      Closer.closeAfter(failure, main);
       throw failure;
     }
   }
@@ -127,8 +128,8 @@ final class SharedFile implements AutoCloseable {
     try {
       file.lock(locking);
       return file;
-    } catch (IOException | RuntimeException failure) {
-      file.close();
+    } catch (Throwable failure) {
+      Closer.closeAfter(failure, file);
       throw failure;
     }
   }

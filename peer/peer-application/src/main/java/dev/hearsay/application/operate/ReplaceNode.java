@@ -85,8 +85,8 @@ public record ReplaceNode(
                 }
               });
       return new NodeGeneration(node, prepared.self(), prepared.port(), channels, own);
-    } catch (RuntimeException | Error e) {
-      own.close();
+    } catch (Throwable e) {
+      own.closeAfter(e);
       throw e;
     }
   }

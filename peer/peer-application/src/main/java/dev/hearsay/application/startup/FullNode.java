@@ -108,8 +108,8 @@ public final class FullNode implements ChannelHost, AutoCloseable {
         node = started;
       }
       return node;
-    } catch (RuntimeException | Error failure) {
-      services.close();
+    } catch (Throwable failure) {
+      services.closeAfter(failure);
       throw failure;
     }
   }
@@ -119,7 +119,7 @@ public final class FullNode implements ChannelHost, AutoCloseable {
     // A node that cannot be a leader never asks for a client.
     return startup.plan().delivery().leadership() == Leadership.NONE
         ? client
-        : services.register(new SharedOrdererClient(client.get()))::newView;
+        : new SharedOrdererClient(services.register(client.get()))::newView;
   }
 
   @InternalApi

@@ -86,8 +86,8 @@ public record NodeStartup(
   private static void closeOnFailure(FullNode node, Runnable step) {
     try {
       step.run();
-    } catch (RuntimeException | Error failure) {
-      node.close();
+    } catch (Throwable failure) {
+      Closer.closeAfter(failure, node);
       throw failure;
     }
   }

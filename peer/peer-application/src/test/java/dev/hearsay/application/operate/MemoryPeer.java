@@ -34,6 +34,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
 import dev.hearsay.testkit.crypto.KeylessBlockFormat;
@@ -48,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /** The use cases of one peer, wired by hand to adapters in memory. */
 final class MemoryPeer implements NodeFactory, AutoCloseable {
@@ -68,6 +70,11 @@ final class MemoryPeer implements NodeFactory, AutoCloseable {
   final PeerAdministration admin;
   final Bytes genesis;
   Runnable beforeServing = () -> {};
+  Leadership leadership = Leadership.NONE;
+  Supplier<OrdererClient> orderers =
+      () -> {
+        throw new AssertionError("a follower needs no orderer");
+      };
 
   private final KeylessAuthority authority;
   private final Closer closer = new Closer();
@@ -179,12 +186,10 @@ final class MemoryPeer implements NodeFactory, AutoCloseable {
             roots -> {},
             event -> {});
     return new NodeStartup(
-        new StartupPlan(List.of(), channels, DeliveryClientSettings.defaults(Leadership.NONE)),
+        new StartupPlan(List.of(), channels, DeliveryClientSettings.defaults(leadership)),
         maker -> RunningNode.start(NodeSettings.defaults().faster(10), self, ports, runtime, maker),
         new CommitPorts(crypto.service(), FORMAT, LedgerStore.none()),
-        service -> {
-          throw new AssertionError("a follower needs no orderer");
-        },
+        service -> orderers.get(),
         (service, resources) -> List.of());
   }
 

@@ -7,7 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.startup.FullNode;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.port.OrdererClient;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -60,5 +67,28 @@ final class ReplaceNodeTest {
         .extracting(Throwable::getMessage)
         .containsExactly(
             "it cannot continue with its new keys and certificates: the port is in use");
+  }
+
+  @Test
+  void ordererClientThatCannotStartIsClosed() {
+    List<String> calls = new ArrayList<>();
+    InvocationHandler broken =
+        (proxy, method, arguments) -> {
+          calls.add(method.getName());
+          throw new IllegalStateException("cannot " + method.getName());
+        };
+    other.leadership = Leadership.STATIC;
+    other.orderers =
+        () ->
+            (OrdererClient)
+                Proxy.newProxyInstance(
+                    OrdererClient.class.getClassLoader(),
+                    new Class<?>[] {OrdererClient.class},
+                    broken);
+    FullNode node = other.start().current.get().full();
+
+    assertThatThrownBy(() -> node.join(MemoryPeer.parse(other.genesis))).hasMessage("cannot start");
+
+    assertThat(calls).containsExactly("start", "close");
   }
 }
