@@ -384,10 +384,17 @@ public final class NodeBuilder {
   }
 
   private GrpcComm grpc(Listen where) {
-    GrpcComm comm =
-        new GrpcComm(
-            GrpcSettings.defaults(where, security()), closer.register(new GrpcTransports()), proxy);
-    return closer.register(comm);
+    GrpcSettings grpc = GrpcSettings.defaults(where, security());
+    GrpcTransports transports = new GrpcTransports();
+    try {
+      GrpcComm comm = new GrpcComm(grpc, transports, proxy);
+      closer.register(transports);
+      return closer.register(comm);
+    } catch (Throwable unusable) {
+      // If grpcService() fails, the application never calls start(), which would clean up.
+      Closer.closeAfter(unusable, transports);
+      throw unusable;
+    }
   }
 
   private static GrpcLimits limits() {
@@ -496,7 +503,7 @@ public final class NodeBuilder {
       closer.closeAfter(e);
       throw new ConfigurationException(
           String.valueOf(e.getMessage()), Objects.requireNonNullElse(e.getCause(), e));
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) {
       closer.closeAfter(e);
       throw e;
     }
