@@ -77,7 +77,12 @@ final class Acceptor {
       try {
         Acceptor acceptor =
             new Acceptor(transport, host, chosen, settings, rejections, onFailure, handler);
-        acceptor.thread.start();
+        try {
+          acceptor.thread.start();
+        } catch (OutOfMemoryError noThread) {
+          acceptor.closeServer();
+          throw noThread;
+        }
         return acceptor;
       } catch (IOException | RuntimeException e) {
         if (port != 0 || attempt == RANDOM_PORT_ATTEMPTS) {

@@ -16,6 +16,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import dev.hearsay.application.admin.AdminSettings;
 import dev.hearsay.application.admin.HttpSecurity;
 import dev.hearsay.application.admin.LedgerInfo;
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.operate.PeerAdministration;
@@ -144,7 +145,12 @@ public final class AdminServer implements AutoCloseable {
         CHANNELS, LocalRequests.withoutForeignOrigin(exchange -> handle(exchange, change)));
     server = OperationsServer.start(address, tls, TIME_LIMIT, handlers, LOG::warn);
     if (needsToken) {
-      token.writeTo(dataDirectory.get());
+      try {
+        token.writeTo(dataDirectory.get());
+      } catch (Throwable failure) {
+        Closer.closeAfter(failure, this);
+        throw failure;
+      }
     }
   }
 
