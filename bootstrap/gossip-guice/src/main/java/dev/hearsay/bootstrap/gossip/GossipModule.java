@@ -163,10 +163,13 @@ public final class GossipModule extends AbstractModule {
 
       @Provides
       @LazySingleton
-      TransportAdapter adapter(ConfiguredNode node, Listen server) {
+      TransportAdapter adapter(ConfiguredNode node, Listen server, NodeResources resources) {
         checkState(
             server instanceof Listen.OwnServer, "do not pass a gRPC server to another transport");
-        return provider.create(node);
+        TransportAdapter created = provider.create(node);
+        // A wrapper around the transport may fail before the node owns either of them.
+        var ignored = resources.add(created::comm);
+        return created;
       }
     };
   }

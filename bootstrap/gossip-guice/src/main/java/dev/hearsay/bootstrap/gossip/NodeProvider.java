@@ -58,10 +58,11 @@ final class NodeProvider implements Provider<GossipService> {
     RunningNode node;
     try {
       node = start(parts.get());
-    } catch (RuntimeException | Error failure) {
+    } catch (Throwable failure) {
       resources.closeAfter(failure);
       throw failure;
     }
+    resources.markStarted();
     node.closeLast(resources::close);
     peers.endpoints().stream().map(Seed.Bootstrap::new).forEach(node::connect);
     return node;

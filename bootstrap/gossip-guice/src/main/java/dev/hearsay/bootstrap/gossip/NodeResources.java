@@ -19,6 +19,8 @@ final class NodeResources {
   /** Why the resources have been closed, or null if they are open. */
   private @Nullable String closeReason;
 
+  private boolean hasNodeStarted;
+
   @Inject
   NodeResources() {}
 
@@ -29,7 +31,20 @@ final class NodeResources {
    */
   synchronized <T extends AutoCloseable> T add(Supplier<T> resource) {
     requireOpen();
-    return closer.register(resource.get());
+    try {
+      return closer.register(resource.get());
+    } catch (Throwable failure) {
+      // The application may have asked for an adapter first, so that NodeProvider never runs.
+      if (!hasNodeStarted) {
+        closeAfter(failure);
+      }
+      throw failure;
+    }
+  }
+
+  /** From now on, only the node closes the resources. */
+  synchronized void markStarted() {
+    hasNodeStarted = true;
   }
 
   synchronized void requireOpen() {

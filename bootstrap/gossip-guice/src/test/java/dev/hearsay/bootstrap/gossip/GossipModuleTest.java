@@ -47,6 +47,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -207,6 +208,19 @@ class GossipModuleTest extends Nodes {
     assertThat(endpointOf(start(module(0, "127.0.0.1:" + port)))).endsWith(":" + port);
     assertThatThrownBy(() -> start(injector))
         .hasMessageContainingAll("create a new injector", "no compressor");
+  }
+
+  @Test
+  void adapterThatFailsBeforeTheNodeIsRequestedReleasesTheOtherResources(@TempDir Path empty) {
+    Injector injector = Guice.createInjector(new GossipModule(ORG, empty, ANY_PORT));
+    AtomicBoolean isClosed = new AtomicBoolean();
+    AutoCloseable resource = () -> isClosed.set(true);
+    var ignored = injector.getInstance(NodeResources.class).add(() -> resource);
+
+    assertThatThrownBy(() -> injector.getInstance(GrpcComm.class))
+        .hasMessageContaining(empty.toString());
+
+    assertThat(isClosed).isTrue();
   }
 
   @Test

@@ -327,6 +327,35 @@ class SwapTest extends Nodes {
     assertThat(isClosed).isTrue();
   }
 
+  @Test
+  void transportOfAProviderIsClosedIfItsWrapperCannotBeCreated() {
+    AtomicBoolean isClosed = new AtomicBoolean();
+    Comm comm =
+        new ForwardingComm(links.join("a", Endpoint.parse("a:1"))) {
+          @Override
+          public void close() {
+            isClosed.set(true);
+          }
+        };
+    TransportProvider provider =
+        provider(node -> TransportAdapter.withoutTls(comm, node::listenPort));
+    Module wrapper =
+        binder -> {
+          var adapter = binder.getProvider(TransportAdapter.class);
+          binder
+              .bind(Comm.class)
+              .toProvider(() -> {
+                throw new IllegalStateException("cannot wrap " + adapter.get());
+              });
+        };
+
+    assertThatThrownBy(() ->
+            start(
+                Modules.override(module(0, "a:1")).with(GossipModule.transport(provider)), wrapper))
+        .hasMessageContaining("cannot wrap");
+    assertThat(isClosed).isTrue();
+  }
+
   // ---- Metrics
 
   /** Reports one event like a component on top of gossip, and returns how often it was counted. */
