@@ -34,7 +34,7 @@ public final class LocalWiring implements NodeWiring {
 
   /** Creates the wiring for one network. Closing the wiring also closes {@code links}. */
   public LocalWiring(LinkSource links, CryptoSource crypto) {
-    closer.register(() -> cryptoOwners.forEach(Closer::close));
+    closer.register(this::closeCryptoOwners);
     this.links = closer.register(links);
     this.crypto = crypto;
     this.runtime = closer.register(new NodeRuntime());
@@ -73,6 +73,12 @@ public final class LocalWiring implements NodeWiring {
     NodePlan node = new NodePlan(settings, slot.internalEndpoint(), slot.externalEndpoint());
     return Assembly.injector(new HearsayModule(node, plan, runtime, adapters))
         .getInstance(NodeStartup.class);
+  }
+
+  private void closeCryptoOwners() {
+    Closer owners = new Closer();
+    cryptoOwners.forEach(owners::register);
+    owners.close();
   }
 
   private Module cryptoOf(NodeSlot slot) {

@@ -133,14 +133,15 @@ final class AdapterModules {
    * unusable, creating the adapter fails with an exception that identifies the file.
    *
    * @param port the port to listen on, or 0 for any free port
-   * @param owner releases a plugin's crypto adapter
+   * @param owner releases the crypto adapter and transport of plugins, even if the node never
+   *     starts
    */
   List<Module> forNode(int port, Closer owner) {
     List<Module> modules = new ArrayList<>(shared);
     modules.add(new ListenerModule(metrics.get()));
     modules.add(crypto.create().apply(owner));
     modules.add(new CryptoPortsModule());
-    modules.add(transport(settings.listen().host(), port));
+    modules.add(transport(settings.listen().host(), port, owner));
     modules.add(new TransportPortsModule());
     return modules;
   }
@@ -180,9 +181,10 @@ final class AdapterModules {
         .create();
   }
 
-  private Module transport(String host, int port) {
+  private Module transport(String host, int port, Closer owner) {
     if (transportPlugin != null) {
       TransportAdapter adapter = Plugins.create(transportPlugin, node(host, port));
+      owner.register(() -> adapter.comm().close());
       return binder -> binder.bind(TransportAdapter.class).toInstance(adapter);
     }
     return binder -> {

@@ -146,8 +146,8 @@ public final class CoreYamlLauncher implements NodeLauncher {
             node.getInstance(BlockFormat.class),
             List.copyOf(tlsRoots),
             new PreviewedAdapters(node, adapters::newDialer, settings.msp().folder(), closer));
-      } catch (RuntimeException e) {
-        closer.close();
+      } catch (Throwable e) {
+        closer.closeAfter(e);
         throw e;
       }
     }

@@ -83,10 +83,13 @@ public final class NodeProcess implements NodeLauncher.Launched {
   private final NodeMonitor monitor;
   private final AdapterModules adapters;
 
-  /** Releases the running node's crypto adapter, which the channels use until they have another. */
+  /**
+   * Releases the running node's plugins. The channels use its crypto adapter until they have
+   * another.
+   */
   private volatile Closer cryptoInUse = new Closer();
 
-  /** Releases the adapter of a replacement that has been prepared, but has not started. */
+  /** Releases the plugins of a replacement that has been prepared, but has not started. */
   private volatile Closer nextCrypto = new Closer();
 
   private final CredentialWatcher credentials;
@@ -118,8 +121,8 @@ public final class NodeProcess implements NodeLauncher.Launched {
       NodeProcess process = new NodeProcess(settings, options, overrides, closer);
       process.serve(options);
       return process;
-    } catch (RuntimeException | Error e) {
-      closer.close();
+    } catch (Throwable e) {
+      closer.closeAfter(e);
       throw e;
     }
   }
@@ -265,9 +268,10 @@ public final class NodeProcess implements NodeLauncher.Launched {
 
     @Override
     public void replaced() {
-      cryptoInUse.close();
+      Closer previous = cryptoInUse;
       cryptoInUse = nextCrypto;
       nextCrypto = new Closer();
+      previous.close();
       data.claim();
       LOG.info("new keys and certificates are in use: {}", introduction());
     }

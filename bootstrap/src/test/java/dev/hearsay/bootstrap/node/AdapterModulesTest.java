@@ -2,16 +2,30 @@
 package dev.hearsay.bootstrap.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.google.inject.Module;
+import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.service.Await;
+import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
+import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
+import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.Comm;
+import dev.hearsay.domain.port.CommListener;
+import dev.hearsay.domain.provider.TransportAdapter;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.logging.Filter;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,5 +111,65 @@ class AdapterModulesTest extends NodeFixture {
     folder.without("hearsay.crypto");
     folder.with("hearsay.transport", "tls-socket").with("peer.tls.enabled", "false");
     assertThat(startupError()).contains("tls-socket", "requires TLS");
+  }
+
+  @Test
+  void transportOfAPluginIsClosedIfTheNodeCannotBeWired() {
+    folder.with("hearsay.transport", "tls-socket");
+    CompletableFuture<Comm> created = new CompletableFuture<>();
+    Module wrapper =
+        binder -> {
+          var adapter = binder.getProvider(TransportAdapter.class);
+          binder
+              .bind(Comm.class)
+              .toProvider(() -> {
+                created.complete(adapter.get().comm());
+                throw new UnsupportedOperationException("planted");
+              });
+        };
+    var settings = new PeerSettingsReader().read(folder.write("core.yaml"));
+    CommListener silent =
+        (CommListener)
+            Proxy.newProxyInstance(
+                CommListener.class.getClassLoader(),
+                new Class<?>[] {CommListener.class},
+                (proxy, method, arguments) -> null);
+
+    assertThatThrownBy(
+            () -> NodeProcess.start(settings, NodeOptions.joining(List.of()), List.of(wrapper)))
+        .hasMessage("planted");
+
+    try (Comm comm = created.resultNow()) {
+      assertThatThrownBy(() -> comm.start(silent)).hasMessageContaining("closed");
+    }
+  }
+
+  @Test
+  void previewThatFailsWithAnErrorLeavesNoLogFilterBehind() {
+    Logger grpc = Logger.getLogger("io.grpc.internal.ManagedChannelImpl");
+    Filter before = grpc.getFilter();
+    ChannelConfig config = genesis("mychannel").config();
+    JoinBlock unreadable =
+        new JoinBlock() {
+          @Override
+          public ChannelConfig config() {
+            return config;
+          }
+
+          @Override
+          public Bytes block() {
+            throw new NoClassDefFoundError("planted");
+          }
+
+          @Override
+          public String source() {
+            return "the join block";
+          }
+        };
+    var node = new CoreYamlLauncher(NodeProcess::start).read(folder.write("core.yaml"));
+
+    assertThatThrownBy(() -> node.preview(List.of(unreadable))).hasMessage("planted");
+
+    assertThat(grpc.getFilter()).isSameAs(before);
   }
 }
