@@ -6,9 +6,7 @@ on:
   push:
     branches: [main]
   pull_request:
-  # A JDK update can break the build without any commit.
-  schedule:
-    - cron: "17 4 * * 1"
+  workflow_call:
 
 permissions:
   contents: read
