@@ -20,6 +20,8 @@ msp:
   id: ""
   # Required. A Secret with the enrollment certificate (tls.crt), its key (tls.key), and the root CA (ca.crt).
   secret: ""
+  # Whether the key is in a key service or an HSM. The Secret then needs no tls.key.
+  externalKey: false
   # Whether certificates carry their role in an organizational unit: peer, admin, client, or orderer.
   nodeOUs: true
   # Volume projections that add files to the MSP directory, such as intermediate CAs and CRLs:
@@ -128,6 +130,8 @@ startupProbe: {periodSeconds: 1, timeoutSeconds: 6, failureThreshold: 600}
 livenessProbe: {periodSeconds: 10, timeoutSeconds: 6, failureThreshold: 6}
 readinessProbe: {periodSeconds: 2, timeoutSeconds: 6, failureThreshold: 3}
 
+# An existing ServiceAccount for the pod, such as one that a key service trusts. Its token is not mounted automatically.
+serviceAccountName: ""
 podAnnotations: {}
 podLabels: {}
 priorityClassName: ""

@@ -28,7 +28,7 @@ spec:
       automountServiceAccountToken: false
       # The variables for a Service whose name starts with "core" would look like settings.
       enableServiceLinks: false
-      {{- range $key := list "imagePullSecrets" "priorityClassName" "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" }}
+      {{- range $key := list "serviceAccountName" "imagePullSecrets" "priorityClassName" "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" }}
       {{- with get $.Values $key }}
       {{- dict $key . | toYaml | nindent 6 }}
       {{- end }}
@@ -55,7 +55,9 @@ spec:
             {{- if .Values.admin.expose }}
             - {name: admin, containerPort: 9444}
             {{- end }}
-          {{- range $probe, $path := dict "startupProbe" "/healthz" "livenessProbe" "/healthz" "readinessProbe" "/readyz" }}
+          {{- /* A restart does not repair a key service, and a node cannot start without its key. */}}
+          {{- $live := "/healthz?exclude=signing" }}
+          {{- range $probe, $path := dict "startupProbe" $live "livenessProbe" $live "readinessProbe" "/readyz" }}
           {{ $probe }}:
             {{- $request := dict "httpGet" (dict "path" $path "port" "operations" "scheme" $scheme) }}
             {{- merge $request (get $.Values $probe) | toYaml | nindent 12 }}
@@ -91,7 +93,9 @@ spec:
                   items:
                     - {key: ca.crt, path: cacerts/ca.pem}
                     - {key: tls.crt, path: signcerts/cert.pem}
+                    {{- if not .Values.msp.externalKey }}
                     - {key: tls.key, path: keystore/key.pem}
+                    {{- end }}
               {{- if .Values.msp.nodeOUs }}
               - configMap:
                   name: "{{ $name }}-config"

@@ -54,6 +54,11 @@ final class NodeHealth {
 
   /** Returns the reason why the node is unhealthy, or empty if it is healthy. */
   Optional<String> problem() {
+    return problemExceptSigning().or(signingProblem);
+  }
+
+  /** Ignores whether the node can sign, because a restart does not repair a key service. */
+  Optional<String> problemExceptSigning() {
     Optional<GossipService> current = node.get();
     if (current.isEmpty()) {
       return Optional.of("the node is starting");
@@ -63,7 +68,7 @@ final class NodeHealth {
       if (isHung.getAndSet(false)) {
         LOG.info("the node responds to health checks again");
       }
-      return signingProblem.get();
+      return Optional.empty();
     } catch (TimeoutException hung) {
       if (!isHung.getAndSet(true)) {
         LOG.warn("not ready: the node has not responded within {} ms", timeLimit.toMillis());

@@ -15,6 +15,7 @@ import dev.hearsay.net.BindAddress;
 import dev.hearsay.net.http.OperationsServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -71,7 +72,12 @@ public final class OperationsEndpoint implements AutoCloseable {
     HttpsConfigurator tls = OperationsTls.configurator(settings.security());
     NodeHealth health = new NodeHealth(node, signingProblem, HEALTH_TIME_LIMIT);
     Map<String, HttpHandler> handlers = new HashMap<>();
-    handlers.put("/healthz", OperationsHandlers.check(() -> health.problem().stream().toList()));
+    HttpHandler healthy = OperationsHandlers.check(() -> health.problem().stream().toList());
+    HttpHandler live =
+        OperationsHandlers.check(() -> health.problemExceptSigning().stream().toList());
+    handlers.put(
+        "/healthz",
+        exchange -> (excludesSigning(exchange.getRequestURI()) ? live : healthy).handle(exchange));
     // Fabric has no readiness check. An unhealthy node is never ready.
     handlers.put(
         "/readyz",
@@ -102,6 +108,12 @@ public final class OperationsEndpoint implements AutoCloseable {
           BindAddress.causeOf(e));
       return Optional.empty();
     }
+  }
+
+  /** As in Kubernetes' own servers, the parameter can be repeated, and other values are ignored. */
+  private static boolean excludesSigning(URI request) {
+    String query = request.getRawQuery();
+    return query != null && List.of(query.split("&", -1)).contains("exclude=signing");
   }
 
   private static HttpHandler withCertificate(HttpHandler handler) {

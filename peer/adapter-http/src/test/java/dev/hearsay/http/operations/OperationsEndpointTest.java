@@ -37,6 +37,8 @@ class OperationsEndpointTest {
   private Optional<GossipService> node =
       Optional.of(StubbedNode.responding(CompletableFuture.completedStage(null)));
 
+  private Optional<String> signingProblem = Optional.empty();
+
   private OperationsEndpoint endpoint = start(0, false).orElseThrow();
 
   @AfterEach
@@ -56,7 +58,7 @@ class OperationsEndpointTest {
         new ProcessInfo(new ProgramVersion("", "1a2b3c4"), new StoredLevels()),
         exchange -> exchange.sendResponseHeaders(204, -1),
         () -> node,
-        Optional::empty,
+        () -> signingProblem,
         List::of);
   }
 
@@ -104,6 +106,29 @@ class OperationsEndpointTest {
   }
 
   // ---- health
+
+  @ParameterizedTest
+  @CsvSource({
+    "/healthz, 503",
+    "/healthz?exclude=signing, 200",
+    "/healthz?verbose&exclude=etcd&exclude=signing, 200",
+    "/healthz?exclude=signings, 503",
+    "/readyz?exclude=signing, 503"
+  })
+  void onlyTheHealthCheckCanExcludeSigning(String path, int status) throws Exception {
+    signingProblem = Optional.of("the key service is down");
+
+    assertThat(get(path).statusCode()).isEqualTo(status);
+  }
+
+  @Test
+  void stoppedNodeIsUnhealthyEvenIfSigningIsExcluded() throws Exception {
+    node =
+        Optional.of(
+            StubbedNode.responding(CompletableFuture.failedStage(new IllegalStateException())));
+
+    assertThat(get("/healthz?exclude=signing").statusCode()).isEqualTo(503);
+  }
 
   @Test
   void nodeWhoseLoopRespondsIsHealthy() throws Exception {
