@@ -3,6 +3,9 @@
 # Prometheus alerting rules for Hearsay. Each "runbook" annotation points to the section of the documentation that
 # explains how to respond.
 #
+# A critical alert means that a person must act now, so none fires for a healthy node, or for a brief fault that has
+# healed without a loss. Scrape at least once a minute.
+#
 # increase() misses events that a new node counted before its first scrape, and events that occurred while Prometheus
 # was down. Most faults recur, so they are detected anyway. For faults that may be counted only once, the alert also
 # compares the counter with its value an hour earlier. If Prometheus has no earlier value, the alert assumes that a new
@@ -41,8 +44,12 @@ groups:
           runbook: docs/howto/operate.md#hearsaychannelstalled
 
       - alert: HearsayNodeAlone
-        expr: gossip_membership_members{state="alive"} == 0
-        for: 5m
+        # The only node of a network is healthy, so this considers only nodes that have had a peer or have missed a seed.
+        expr: >-
+          gossip_membership_members{state="alive"} == 0 and on (job, instance) (
+          max_over_time(gossip_membership_members[7d:5m]) > 0 or max_over_time(gossip_membership_members[10m]) > 0
+          or gossip_membership_seeds_unavailable_total > 0)
+        for: 3m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has no live peers"
@@ -75,7 +82,7 @@ groups:
           runbook: docs/howto/operate.md#hearsaypeersrefused
 
       - alert: HearsayIdentityUsedTwice
-        expr: increase(gossip_membership_duplicate_identities_total[10m]) > 0
+        expr: increase(gossip_membership_duplicate_identities_total[2m]) > 0
         for: 10m
         labels: {severity: critical}
         annotations:
@@ -83,21 +90,35 @@ groups:
           runbook: docs/howto/operate.md#hearsayidentityusedtwice
 
       - alert: HearsayCannotSign
-        expr: increase(gossip_signing_failures_total[10m]) > 0
+        expr: increase(gossip_signing_failures_total[2m]) > 0
+        for: 3m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} cannot sign its messages"
           runbook: docs/howto/operate.md#hearsaycannotsign
 
+      - alert: HearsayCannotVerify
+        expr: increase(gossip_rejections_total{reason="CRYPTO_ADAPTER_FAILED"}[2m]) > 0
+        for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: "The crypto adapter of {{ $labels.instance }} keeps failing to verify what peers send"
+          runbook: docs/howto/operate.md#hearsaycannotverify
+
       - alert: HearsayCertificateEnds
-        expr: gossip_certificate_remaining_seconds < 7 * 86400
+        # cert-manager renews a certificate when a third of its lifetime remains. Older nodes report no lifetime.
+        expr: >-
+          gossip_certificate_remaining_seconds < 7 * 86400
+          unless gossip_certificate_remaining_seconds >= gossip_certificate_lifetime_seconds / 4
         labels: {severity: warning}
         annotations:
           summary: "The {{ $labels.type }} certificate of {{ $labels.instance }} expires in {{ humanizeDuration $value }}"
           runbook: docs/howto/operate.md#hearsaycertificateends
 
       - alert: HearsayCertificateEnds
-        expr: gossip_certificate_remaining_seconds < 86400
+        expr: >-
+          gossip_certificate_remaining_seconds < 86400
+          unless gossip_certificate_remaining_seconds >= gossip_certificate_lifetime_seconds / 10
         labels: {severity: critical}
         annotations:
           summary: "The {{ $labels.type }} certificate of {{ $labels.instance }} expires within a day or has already expired"
@@ -119,7 +140,10 @@ groups:
 
       - alert: HearsayNoOrderer
         # A node stays connected to a working orderer, so repeated failures mean that it has not found one.
-        expr: sum by (job, instance, channel) (increase(gossip_orderer_failures_total{cause!="INVALID_BLOCK"}[5m])) > 0
+        expr: >-
+          sum by (job, instance, channel) (increase(gossip_orderer_failures_total{cause!="INVALID_BLOCK"}[5m])) > 0
+          unless on (job, instance, channel) gossip_orderer_connected == 1
+          unless on (job, instance, channel) gossip_orderer_watching == 1
         for: 10m
         labels: {severity: critical}
         annotations:
@@ -141,7 +165,10 @@ groups:
           runbook: docs/howto/operate.md#hearsaynoleader
 
       - alert: HearsayOrderedBlocksRejected
-        expr: sum by (job, instance, channel) (increase(gossip_orderer_failures_total{cause="INVALID_BLOCK"}[5m])) > 0
+        # The ledger grows again once another orderer has sent a valid block.
+        expr: >-
+          sum by (job, instance, channel) (increase(gossip_orderer_failures_total{cause="INVALID_BLOCK"}[5m])) > 0
+          unless on (job, instance, channel) changes(gossip_state_height[2m]) > 0
         for: 5m
         labels: {severity: critical}
         annotations:

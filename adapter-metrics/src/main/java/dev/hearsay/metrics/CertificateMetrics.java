@@ -3,6 +3,7 @@
 package dev.hearsay.metrics;
 
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.port.SigningService.CertificateDates.Validity;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,7 +11,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** A gauge that reports the time until a node's certificates expire. */
+/** The gauges for the lifetimes of a node's certificates, and the time until they expire. */
 @InternalApi
 public final class CertificateMetrics {
 
@@ -19,21 +20,35 @@ public final class CertificateMetrics {
   private CertificateMetrics() {}
 
   /**
-   * Adds the gauge to a node's metrics. Its value is recomputed on each scrape.
+   * Adds the gauges to a node's metrics. Their values are recomputed on each scrape.
    *
-   * @param ends the expiration time of each certificate, keyed by the value of the {@code type}
-   *     label
+   * @param certificates the validity period of each certificate, keyed by the value of the {@code
+   *     type} label
    */
   public static void register(
-      PrometheusGossipMetrics metrics, InstantSource clock, Supplier<Map<String, Instant>> ends) {
+      PrometheusGossipMetrics metrics,
+      InstantSource clock,
+      Supplier<Map<String, Validity>> certificates) {
     GaugeWithCallback.builder()
         .name("gossip_certificate_remaining_seconds")
         .help("seconds until one of this node's certificates expires; negative once it has expired")
         .labelNames("type")
         .callback(gauge -> {
           Instant now = clock.instant();
-          ends.get().forEach((type, end) -> gauge.call(secondsBetween(now, end), type));
+          certificates
+              .get()
+              .forEach((type, period) -> gauge.call(secondsBetween(now, period.end()), type));
         })
+        .register(metrics.registry());
+    GaugeWithCallback.builder()
+        .name("gossip_certificate_lifetime_seconds")
+        .help("length of the validity period of one of this node's certificates")
+        .labelNames("type")
+        .callback(gauge ->
+            certificates
+                .get()
+                .forEach((type, period) ->
+                    gauge.call(secondsBetween(period.start(), period.end()), type)))
         .register(metrics.registry());
   }
 

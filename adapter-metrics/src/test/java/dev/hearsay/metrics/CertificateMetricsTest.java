@@ -4,6 +4,7 @@ package dev.hearsay.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.domain.port.SigningService.CertificateDates.Validity;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
@@ -19,12 +20,19 @@ class CertificateMetricsTest {
     CertificateMetrics.register(
         metrics,
         InstantSource.fixed(NOW),
-        () -> Map.of("enrollment", NOW.plusSeconds(60), "server_tls", NOW.minusSeconds(5)));
+        () ->
+            Map.of(
+                "enrollment",
+                new Validity("a", NOW.minusSeconds(40), NOW.plusSeconds(60)),
+                "server_tls",
+                new Validity("b", NOW.minusSeconds(9), NOW.minusSeconds(5))));
 
     Scrape scrape = Scrape.of(metrics);
     assertThat(scrape.value("gossip_certificate_remaining_seconds{type=\"enrollment\"}"))
         .isEqualTo(60);
     assertThat(scrape.value("gossip_certificate_remaining_seconds{type=\"server_tls\"}"))
         .isEqualTo(-5);
+    assertThat(scrape.value("gossip_certificate_lifetime_seconds{type=\"enrollment\"}"))
+        .isEqualTo(100);
   }
 }

@@ -6,10 +6,12 @@ import dev.hearsay.application.log.ExpiryReminder;
 import dev.hearsay.cli.node.LocalCertificate;
 import dev.hearsay.domain.port.SigningService.CertificateDates.Validity;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,14 +58,19 @@ final class CertificateExpiry {
   }
 
   /**
-   * Returns the expiration time of each certificate, keyed by the lowercase name of the
-   * certificate's purpose.
+   * Returns the validity period of each certificate, keyed by the lowercase name of the
+   * certificate's purpose. If a CA ends a TLS chain early, the first such CA has the key {@code
+   * tls_ca}.
    */
-  Map<String, Instant> expirations() {
-    return certificates.stream()
-        .collect(
-            Collectors.toMap(
-                certificate -> certificate.use().name().toLowerCase(Locale.ROOT),
-                LocalCertificate::end));
+  Map<String, Validity> validities() {
+    Map<String, Validity> found = new HashMap<>();
+    for (LocalCertificate certificate : certificates) {
+      found.put(certificate.use().name().toLowerCase(Locale.ROOT), certificate.validity());
+      Validity ca = certificate.earlierCa();
+      if (ca != null) {
+        found.merge("tls_ca", ca, BinaryOperator.minBy(Comparator.comparing(Validity::end)));
+      }
+    }
+    return found;
   }
 }

@@ -4,8 +4,8 @@ package dev.hearsay.bootstrap.node;
 
 import dev.hearsay.application.operate.CredentialRenewal;
 import dev.hearsay.application.operate.CredentialRenewal.Loader;
+import dev.hearsay.domain.port.SigningService.CertificateDates.Validity;
 import dev.hearsay.platform.Threads;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -95,9 +95,9 @@ final class CredentialWatcher implements AutoCloseable {
     }
   }
 
-  /** Returns the expiration time of each certificate, keyed by the certificate's purpose. */
-  Map<String, Instant> expirations() {
-    return expiry.expirations();
+  /** Returns the validity period of each certificate, keyed by the certificate's purpose. */
+  Map<String, Validity> validities() {
+    return expiry.validities();
   }
 
   /** Stops watching, and waits for any node replacement in progress to finish. */

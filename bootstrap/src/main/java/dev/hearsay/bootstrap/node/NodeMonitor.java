@@ -112,7 +112,7 @@ final class NodeMonitor implements AutoCloseable {
 
   /** Starts the operations endpoint, unless it is off. This does not need a running node. */
   Optional<? extends AutoCloseable> serveOperations(CredentialWatcher credentials) {
-    CertificateMetrics.register(metrics, Clock.systemUTC(), credentials::expirations);
+    CertificateMetrics.register(metrics, Clock.systemUTC(), credentials::validities);
     return OperationsEndpoint.start(
         settings.operations(),
         process,

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,8 +92,7 @@ class CertificateExpiryTest {
 
     assertThat(log.contains("ERROR", 2)).isFalse();
     assertThat(log.contains("WARN", 1)).isFalse();
-    assertThat(expiry.expirations())
-        .isEqualTo(Map.of("enrollment", END.plus(Duration.ofDays(365))));
+    assertThat(expirations()).isEqualTo(Map.of("enrollment", END.plus(Duration.ofDays(365))));
   }
 
   @ParameterizedTest
@@ -111,7 +111,7 @@ class CertificateExpiryTest {
   }
 
   @Test
-  void earlierCaIsNamedButDoesNotChangeTheMetric() {
+  void earlierCaIsNamedAndHasItsOwnSeries() {
     Instant later = END.plus(Duration.ofDays(60));
     var ca = new CertificateDates.Validity("CN=issuer", Instant.EPOCH, END);
     var tls = new LocalCertificate(Use.SERVER_TLS, Path.of("tls.crt"), Instant.EPOCH, later, ca);
@@ -120,6 +120,26 @@ class CertificateExpiryTest {
 
     assertThat(log.contains("WARN the CA certificate 'CN=issuer' above the server TLS", 1))
         .isTrue();
-    assertThat(expiry.expirations()).isEqualTo(Map.of("server_tls", later));
+    assertThat(expirations()).isEqualTo(Map.of("server_tls", later, "tls_ca", END));
+  }
+
+  @Test
+  void firstCaOfBothTlsChainsIsReported() {
+    Instant later = END.plus(Duration.ofDays(60));
+    var first = new CertificateDates.Validity("CN=first", Instant.EPOCH, END);
+    var second = new CertificateDates.Validity("CN=second", Instant.EPOCH, END.plusSeconds(1));
+
+    expiry.replace(
+        List.of(
+            new LocalCertificate(Use.SERVER_TLS, Path.of("a.crt"), Instant.EPOCH, later, first),
+            new LocalCertificate(Use.CLIENT_TLS, Path.of("b.crt"), Instant.EPOCH, later, second)),
+        Instant.EPOCH);
+
+    assertThat(expiry.validities()).containsEntry("tls_ca", first);
+  }
+
+  private Map<String, Instant> expirations() {
+    return expiry.validities().entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().end()));
   }
 }

@@ -13,6 +13,7 @@ import dev.hearsay.domain.event.GossipEvent.SeedKind;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.SigningService.CertificateDates.Validity;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.metrics.CertificateMetrics;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
@@ -200,7 +201,9 @@ class OperatorsManualTest {
   private static List<String> series() {
     PrometheusGossipMetrics metrics = new PrometheusGossipMetrics();
     CertificateMetrics.register(
-        metrics, InstantSource.fixed(Instant.EPOCH), () -> Map.of("enrollment", Instant.EPOCH));
+        metrics,
+        InstantSource.fixed(Instant.EPOCH),
+        () -> Map.of("enrollment", new Validity("", Instant.EPOCH, Instant.EPOCH)));
     ChannelId channel = ChannelId.of("mychannel");
     metrics.on(new GossipEvent.ChannelConfigured(channel, 0));
     metrics.fetching(channel, Endpoint.NONE, Instant.EPOCH);

@@ -40,6 +40,118 @@ tests:
           - {labels: '{alertname="HearsayPrivateDataRefused", instance="refusing", reason="CRYPTO_ADAPTER_FAILED"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 1h}
 
+  - name: with scrapes every 15s, brief faults are not critical, and lasting adapter outages are within five minutes
+    interval: 15s
+    input_series:
+      - {series: 'gossip_signing_failures_total{job="a", instance="healed"}', values: '0x40 1+1x2 3x120'}
+      - {series: 'gossip_rejections_total{job="a", instance="healed", reason="CRYPTO_ADAPTER_FAILED"}', values: '0x40 1+1x2 3x120'}
+      - {series: 'gossip_membership_duplicate_identities_total{job="a", instance="healed"}', values: '0x40 1+1x12 13x120'}
+      - {series: 'gossip_signing_failures_total{job="a", instance="down"}', values: '0x40 1+1x120'}
+      - {series: 'gossip_rejections_total{job="a", instance="down", reason="CRYPTO_ADAPTER_FAILED"}', values: '0x40 1+1x120'}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{instance="healed", alertstate="firing"}[1h])', eval_time: 40m}
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing", severity="critical"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="HearsayCannotSign", instance="down"}', value: 1}
+          - {labels: '{alertname="HearsayCannotVerify", instance="down"}', value: 1}
+
+  - name: with scrapes every 30s, brief faults are not critical, and lasting adapter outages are within five minutes
+    interval: 30s
+    input_series:
+      - {series: 'gossip_signing_failures_total{job="a", instance="healed"}', values: '0x20 1+1x1 2x60'}
+      - {series: 'gossip_rejections_total{job="a", instance="healed", reason="CRYPTO_ADAPTER_FAILED"}', values: '0x20 1+1x1 2x60'}
+      - {series: 'gossip_membership_duplicate_identities_total{job="a", instance="healed"}', values: '0x20 1+1x6 7x60'}
+      - {series: 'gossip_signing_failures_total{job="a", instance="down"}', values: '0x20 1+1x60'}
+      - {series: 'gossip_rejections_total{job="a", instance="down", reason="CRYPTO_ADAPTER_FAILED"}', values: '0x20 1+1x60'}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{instance="healed", alertstate="firing"}[1h])', eval_time: 40m}
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing", severity="critical"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="HearsayCannotSign", instance="down"}', value: 1}
+          - {labels: '{alertname="HearsayCannotVerify", instance="down"}', value: 1}
+
+  - name: with scrapes every 1m, brief faults are not critical, and lasting adapter outages are within five minutes
+    interval: 1m
+    input_series:
+      - {series: 'gossip_signing_failures_total{job="a", instance="healed"}', values: '0x10 1+1x1 2x30'}
+      - {series: 'gossip_rejections_total{job="a", instance="healed", reason="CRYPTO_ADAPTER_FAILED"}', values: '0x10 1+1x1 2x30'}
+      - {series: 'gossip_membership_duplicate_identities_total{job="a", instance="healed"}', values: '0x10 1+1x3 4x30'}
+      - {series: 'gossip_signing_failures_total{job="a", instance="down"}', values: '0x10 1+1x30'}
+      - {series: 'gossip_rejections_total{job="a", instance="down", reason="CRYPTO_ADAPTER_FAILED"}', values: '0x10 1+1x30'}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{instance="healed", alertstate="firing"}[1h])', eval_time: 40m}
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing", severity="critical"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="HearsayCannotSign", instance="down"}', value: 1}
+          - {labels: '{alertname="HearsayCannotVerify", instance="down"}', value: 1}
+
+  - name: faults of the network that have healed, and the only node of a network, are not critical
+    interval: 1m
+    input_series:
+      - {series: 'gossip_membership_members{job="a", instance="only", state="alive"}', values: '0x60'}
+      - {series: 'gossip_membership_seeds_unavailable_total{job="a", instance="only"}', values: '0x60'}
+      - {series: 'up{job="a", instance="restarted"}', values: '1x10 0 1x49'}
+      - {series: 'gossip_comm_links{job="a", instance="restarted"}', values: '2x10 _ 2x49'}
+      - {series: 'gossip_membership_members{job="a", instance="restarted", state="alive"}', values: '2x10 0 0 2x48'}
+      - {series: 'gossip_channel_stalled{job="a", instance="restarted", channel="c", cause="NO_ORDERER"}', values: '_x10 1x3 stale'}
+      - {series: 'gossip_orderer_failures_total{job="a", instance="leader", channel="c", cause="UNREACHABLE"}', values: '0x10 2+2x7 16x41'}
+      - {series: 'gossip_orderer_connected{job="a", instance="leader", channel="c"}', values: '1x10 0x7 1x41'}
+      - {series: 'gossip_orderer_failures_total{job="a", instance="follower", channel="c", cause="UNREACHABLE"}', values: '0x10 2+2x7 16x41'}
+      - {series: 'gossip_orderer_watching{job="a", instance="follower", channel="c"}', values: '1x10 0x7 1x41'}
+      - {series: 'gossip_orderer_failures_total{job="a", instance="misled", channel="c", cause="INVALID_BLOCK"}', values: '0x10 2+2x2 6x46'}
+      - {series: 'gossip_state_height{job="a", instance="misled", channel="c"}', values: '5x13 6x46'}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing", severity="critical"}[1h])', eval_time: 1h}
+
+  - name: a node is alone if it has lost its peers, or has never reached its seed
+    interval: 1m
+    input_series:
+      - {series: 'gossip_membership_members{job="a", instance="lost", state="alive"}', values: '2x11 0x48'}
+      - {series: 'gossip_membership_members{job="a", instance="new", state="alive"}', values: '0x60'}
+      - {series: 'gossip_membership_seeds_unavailable_total{job="a", instance="new"}', values: '1x60'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertstate="firing"})', eval_time: 15m, exp_samples: [{labels: '{}', value: 2}]}
+      - {expr: 'count(ALERTS{alertstate="firing"})', eval_time: 1h, exp_samples: [{labels: '{}', value: 2}]}
+
+  - name: the thresholds for a certificate depend on its lifetime, if the node reports one
+    interval: 1m
+    input_series:
+      - {series: 'gossip_certificate_remaining_seconds{job="a", instance="day-fresh", type="enrollment"}', values: '21601'}
+      - {series: 'gossip_certificate_lifetime_seconds{job="a", instance="day-fresh", type="enrollment"}', values: '86400'}
+      - {series: 'gossip_certificate_remaining_seconds{job="a", instance="day-late", type="enrollment"}', values: '21599'}
+      - {series: 'gossip_certificate_lifetime_seconds{job="a", instance="day-late", type="enrollment"}', values: '86400'}
+      - {series: 'gossip_certificate_remaining_seconds{job="a", instance="day-ending", type="enrollment"}', values: '8639'}
+      - {series: 'gossip_certificate_lifetime_seconds{job="a", instance="day-ending", type="enrollment"}', values: '86400'}
+      - {series: 'gossip_certificate_remaining_seconds{job="a", instance="day-expired", type="enrollment"}', values: '-1'}
+      - {series: 'gossip_certificate_lifetime_seconds{job="a", instance="day-expired", type="enrollment"}', values: '86400'}
+      - {series: 'gossip_certificate_remaining_seconds{job="a", instance="year-fresh", type="enrollment"}', values: '604801'}
+      - {series: 'gossip_certificate_lifetime_seconds{job="a", instance="year-fresh", type="enrollment"}', values: '31536000'}
+      - {series: 'gossip_certificate_remaining_seconds{job="a", instance="year-late", type="enrollment"}', values: '86401'}
+      - {series: 'gossip_certificate_lifetime_seconds{job="a", instance="year-late", type="enrollment"}', values: '31536000'}
+      - {series: 'gossip_certificate_remaining_seconds{job="a", instance="year-ending", type="tls_ca"}', values: '86399'}
+      - {series: 'gossip_certificate_lifetime_seconds{job="a", instance="year-ending", type="tls_ca"}', values: '31536000'}
+      - {series: 'gossip_certificate_remaining_seconds{job="a", instance="old-fresh", type="enrollment"}', values: '604801'}
+      - {series: 'gossip_certificate_remaining_seconds{job="a", instance="old-late", type="enrollment"}', values: '86401'}
+      - {series: 'gossip_certificate_remaining_seconds{job="a", instance="old-ending", type="enrollment"}', values: '86399'}
+    promql_expr_test:
+      - expr: count by (instance, severity) (ALERTS{alertname="HearsayCertificateEnds", alertstate="firing"})
+        eval_time: 1m
+        exp_samples:
+          - {labels: '{instance="day-late", severity="warning"}', value: 1}
+          - {labels: '{instance="day-ending", severity="warning"}', value: 1}
+          - {labels: '{instance="day-ending", severity="critical"}', value: 1}
+          - {labels: '{instance="day-expired", severity="warning"}', value: 1}
+          - {labels: '{instance="day-expired", severity="critical"}', value: 1}
+          - {labels: '{instance="year-late", severity="warning"}', value: 1}
+          - {labels: '{instance="year-ending", severity="warning"}', value: 1}
+          - {labels: '{instance="year-ending", severity="critical"}', value: 1}
+          - {labels: '{instance="old-late", severity="warning"}', value: 1}
+          - {labels: '{instance="old-ending", severity="warning"}', value: 1}
+          - {labels: '{instance="old-ending", severity="critical"}', value: 1}
+
   - name: a node stops responding, and its peers declare it dead
     interval: 1m
     input_series:
