@@ -6,6 +6,7 @@ import dev.hearsay.domain.block.state.BlockContext;
 import dev.hearsay.domain.block.state.BlockGate;
 import dev.hearsay.domain.block.state.DeliveredBlocks;
 import dev.hearsay.domain.block.state.PendingBlocks;
+import dev.hearsay.domain.block.state.UnverifiedSenders;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.time.Now;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * block is not pushed within the {@link PushTimeout}, it is requested from a peer. If that peer
  * does not answer within twice the timeout, the next peer is asked. If only one peer can be asked,
  * it is asked once more. After {@value #MAX_ATTEMPTS} peers, the block is left to pull. Blocks that
- * are in transit are not requested.
+ * are in transit are not requested. The {@link UnverifiedSenders} are left to pull.
  *
  * <p>Peers can advertise arbitrary numbers, so at most {@value #MAX_AHEAD} numbers above the local
  * height are tracked.
@@ -238,15 +239,16 @@ final class ExpectedBlocks {
     if (block.asked.size() == MAX_ATTEMPTS) {
       return Optional.empty();
     }
-    Predicate<PkiId> mayFit = peer -> !gate.oversized().contains(peer, number);
-    Optional<PkiId> owner = block.owners.stream().filter(mayFit).findFirst();
+    Predicate<PkiId> isSuitable =
+        peer -> !gate.oversized().contains(peer, number) && !gate.unverified().contains(peer);
+    Optional<PkiId> owner = block.owners.stream().filter(isSuitable).findFirst();
     if (owner.isPresent()) {
       return owner;
     }
-    Optional<PkiId> other = fallbackPeer.apply(mayFit.and(peer -> !block.asked.contains(peer)));
+    Optional<PkiId> other = fallbackPeer.apply(isSuitable.and(peer -> !block.asked.contains(peer)));
     if (other.isEmpty() && block.mayRepeat && block.asked.size() == 1) {
       block.mayRepeat = false;
-      return block.asked.stream().filter(mayFit).findFirst();
+      return block.asked.stream().filter(isSuitable).findFirst();
     }
     return block.proven ? other : Optional.empty();
   }

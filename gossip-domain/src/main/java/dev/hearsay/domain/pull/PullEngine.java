@@ -200,7 +200,9 @@ public final class PullEngine {
       rejections.add(
           Rejection.TOO_MANY_ELEMENTS, from, digest.digests().size() + " names in a digest");
     } else {
-      digest.digests().forEach(name -> consider(active, asked.get(), name, from, now));
+      for (Bytes name : mediator.requestable(digest.digests(), from.peer().pkiId(), now)) {
+        consider(active, asked.get(), name, from, now);
+      }
       mediator.onDigest(from, digest.digests(), now);
     }
     proceed(active, now);
@@ -346,8 +348,7 @@ public final class PullEngine {
       rejections.add(Rejection.TOO_MANY_ELEMENTS, from, "a name of " + name.length() + " bytes");
       return;
     }
-    if (mediator.mayAsk(name, from.peer().pkiId(), now)
-        && (active.wants(name) || mediator.wants(name, from, now))) {
+    if (active.wants(name) || mediator.wants(name, from, now)) {
       active.offer(name, owner);
     }
   }

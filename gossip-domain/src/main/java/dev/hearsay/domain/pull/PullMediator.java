@@ -66,9 +66,9 @@ public interface PullMediator {
    */
   boolean wants(Bytes digest, ConnectionInfo owner, Now now);
 
-  /** Returns whether a peer may be asked for an item, even one that the round already wants. */
-  default boolean mayAsk(Bytes digest, PkiId owner, Now now) {
-    return true;
+  /** Returns the offered items that a peer may be asked for, if this node wants them. */
+  default List<Bytes> requestable(List<Bytes> names, PkiId owner, Now now) {
+    return names;
   }
 
   /**

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Adapts the {@link dev.hearsay.domain.pull.PullEngine} to pull recent blocks.
@@ -162,11 +163,22 @@ final class BlockPull implements PullMediator {
         && ++offered <= lookAhead.offers();
   }
 
+  /** One of the {@link UnverifiedSenders} is asked only for the lowest wanted block. */
   @Override
-  public boolean mayAsk(Bytes digest, PkiId owner, Now now) {
-    return !unverified.contains(owner)
-        || BlockName.parse(digest).stream()
-            .allMatch(number -> unverified.mayAsk(owner, number, now));
+  public List<Bytes> requestable(List<Bytes> names, PkiId owner, Now now) {
+    if (!unverified.contains(owner)) {
+      return names;
+    }
+    if (!unverified.mayAsk(owner, now)) {
+      return List.of();
+    }
+    return numbersOf(names)
+        .filter(number -> receiver.wants(number, now))
+        .filter(number -> !oversized.contains(owner, number))
+        .filter(number -> !requests.hasFailed(owner, number, now))
+        .min(BlockNumbers.ORDER)
+        .map(number -> List.of(BlockName.of(number)))
+        .orElse(List.of());
   }
 
   /**
@@ -256,13 +268,14 @@ final class BlockPull implements PullMediator {
   }
 
   private long lowestOf(List<Bytes> names) {
-    return names.stream()
-        .map(BlockName::parse)
-        .flatMapToLong(OptionalLong::stream)
+    return numbersOf(names)
         .filter(number -> !BlockNumbers.isBelow(number, delivered.height()))
-        .boxed()
         .min(BlockNumbers.ORDER)
         .orElse(BlockNumbers.HIGHEST);
+  }
+
+  private static Stream<Long> numbersOf(List<Bytes> names) {
+    return names.stream().map(BlockName::parse).flatMapToLong(OptionalLong::stream).boxed();
   }
 
   @Override

@@ -34,7 +34,7 @@ public final class BlockGate {
     this.pending = pending;
     this.store = store;
     this.lookAhead = new LookAhead(memory);
-    this.unverified = new UnverifiedSenders(delivered);
+    this.unverified = new UnverifiedSenders();
   }
 
   /** Sets which blocks are accepted, and returns whether the new setting is more permissive. */
@@ -99,6 +99,7 @@ public final class BlockGate {
     if (oversized.rejects(copy.from(), copy.number(), copy.size())) {
       return Optional.of(Rejection.OVERSIZED_MESSAGE);
     }
+    unverified.verifying(copy.from(), now);
     return pending.admit(copy, now);
   }
 

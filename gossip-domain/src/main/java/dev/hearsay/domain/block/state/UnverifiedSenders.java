@@ -9,8 +9,8 @@ import java.util.Map;
 
 /**
  * The peers whose latest block could not be verified because the crypto adapter failed. Such a peer
- * is asked only for the lowest missing block, until one of its blocks passes. Otherwise, the node
- * would download its whole backlog again and again while the adapter is down.
+ * is asked for only one block at a time, until one of its blocks passes. Otherwise, the node would
+ * download its whole backlog again and again while the adapter is down.
  *
  * <p>After repeated failures, the peer is not asked at all for 0.75 s, which doubles up to 3 s. The
  * state is kept per peer because one peer's copy may be what makes the adapter fail, and the other
@@ -33,12 +33,9 @@ public final class UnverifiedSenders {
     }
   }
 
-  private final DeliveredBlocks delivered;
   private final Map<PkiId, Pause> peers = BoundedCollections.map(MAX_PEERS);
 
-  UnverifiedSenders(DeliveredBlocks delivered) {
-    this.delivered = delivered;
-  }
+  UnverifiedSenders() {}
 
   /** Records that the adapter failed on a peer's block. A running pause is not extended. */
   public void add(PkiId peer, Now now) {
@@ -47,6 +44,13 @@ public final class UnverifiedSenders {
       peers.put(peer, new Pause(Duration.ZERO, now.elapsedNanos()));
     } else if (last.isOver(now)) {
       peers.put(peer, last.next(now));
+    }
+  }
+
+  /** Starts a listed peer's next pause, so that a slow failure does not cause more requests. */
+  void verifying(PkiId peer, Now now) {
+    if (contains(peer)) {
+      add(peer, now);
     }
   }
 
@@ -61,8 +65,8 @@ public final class UnverifiedSenders {
   }
 
   /** Returns whether a peer may be asked for a block now. */
-  public boolean mayAsk(PkiId peer, long number, Now now) {
+  public boolean mayAsk(PkiId peer, Now now) {
     Pause pause = peers.get(peer);
-    return pause == null || (number == delivered.height() && pause.isOver(now));
+    return pause == null || pause.isOver(now);
   }
 }

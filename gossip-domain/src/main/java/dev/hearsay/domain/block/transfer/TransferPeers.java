@@ -143,7 +143,7 @@ public final class TransferPeers {
         above(gap.from()).stream()
             .filter(peer -> mayHaveBelow(end, peer, now) && of(peer).pauseLeft(now).isZero())
             .filter(peer -> !oversized.contains(peer.pkiId(), gap.from()))
-            .filter(peer -> unverified.mayAsk(peer.pkiId(), gap.from(), now))
+            .filter(peer -> unverified.mayAsk(peer.pkiId(), now))
             .sorted(rank)
             .toList();
     return ranked.stream().filter(peer -> rank.compare(peer, ranked.getFirst()) == 0).toList();
@@ -151,12 +151,13 @@ public final class TransferPeers {
 
   /**
    * Returns the lowest block number in the gap that a peer has returned, or the end of the gap if
-   * no peer has returned any of its blocks.
+   * no peer has returned any of its blocks. A block that could not be verified does not count, or
+   * the search would end without a block.
    */
   public long lowestPresent(BlockRange gap) {
     long lowest = gap.to();
     for (Reachable peer : above(gap.from())) {
-      long present = of(peer).present();
+      long present = unverified.contains(peer.pkiId()) ? gap.to() : of(peer).present();
       lowest = isBelow(present, gap.from()) ? lowest : lower(lowest, present);
     }
     return lowest;

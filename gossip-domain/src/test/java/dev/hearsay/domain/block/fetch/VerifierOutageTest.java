@@ -13,6 +13,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a node fetches while its crypto adapter throws, for all blocks or for one peer's. */
 class VerifierOutageTest {
@@ -96,6 +97,54 @@ class VerifierOutageTest {
           .as("after %s ms", outageMillis)
           .isLessThan(10_000);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 5, 100})
+  void blocksFlowAfterTheRecoveryEvenIfNoPeerHasTheLowestMissingBlock(long first) {
+    BlockFixture fixture = new BlockFixture();
+    Node peer = fixture.node("peer").has(LongStream.range(first, first + 8).toArray());
+    Node node = fixture.node("node").knows(peer);
+    node.adapterFailsFor = sender -> true;
+    node.started().blocks.heightClaimed(first + 8);
+    fixture.advance(Duration.ofSeconds(20));
+
+    node.adapterFailsFor = sender -> false;
+    fixture.advance(Duration.ofSeconds(10));
+
+    assertThat(node.delivered).hasSize(8);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {2, 50, 99})
+  void searchForTheStartOfAPartialLedgerGoesOnAfterTheRecovery(long first) {
+    Network network = new Network(new Sources(1, 100, /* isForeign= */ true));
+    network.peers.getFirst().ledger.keySet().removeIf(number -> number < first);
+    network.node.adapterFailsFor = sender -> true;
+    network.fixture.advance(Duration.ofSeconds(40));
+
+    network.node.adapterFailsFor = sender -> false;
+    network.fixture.advance(Duration.ofSeconds(10));
+
+    assertThat(network.node.delivered).isNotEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 8})
+  void blocksThatAreAdvertisedDuringAnOutageAreNotAllFetched(int count) {
+    Network network = new Network(new Sources(count, 1, /* isForeign= */ false));
+    network.node.tree.addAll(network.peers);
+    network.peers.forEach(peer -> peer.tree.add(network.node));
+    network.node.adapterFailsFor = sender -> true;
+
+    for (long number = 1; number <= 300; number++) {
+      for (Node peer : network.peers) {
+        peer.has(number);
+      }
+      network.fixture.advanceMillis(200);
+    }
+
+    assertThat(network.node.checks).isBetween(1, count * 25 + 15);
   }
 
   static Stream<Sources> severalSources() {
