@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A verifier that builds and checks the chain from a certificate to a root CA, following the rules
@@ -39,9 +38,16 @@ public final class ChainVerifier {
   private final List<Certificate> roots;
   private final List<Certificate> intermediates;
   private final CertificateSignatureVerifier signatures;
+  private final Rules rules;
 
-  /** The clock if the roots are a CA bundle, or null for an MSP, whose results are timeless. */
-  private final @Nullable InstantSource bundleClock;
+  /** The set of rules, which depends on where the CAs come from. */
+  private sealed interface Rules {}
+
+  /** Fabric's rules for an MSP directory or a channel. Results do not depend on the time. */
+  private record MspRules() implements Rules {}
+
+  /** The rules for a CA bundle; see {@link #forBundle}. */
+  private record BundleRules(InstantSource clock) implements Rules {}
 
   /**
    * Creates a verifier for chains that lead through {@code intermediates} to one of {@code roots}.
@@ -50,15 +56,15 @@ public final class ChainVerifier {
       List<Certificate> roots,
       List<Certificate> intermediates,
       CertificateSignatureVerifier signatures) {
-    this(roots, intermediates, signatures, /* bundleClock= */ null);
+    this(roots, intermediates, signatures, new MspRules());
   }
 
   private ChainVerifier(
       List<Certificate> roots,
       List<Certificate> intermediates,
       CertificateSignatureVerifier signatures,
-      @Nullable InstantSource bundleClock) {
-    this.bundleClock = bundleClock;
+      Rules rules) {
+    this.rules = rules;
     this.roots = roots.stream().distinct().toList();
     this.intermediates = intermediates.stream().distinct().toList();
     this.signatures = signatures;
@@ -71,7 +77,7 @@ public final class ChainVerifier {
    */
   @InternalApi
   public ChainVerifier forBundle(InstantSource clock) {
-    return new ChainVerifier(roots, intermediates, signatures, clock);
+    return new ChainVerifier(roots, intermediates, signatures, new BundleRules(clock));
   }
 
   /** The result of a verification. */
@@ -102,8 +108,10 @@ public final class ChainVerifier {
   /** Verifies the chain of {@code certificate}. A root is its own chain. */
   public Result verify(Certificate certificate) {
     Result result = new Search(issuedAt(certificate)).run(certificate);
-    return bundleClock != null && result instanceof Invalid invalid && invalid.issuerKnown()
-        ? new Search(bundleClock.instant()).run(certificate)
+    return rules instanceof BundleRules(InstantSource clock)
+            && result instanceof Invalid invalid
+            && invalid.issuerKnown()
+        ? new Search(clock.instant()).run(certificate)
         : result;
   }
 
@@ -124,7 +132,8 @@ public final class ChainVerifier {
 
   /** Returns whether a result of {@link #acceptedUntil} has passed. */
   public boolean hasPassed(Instant acceptedUntil) {
-    return bundleClock != null && bundleClock.instant().isAfter(acceptedUntil);
+    return rules instanceof BundleRules(InstantSource clock)
+        && clock.instant().isAfter(acceptedUntil);
   }
 
   /** A depth-first search for all chains. */
@@ -146,13 +155,13 @@ public final class ChainVerifier {
         return new Invalid(true, problem.get());
       }
       boolean isRoot = roots.contains(leaf);
-      if (!isRoot || bundleClock != null) { // A bundle may list a leaf next to its CA.
+      if (!isRoot || rules instanceof BundleRules) { // A bundle may list a leaf next to its CA.
         extend(List.of(leaf));
       }
       if (isRoot && !issuerKnown) {
         add(List.of(leaf));
       }
-      return switch (bundleClock == null ? chains.size() : Math.min(chains.size(), 1)) {
+      return switch (rules instanceof MspRules ? chains.size() : Math.min(chains.size(), 1)) {
         case 0 -> new Invalid(issuerKnown, reason.isEmpty() ? unknownIssuer(leaf) : reason);
         case 1 ->
             problemWithCommonName(chains.getFirst())
