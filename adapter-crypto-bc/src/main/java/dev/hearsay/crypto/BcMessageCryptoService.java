@@ -214,7 +214,10 @@ public final class BcMessageCryptoService implements StrictCryptoService, Certif
    */
   @Override
   public void verifyPast(ChannelConfig earlier, long last) {
-    past.put(earlier.channel(), new Past(trust.managerOf(earlier), last));
+    // A configuration without a last block verifies new blocks, not history.
+    ChannelMspManager msps =
+        last == BlockNumbers.HIGHEST ? trust.managerOf(earlier) : trust.historyOf(earlier);
+    past.put(earlier.channel(), new Past(msps, last));
   }
 
   @Override
@@ -224,7 +227,7 @@ public final class BcMessageCryptoService implements StrictCryptoService, Certif
 
   @Override
   public Optional<BlockVerifier> verifierOf(ChannelConfig config) {
-    FabricBlockVerifier blocks = trust.managerOf(config).blocks();
+    FabricBlockVerifier blocks = trust.historyOf(config).blocks();
     return Optional.of((channel, number, block) -> blocks.verify(number, block));
   }
 

@@ -41,9 +41,8 @@ final class ChannelMspManager {
   private final ChannelRules rules;
   private final FabricBlockVerifier blocks;
 
-  private ChannelMspManager(
-      ChannelConfig config, List<Msp> msps, int maxCachedMembers, HashFunction hash) {
-    this.msps = new MspManager(msps, maxCachedMembers);
+  private ChannelMspManager(ChannelConfig config, MspManager msps, HashFunction hash) {
+    this.msps = msps;
     this.rules = config.rules();
     this.blocks = new FabricBlockVerifier(config.channel(), new BlockSigningPolicy(), hash);
   }
@@ -56,6 +55,19 @@ final class ChannelMspManager {
    */
   static ChannelMspManager of(
       ChannelConfig config, SignatureProvider provider, int maxCachedMembers) {
+    MspManager msps = new MspManager(mspsOf(config, provider), maxCachedMembers);
+    return new ChannelMspManager(config, msps, provider.hash());
+  }
+
+  /** Works like {@link #of}, but validates signers with {@link Msp#validatePastSigner}. */
+  static ChannelMspManager ofHistory(
+      ChannelConfig config, SignatureProvider provider, int maxCachedMembers) {
+    MspManager msps =
+        new MspManager(mspsOf(config, provider), maxCachedMembers, Msp::validatePastSigner);
+    return new ChannelMspManager(config, msps, provider.hash());
+  }
+
+  private static List<Msp> mspsOf(ChannelConfig config, SignatureProvider provider) {
     Map<OrgId, Bytes> seen = new TreeMap<>();
     List<Msp> msps = new ArrayList<>();
     try {
@@ -65,7 +77,7 @@ final class ChannelMspManager {
     } catch (CryptoConfigurationException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
-    return new ChannelMspManager(config, msps, maxCachedMembers, provider.hash());
+    return msps;
   }
 
   /**

@@ -33,8 +33,17 @@ final class MspManager {
   private final Map<OrgId, Msp> msps = new TreeMap<>();
   private final BoundedCache<Bytes, Member> members;
   private final BoundedCache<Bytes, Member> signers;
+  private final BiFunction<Msp, ParsedIdentity, MspValidation> signerRules;
 
   MspManager(Collection<Msp> msps, int maxCachedMembers) {
+    this(msps, maxCachedMembers, Msp::validateSigner);
+  }
+
+  MspManager(
+      Collection<Msp> msps,
+      int maxCachedMembers,
+      BiFunction<Msp, ParsedIdentity, MspValidation> signerRules) {
+    this.signerRules = signerRules;
     msps.forEach(msp -> this.msps.put(msp.org(), msp));
     this.members = cache(maxCachedMembers);
     this.signers = cache(maxCachedMembers);
@@ -79,7 +88,7 @@ final class MspManager {
 
   /** Validates an identity as {@link #signer} does. */
   MspValidation validateSigner(ParsedIdentity identity) {
-    return validate(identity, signers, Msp::validateSigner);
+    return validate(identity, signers, signerRules);
   }
 
   private MspValidation validate(

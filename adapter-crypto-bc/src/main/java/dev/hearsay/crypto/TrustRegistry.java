@@ -117,6 +117,11 @@ public final class TrustRegistry implements ChannelConfigurations {
     return ChannelMspManager.of(config, provider, maxCachedMembers);
   }
 
+  /** Returns the MSPs and policies that verify the history of a ledger. */
+  ChannelMspManager historyOf(ChannelConfig config) {
+    return ChannelMspManager.ofHistory(config, provider, maxCachedMembers);
+  }
+
   @Override
   public void forget(ChannelId channel) {
     update(updated -> updated.remove(channel));

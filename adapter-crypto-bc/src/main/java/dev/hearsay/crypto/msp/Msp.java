@@ -11,6 +11,7 @@ import dev.hearsay.crypto.signature.VerificationKey;
 import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.crypto.x509.CertificateSignatureVerifier;
 import dev.hearsay.crypto.x509.ChainVerifier;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
@@ -193,7 +194,7 @@ public final class Msp {
       case Deserialization.Failed(Rejected rejected) -> rejected;
       case Deserialization.Done done ->
           isCanonical(identity, done.certificate())
-              ? validate(identity, done)
+              ? validateWithSubjects(identity, done)
               : new Rejected(
                   Step.FORMAT,
                   Rejection.INVALID_IDENTITY,
@@ -210,6 +211,18 @@ public final class Msp {
    * @throws IllegalArgumentException if the identity has another organization's MSP ID
    */
   public MspValidation validateSigner(ParsedIdentity identity) {
+    return switch (deserialize(identity)) {
+      case Deserialization.Failed(Rejected rejected) -> rejected;
+      case Deserialization.Done done -> validateWithSubjects(identity, done);
+    };
+  }
+
+  /**
+   * Works like {@link #validateSigner}, but does not apply name constraints to subjects. Ledgers
+   * can contain signatures of forbidden subjects, and must remain readable.
+   */
+  @InternalApi
+  public MspValidation validatePastSigner(ParsedIdentity identity) {
     return switch (deserialize(identity)) {
       case Deserialization.Failed(Rejected rejected) -> rejected;
       case Deserialization.Done done -> validate(identity, done);
@@ -264,6 +277,14 @@ public final class Msp {
         .filter(block -> block.type().isEmpty() || block.type().equals(PemBlock.CERTIFICATE))
         .filter(block -> certificate.hasCanonicalSignature())
         .isPresent();
+  }
+
+  private MspValidation validateWithSubjects(ParsedIdentity identity, Deserialization.Done done) {
+    Optional<String> problem =
+        done.chain() instanceof ChainVerifier.Valid(List<Certificate> chain)
+            ? ChainVerifier.problemWithSubjects(chain)
+            : Optional.empty();
+    return problem.isPresent() ? Rejected.invalid(problem.get()) : validate(identity, done);
   }
 
   private MspValidation validate(ParsedIdentity identity, Deserialization.Done done) {
@@ -352,10 +373,11 @@ public final class Msp {
 
   /**
    * Checks one admin certificate. If roles are enforced, the certificate needs a suitable role but
-   * does not otherwise have to be valid.
+   * does not otherwise have to be valid. A forbidden subject cannot sign, but leaves the
+   * configuration usable.
    */
   private void checkAdmin(MspPart admin) {
-    if (validateSigner(ParsedIdentity.of(org, admin.content())) instanceof Rejected rejected
+    if (validatePastSigner(ParsedIdentity.of(org, admin.content())) instanceof Rejected rejected
         && (rejected.step() == Step.DESERIALIZATION || !units.enforcesRoles())) {
       throw unusableAdmin(admin, rejected.detail());
     }

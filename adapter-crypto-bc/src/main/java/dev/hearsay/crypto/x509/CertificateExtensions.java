@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param subjectKeyIdentifier the identifier of the subject's key
  * @param encodedNames the DER-encoded subject alternative names, or empty if there are none
  * @param encodedConstraints the DER-encoded name constraints, or empty if there are none
+ * @param hasCriticalConstraints whether the name constraints are marked as critical
  * @param unknownCritical the OID of the first unsupported critical extension, or an empty string
  */
 record CertificateExtensions(
@@ -46,6 +47,7 @@ record CertificateExtensions(
     @Nullable Bytes subjectKeyIdentifier,
     Bytes encodedNames,
     Bytes encodedConstraints,
+    boolean hasCriticalConstraints,
     String unknownCritical) {
 
   private static final int MAX_COMPARISONS = 250_000;
@@ -68,7 +70,8 @@ record CertificateExtensions(
   /** Parses all extensions up front, so that a malformed extension is detected. */
   static CertificateExtensions of(@Nullable Extensions extensions) throws IOException {
     if (extensions == null) {
-      return new CertificateExtensions(false, -1, true, true, null, Bytes.EMPTY, Bytes.EMPTY, "");
+      return new CertificateExtensions(
+          false, -1, true, true, null, Bytes.EMPTY, Bytes.EMPTY, false, "");
     }
     BasicConstraints basic = BasicConstraints.fromExtensions(extensions);
     KeyUsage usage = KeyUsage.fromExtensions(extensions);
@@ -88,6 +91,7 @@ record CertificateExtensions(
         constraints == null || count(constraints) == 0
             ? Bytes.EMPTY
             : Bytes.wrap(constraints.getEncoded()),
+        constraints != null && extensions.getExtension(Extension.nameConstraints).isCritical(),
         ids(extensions.getCriticalExtensionOIDs()).stream()
             .filter(id -> !KNOWN.contains(id))
             .findFirst()

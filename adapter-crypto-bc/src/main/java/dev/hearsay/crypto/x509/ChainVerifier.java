@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
@@ -19,9 +20,9 @@ import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
  * periods are checked not against the current time but against the leaf certificate's {@code
  * notBefore} time plus one second. Second, a certificate with more than one chain is invalid.
  *
- * <p>Revocation is not checked here; the organization's MSP rejects revoked certificates afterward.
- * The search for a chain verifies at most {@value #MAX_SIGNATURES} signatures, so CAs that certify
- * each other in a cycle cannot slow down a node. Immutable and thread-safe.
+ * <p>An MSP checks revocation and {@link #problemWithSubjects} afterward. The search for a chain
+ * verifies at most {@value #MAX_SIGNATURES} signatures, so CAs that certify each other in a cycle
+ * cannot slow down a node. Immutable and thread-safe.
  */
 public final class ChainVerifier {
 
@@ -73,7 +74,8 @@ public final class ChainVerifier {
   /**
    * Returns a verifier that, like TLS and unlike Fabric, takes the first of several chains, and
    * also accepts a chain that is valid now. A CA that was renewed with the same key starts later
-   * than the certificates that it has issued, and so does a young CA that backdates them.
+   * than the certificates that it has issued, and so does a young CA that backdates them. Name
+   * constraints apply to subjects, whether or not the constraints are critical.
    */
   @InternalApi
   public ChainVerifier forBundle(InstantSource clock) {
@@ -134,6 +136,22 @@ public final class ChainVerifier {
   public boolean hasPassed(Instant acceptedUntil) {
     return rules instanceof BundleRules(InstantSource clock)
         && clock.instant().isAfter(acceptedUntil);
+  }
+
+  /**
+   * Applies the critical name constraints in a valid chain to its subjects. Fabric ignores the
+   * non-critical ones. For an MSP, this check is not part of {@link #verify}, because a forbidden
+   * subject must invalidate neither a configuration nor the history of a ledger.
+   *
+   * @return a one-line description of a violation, or empty if there is none
+   */
+  @InternalApi
+  public static Optional<String> problemWithSubjects(List<Certificate> chain) {
+    return IntStream.range(1, chain.size())
+        .filter(ca -> chain.get(ca).extensions().hasCriticalConstraints())
+        .mapToObj(ca -> SubjectConstraints.problem(chain.get(ca), chain.subList(0, ca)))
+        .flatMap(Optional::stream)
+        .findFirst();
   }
 
   /** A depth-first search for all chains. */
@@ -205,6 +223,9 @@ public final class ChainVerifier {
       }
       issuerKnown = true;
       Optional<String> problem = problemOfIssuer(authority, chain, time);
+      if (problem.isEmpty() && rules instanceof BundleRules) {
+        problem = SubjectConstraints.problem(authority, chain);
+      }
       problem.ifPresent(found -> reason = found);
       return problem.isEmpty();
     }
@@ -283,7 +304,7 @@ public final class ChainVerifier {
   /**
    * If a CA in the chain has name constraints, checks the common name. A certificate is rejected if
    * it has no alternative names and its common name looks like a host name. Such a host name would
-   * bypass the name constraints, which apply only to alternative names.
+   * bypass the name constraints, which apply to host names only in alternative names.
    */
   private static Optional<String> problemWithCommonName(List<Certificate> chain) {
     Certificate leaf = chain.getFirst();

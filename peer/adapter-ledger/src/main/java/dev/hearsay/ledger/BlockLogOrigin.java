@@ -192,8 +192,8 @@ final class BlockLogOrigin {
   }
 
   /**
-   * Verifies a block against the join block's configuration. The crypto adapter verifies blocks
-   * only for known channels, so the channel is registered temporarily.
+   * Verifies a stored block as history, against the join block's configuration. The crypto adapter
+   * verifies blocks only for known channels, so the channel is registered temporarily.
    */
   private boolean hasRequiredSignatures(long number, Bytes block) {
     try {
@@ -202,9 +202,11 @@ final class BlockLogOrigin {
       return true; // Joining the channel will fail and report the reason.
     }
     try {
+      crypto.service().verifyPast(channel.config(), number);
       return crypto.service().verifyBlock(channel.channel(), number, block)
           instanceof BlockVerdict.Valid;
     } finally {
+      crypto.service().verifyPresent(channel.channel());
       crypto.channels().forget(channel.channel());
     }
   }

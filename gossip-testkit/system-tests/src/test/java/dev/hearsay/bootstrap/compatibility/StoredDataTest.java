@@ -47,7 +47,7 @@ class StoredDataTest {
     "37434f7f, 0"
   })
   void everyBlockIsReadWithoutAWarning(String release, long firstVerified) throws IOException {
-    unpack("data-" + release + ".zip");
+    unpack("data-" + release + ".zip", data);
     CryptoAdapter crypto = new SampleNetwork(keys).crypto();
     JoinBlock joined = ChannelFile.load(DataDirectory.channels(data).resolve("ch.block"));
     BlockLogDirectory ledgers =
@@ -72,7 +72,7 @@ class StoredDataTest {
     }
   }
 
-  private void unpack(String resource) throws IOException {
+  static void unpack(String resource, Path data) throws IOException {
     try (ZipInputStream zip =
         new ZipInputStream(
             Objects.requireNonNull(StoredDataTest.class.getResourceAsStream(resource)))) {

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.application.commit.CommitListener;
+import dev.hearsay.application.commit.CommitPorts;
+import dev.hearsay.application.commit.CommitWarning;
+import dev.hearsay.application.commit.Committer;
+import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.ledger.CommitTarget;
+import dev.hearsay.application.ledger.ServiceGossip;
+import dev.hearsay.bootstrap.configuration.DataDirectory;
+import dev.hearsay.domain.configupdate.ConfigDecision;
+import dev.hearsay.domain.configupdate.ConfigUpdateValidator;
+import dev.hearsay.domain.id.BlockNumbers;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.BlockFormat.BlockSummary;
+import dev.hearsay.domain.port.BlockVerifier;
+import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
+import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.fixtures.ForwardingService;
+import dev.hearsay.fixtures.SampleNetwork;
+import dev.hearsay.ledger.BlockLogDirectory;
+import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.wire.config.FabricBlockFormat;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Opens ledgers that release 37434f7f verified and wrote. Their orderer and administrator has the
+ * subject {@code O=Other}, although a critical constraint of the CA permits only {@code O=Shop}.
+ * The certificates are valid from 2020 to 9999.
+ *
+ * <p>Both channels have blocks 0 to 5, with configuration updates in blocks 2 and 4. In "whole",
+ * block 1 has zeros as its previous hash, so only its signature ties it to the genesis block. In
+ * "backfilled", blocks 0 to 3 were backfilled, and their signatures await the audit.
+ */
+class ForbiddenSignerTest {
+  private final BlockFormat format = new FabricBlockFormat();
+
+  @TempDir private Path data;
+  private CryptoAdapter crypto;
+  private BlockLogDirectory ledgers;
+
+  @BeforeEach
+  void unpack(@TempDir Path keys) throws IOException {
+    StoredDataTest.unpack("forbidden-signer-37434f7f.zip", data);
+    crypto = new SampleNetwork(keys, 1).crypto();
+    ledgers = new BlockLogDirectory(DataDirectory.ledgers(data), crypto, format);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"whole, 0", "backfilled, 4"})
+  void ledgerIsOpenedReplayedAndServed(String channel, long firstVerified) {
+    List<CommitWarning> warnings = new ArrayList<>();
+    List<Long> replayed = new ArrayList<>();
+    CommitListener listener =
+        new CommitListener() {
+          @Override
+          public void committed(BlockSummary block, Bytes hash, int bytes) {
+            replayed.add(block.number());
+          }
+        };
+    JoinBlock genesis = genesis(channel);
+    CommitPorts ports = new CommitPorts(crypto.service(), format, ledgers);
+
+    try (Committer committer = Committer.open(genesis, ports, warnings::add)) {
+      var node = new ServiceGossip(new ForwardingService() {}, genesis.channel());
+      CommitTarget served = committer.attach(node, crypto.service(), List.of());
+
+      assertThat(served.height()).isEqualTo(6);
+      assertThat(committer.config().sequence()).isEqualTo(genesis.config().sequence() + 2);
+      for (long number = firstVerified; number < 6; number++) {
+        committer.replay(number, listener);
+        assertThat(replayed).endsWith(number);
+        assertThat(served.read(number)).isPresent();
+      }
+      assertThat(warnings).isEmpty();
+    }
+  }
+
+  @Test
+  void backfilledBlockPassesTheAudit() {
+    JoinBlock genesis = genesis("backfilled");
+    BlockVerifier audit = crypto.service().verifierOf(genesis.config()).orElseThrow();
+
+    assertThat(audit.verifyBlock(genesis.channel(), 1, block(genesis, 1)))
+        .isInstanceOf(BlockVerdict.Valid.class);
+  }
+
+  @Test
+  void sameSignerIsRefusedInNewBlocksAndUpdates() {
+    JoinBlock genesis = genesis("backfilled");
+    Bytes update = block(genesis, 2);
+    crypto.channels().accept(genesis.config());
+
+    assertRefused(genesis, update);
+    assertThat(
+            new ConfigUpdateValidator(format, crypto.service()).validate(genesis.block(), update))
+        .containsInstanceOf(ConfigDecision.Ignored.class);
+  }
+
+  @Test
+  void onlyBlocksUpToALaterJoinBlockCountAsHistory() {
+    JoinBlock genesis = genesis("backfilled");
+    Bytes update = block(genesis, 2);
+    crypto.channels().accept(genesis.config());
+
+    crypto.service().verifyPast(genesis.config(), 2);
+    assertThat(crypto.service().verifyBlock(genesis.channel(), 2, update))
+        .isInstanceOf(BlockVerdict.Valid.class);
+    crypto.service().verifyPast(genesis.config(), 1);
+    assertRefused(genesis, update);
+    crypto.service().verifyPast(genesis.config(), BlockNumbers.HIGHEST);
+    assertRefused(genesis, update);
+  }
+
+  private void assertRefused(JoinBlock genesis, Bytes second) {
+    assertThat(crypto.service().verifyBlock(genesis.channel(), 2, second))
+        .isInstanceOfSatisfying(
+            BlockVerdict.Refused.class,
+            refused -> assertThat(refused.detail()).contains("name constraints"));
+  }
+
+  private JoinBlock genesis(String channel) {
+    return ChannelFile.load(DataDirectory.channels(data).resolve(channel + ".block"));
+  }
+
+  private Bytes block(JoinBlock genesis, long number) {
+    try (Ledger ledger = ledgers.open(genesis)) {
+      return ledger.read(number).orElseThrow();
+    }
+  }
+}
