@@ -27,9 +27,11 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.CommException;
+import dev.hearsay.domain.port.ForwardingCryptoService;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.Randomness;
@@ -45,6 +47,7 @@ import dev.hearsay.testkit.memory.MemoryNetwork;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -103,10 +106,38 @@ class AssemblyTest {
         .containsExactly("hearsay.test");
   }
 
-  /** Starts a node without an external endpoint, which the node logs. */
+  @Test
+  void nodeNameIsSanitizedForItsLogger() {
+    assertThat(loggersOfNodeNamed("Peer_0 (Zürich).org1"))
+        .containsExactly("hearsay.node.Peer_0 (Zürich)-org1");
+    assertThat(loggersOfNodeNamed("peer0\nERROR \u001b[2J"))
+        .containsExactly("hearsay.node.peer0?ERROR ?[2J");
+    assertThat(loggersOfNodeNamed("x".repeat(10_000))).singleElement(STRING).hasSizeLessThan(300);
+  }
+
+  private List<String> loggersOfNodeNamed(String name) {
+    Keyless keyless = new Keyless();
+    MessageCryptoService named =
+        new ForwardingCryptoService(keyless.crypto) {
+          @Override
+          public Optional<String> nameOf(PkiId peer) {
+            return Optional.of(name);
+          }
+        };
+    return loggersOfStartup(
+        List.of(),
+        Modules.override(keyless)
+            .with(binder -> binder.bind(MessageCryptoService.class).toInstance(named)));
+  }
+
   private List<String> loggersOfStartup(List<Module> more) {
+    return loggersOfStartup(more, new Keyless());
+  }
+
+  /** Starts a node without an external endpoint, which the node logs. */
+  private List<String> loggersOfStartup(List<Module> more, Module crypto) {
     List<Module> modules = new ArrayList<>(more);
-    modules.addAll(List.of(node, new CodecModule(), links, new Keyless()));
+    modules.addAll(List.of(node, new CodecModule(), links, crypto));
     Logger logger = (Logger) LoggerFactory.getLogger("hearsay");
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();

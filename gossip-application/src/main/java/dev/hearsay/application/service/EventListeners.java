@@ -7,6 +7,7 @@ import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.domain.port.ForwardingMetrics;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.InlineListener;
@@ -40,6 +41,9 @@ public final class EventListeners extends ForwardingMetrics {
   /** How long the listeners may take for the events that closing causes. */
   private static final Duration LAST_EVENTS_TIMEOUT = Duration.ofSeconds(5);
 
+  /** The length of the longest DNS name, so that no host name is cut in a logger's name. */
+  private static final int MAX_NAME_LENGTH = 253;
+
   private record Delivery(ListenerQueue queue, Thread thread) {}
 
   private final List<GossipMetrics> targets = new ArrayList<>();
@@ -59,7 +63,7 @@ public final class EventListeners extends ForwardingMetrics {
       return new EventListeners(ports.metrics());
     }
     MessageCryptoService crypto = ports.crypto();
-    String name = crypto.nameOf(self).orElseGet(self::toString);
+    String name = PrintableText.of(crypto.nameOf(self).orElseGet(self::toString), MAX_NAME_LENGTH);
     Logger logger = LoggerFactory.getLogger("hearsay.node." + name.replace('.', '-'));
     EventLog log = new EventLog(logger, nanoTime, crypto::nameOf);
     return new EventListeners(GossipMetrics.all(List.of(ports.metrics(), log)));
