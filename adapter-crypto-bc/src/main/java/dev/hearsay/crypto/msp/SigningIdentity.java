@@ -5,6 +5,7 @@ import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.crypto.signature.SigningFunction;
 import dev.hearsay.crypto.signature.SigningKey;
+import dev.hearsay.crypto.signature.VerificationKey;
 import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.security.KeyException;
 import java.security.NoSuchAlgorithmException;
 import java.security.NoSuchProviderException;
+import java.security.SignatureException;
 import java.security.UnrecoverableKeyException;
 import java.time.Instant;
 import java.util.Objects;
@@ -33,6 +35,8 @@ import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
  */
 public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
   private static final int MAX_CAUSE_DEPTH = 32;
+  private static final String SAME_ENROLLMENT =
+      "use a key and a certificate from the same enrollment";
 
   /**
    * Loads a signing identity from a member's MSP directory.
@@ -82,7 +86,8 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
     return withExternalKey(
         member,
         folder.certificate(),
-        () -> provider.signingKey(found.key(), found.signer(), certified, msp.hashFamily()));
+        () -> provider.signingKey(found.key(), found.signer(), certified, msp.hashFamily()),
+        SAME_ENROLLMENT);
   }
 
   /** Works like {@link #of(MspFolder, Msp, SignatureProvider, Instant)}, but with a function. */
@@ -90,10 +95,22 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
   public static SigningIdentity withSigner(
       MspFolder folder, Msp msp, SigningFunction signer, SignatureProvider provider, Instant now) {
     Member member = validate(folder.certificate(), msp, provider, now);
+    SubjectPublicKeyInfo certified = member.certificate().publicKey();
+    VerificationKey key = provider.verificationKey(certified, msp.hashFamily()).orElseThrow();
     return withExternalKey(
         member,
         folder.certificate(),
-        () -> provider.remoteKey(signer, member.certificate().publicKey(), msp.hashFamily()));
+        () -> provider.remoteKey(signer, certified, msp.hashFamily()),
+        SAME_ENROLLMENT + ", and make the signing function " + howToSign(key));
+  }
+
+  /** A signature over the wrong hash looks like a signature by the wrong key. */
+  private static String howToSign(VerificationKey key) {
+    String algorithm = key.algorithm().signature();
+    return algorithm.endsWith("withECDSA")
+        ? "hash the message exactly once, with "
+            + algorithm.replace("withECDSA", "").replace("SHA256", "SHA-256")
+        : "sign the unhashed message with " + algorithm;
   }
 
   private static Member validate(MspPart file, Msp msp, SignatureProvider provider, Instant now) {
@@ -143,22 +160,25 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
   }
 
   private static SigningIdentity withExternalKey(
-      Member member, MspPart file, Supplier<Optional<SigningKey>> key) {
+      Member member, MspPart file, Supplier<Optional<SigningKey>> key, String mismatchFix) {
     Certificate certificate = member.certificate();
     try {
       return key.get()
           .map(matching -> new SigningIdentity(member.identity(), matching))
-          .orElseThrow(() ->
-              file.unusable(
-                  "this node's private key does not match the certificate " + certificate,
-                  "use a key and a certificate from the same enrollment"));
+          .orElseThrow(() -> mismatch(file, certificate, mismatchFix));
     } catch (SigningException failure) {
       String reason =
           "the private key of " + certificate + " cannot be used: " + failure.getMessage();
       if (isMisconfiguration(failure)) {
-        throw file.unusable(
-            reason,
-            "use a key that can sign, and a provider that accepts it, and check the credentials");
+        CryptoConfigurationException permanent =
+            file.unusable(
+                reason,
+                "use a key that can sign, and a provider that accepts it, and check the"
+                    + " credentials");
+        if (causesOf(failure).anyMatch(SigningIdentity::isRefusedLogin)) {
+          permanent.initCause(new LoginException(permanent.getMessage()));
+        }
+        throw permanent;
       }
       CryptoConfigurationException temporary =
           file.unusable(reason, "check the signer and the connection to it");
@@ -167,18 +187,34 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
     }
   }
 
+  /** The cause tells a renewal that the signer works, and may have the right key later. */
+  private static CryptoConfigurationException mismatch(
+      MspPart file, Certificate certificate, String fix) {
+    CryptoConfigurationException mismatch =
+        file.unusable("this node's private key does not match the certificate " + certificate, fix);
+    mismatch.initCause(new SignatureException(mismatch.getMessage()));
+    return mismatch;
+  }
+
   /** Recognizes a wrong key, provider or PIN. Retrying cannot help, and could lock the PIN. */
   private static boolean isMisconfiguration(Throwable failure) {
-    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-        .limit(MAX_CAUSE_DEPTH)
+    return causesOf(failure)
         .anyMatch(cause ->
             cause instanceof KeyException
                 || cause instanceof UnrecoverableKeyException
                 || cause instanceof NoSuchAlgorithmException
                 || cause instanceof NoSuchProviderException
-                || cause instanceof LoginException
-                // PKCS #11 providers, including the JDK's, have no public exception type for this.
-                || String.valueOf(cause.getMessage()).contains("CKR_PIN_"));
+                || isRefusedLogin(cause));
+  }
+
+  private static boolean isRefusedLogin(Throwable cause) {
+    // PKCS #11 providers, including the JDK's, have no public exception type for this.
+    return cause instanceof LoginException
+        || String.valueOf(cause.getMessage()).contains("CKR_PIN_");
+  }
+
+  private static Stream<Throwable> causesOf(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSE_DEPTH);
   }
 
   private static CryptoConfigurationException keyMissing(

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.security.KeyFactory;
+import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.ProviderException;
@@ -121,6 +122,33 @@ final class PrivateKeySourceTest {
             () -> withSigner(node, message -> sign("SHA256withECDSAinP1363Format", key, message)))
         .withMessageContaining("DER")
         .withNoCause();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"P256", "P384"})
+  void functionThatHashesWronglyIsToldTheHash(KeyAlgorithm algorithm)
+      throws GeneralSecurityException {
+    Member node = peers(algorithm).getFirst();
+    PrivateKey key = takeKeyOf(node);
+    SigningFunction sha384 = message -> sign("SHA384withECDSA", key, message);
+    SigningFunction twice =
+        message ->
+            sign("SHA256withECDSA", key, MessageDigest.getInstance("SHA-256").digest(message));
+
+    for (SigningFunction function : List.of(sha384, twice)) {
+      assertThatExceptionOfType(CryptoConfigurationException.class)
+          .isThrownBy(() -> withSigner(node, function))
+          .withMessageContainingAll("same enrollment", "exactly once, with SHA-256");
+    }
+  }
+
+  @Test
+  void ed25519FunctionIsToldNotToHash() {
+    Member node = peers(KeyAlgorithm.ED25519).getFirst();
+
+    assertThatExceptionOfType(CryptoConfigurationException.class)
+        .isThrownBy(() -> withSigner(node, message -> new byte[64]))
+        .withMessageContaining("sign the unhashed message with Ed25519");
   }
 
   @Test
