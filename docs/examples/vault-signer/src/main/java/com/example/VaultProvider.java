@@ -22,7 +22,10 @@ import java.util.regex.Pattern;
 public final class VaultProvider implements CryptoProvider {
   private final Map<String, String> environment;
 
-  /** Creates a provider that reads {@code VAULT_ADDR} and {@code VAULT_TOKEN}. */
+  /**
+   * Creates a provider that reads {@code VAULT_ADDR} and {@code VAULT_TOKEN_FILE} or {@code
+   * VAULT_TOKEN}.
+   */
   public VaultProvider() {
     this(System.getenv());
   }
@@ -55,11 +58,12 @@ public final class VaultProvider implements CryptoProvider {
       if (!key.matches()) {
         throw new IllegalArgumentException(expected);
       }
-      return new VaultSigner(
-          URI.create(variable("VAULT_ADDR")),
-          variable("VAULT_TOKEN"),
-          key.group(1),
-          Integer.parseInt(key.group(2)));
+      URI vault = URI.create(variable("VAULT_ADDR"));
+      int version = Integer.parseInt(key.group(2));
+      String tokenFile = environment.getOrDefault("VAULT_TOKEN_FILE", "").strip();
+      return tokenFile.isEmpty()
+          ? new VaultSigner(vault, variable("VAULT_TOKEN"), key.group(1), version)
+          : new VaultSigner(vault, Path.of(tokenFile), key.group(1), version);
     } catch (IOException e) {
       throw new UncheckedIOException(expected + " (" + e + ")", e);
     }

@@ -3,6 +3,7 @@ package com.example;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,6 +19,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyException;
 import java.security.Signature;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
@@ -38,6 +40,9 @@ class VaultSignerTest {
   private TestPeer peer;
   private HttpServer vault;
   private VaultSigner signer;
+  private Path keystore;
+  private String address;
+  private volatile String validToken = TOKEN;
   private volatile int status = 200;
   private volatile boolean hangs;
 
@@ -48,8 +53,10 @@ class VaultSignerTest {
     vault.createContext("/v1/transit/sign/peer0/sha2-256", this::respond);
     vault.start();
     Files.writeString(folder.resolve("vault-key"), "peer0:2\r\n");
-    String url = "http://127.0.0.1:" + vault.getAddress().getPort();
-    signer = new VaultProvider(Map.of("VAULT_ADDR", url, "VAULT_TOKEN", TOKEN)).signerFor(folder);
+    keystore = folder;
+    address = "http://127.0.0.1:" + vault.getAddress().getPort();
+    signer =
+        new VaultProvider(Map.of("VAULT_ADDR", address, "VAULT_TOKEN", TOKEN)).signerFor(folder);
   }
 
   @AfterEach
@@ -59,9 +66,9 @@ class VaultSignerTest {
 
   private void respond(HttpExchange call) throws IOException {
     Matcher request = REQUEST.matcher(new String(call.getRequestBody().readAllBytes(), UTF_8));
-    boolean isValid =
-        request.matches() && TOKEN.equals(call.getRequestHeaders().getFirst("X-Vault-Token"));
-    call.sendResponseHeaders(isValid ? status : 400, 0);
+    boolean isAllowed = validToken.equals(call.getRequestHeaders().getFirst("X-Vault-Token"));
+    int answer = isAllowed ? status : 403;
+    call.sendResponseHeaders(request.matches() ? answer : 400, 0);
     if (hangs) {
       call.getResponseBody().flush();
       return;
@@ -90,6 +97,57 @@ class VaultSignerTest {
     status = 403;
     Exception denied = assertThrows(KeyException.class, () -> signer.sign(new byte[1]));
     assertFalse(denied.toString().contains(TOKEN));
+  }
+
+  private VaultSigner withTokenFile(Path file) {
+    return new VaultProvider(
+            Map.of(
+                "VAULT_ADDR", address, "VAULT_TOKEN", TOKEN, "VAULT_TOKEN_FILE", file.toString()))
+        .signerFor(keystore);
+  }
+
+  @Test
+  void expiredTokenInAFileIsAnOutageUntilTheFileIsReplaced() throws Exception {
+    Path file = Files.writeString(keystore.resolve("token"), TOKEN);
+    VaultSigner rotating = withTokenFile(file);
+    rotating.sign(new byte[1]);
+
+    validToken = "hvs.next";
+    Exception denied = assertThrows(IOException.class, () -> rotating.sign(new byte[1]));
+    assertFalse(denied.toString().contains(TOKEN));
+
+    Files.writeString(file, "\uFEFF hvs.next\r\n");
+    assertTrue(rotating.sign(new byte[1]).length > 0);
+    status = 400;
+    assertThrows(KeyException.class, () -> rotating.sign(new byte[1]));
+  }
+
+  @Test
+  void tokenFileNeedsNoTokenVariable() throws Exception {
+    Path file = Files.writeString(keystore.resolve("token"), TOKEN);
+    Map<String, String> variables =
+        Map.of("VAULT_ADDR", address, "VAULT_TOKEN_FILE", file.toString());
+
+    assertTrue(new VaultProvider(variables).signerFor(keystore).sign(new byte[1]).length > 0);
+  }
+
+  @Test
+  void unusableTokenFileIsAnOutageAndIsNotQuoted() throws IOException {
+    Path file = keystore.resolve(TOKEN); // As if the variable held the token instead of a path.
+    VaultSigner rotating = withTokenFile(file);
+    assertTokenFileIsBlamed(rotating);
+
+    for (String content : List.of("", TOKEN + "\nmore", TOKEN + "\u00e9", TOKEN.repeat(10_000))) {
+      Files.writeString(file, content);
+      assertTokenFileIsBlamed(rotating);
+    }
+  }
+
+  private static void assertTokenFileIsBlamed(VaultSigner signer) {
+    Exception refused = assertThrows(IOException.class, () -> signer.sign(new byte[1]));
+    assertTrue(refused.toString().contains("token file"));
+    assertFalse(refused.toString().contains(TOKEN));
+    assertNull(refused.getCause());
   }
 
   @Test
