@@ -22,7 +22,8 @@ public interface SigningFunction {
    * @throws Exception if signing fails. The exception is logged, so it must not contain secrets. At
    *     startup and during a renewal, a {@link java.security.KeyException} or a {@link
    *     javax.security.auth.login.LoginException} counts as a configuration error, which is not
-   *     retried. Failures such as an {@link java.io.IOException} count as temporary
+   *     retried until the node's files change. Failures such as an {@link java.io.IOException}
+   *     count as temporary
    */
   byte[] sign(byte[] message) throws Exception;
 }

@@ -9,6 +9,7 @@ import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.msp.MspFolder;
 import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.domain.port.CommException;
 import dev.hearsay.domain.port.SigningService.CertificateDates.Validity;
 import dev.hearsay.domain.provider.TlsCredentials;
@@ -16,6 +17,7 @@ import dev.hearsay.grpc.TransportSecurity;
 import dev.hearsay.grpc.TransportSecurity.ClientAuth;
 import dev.hearsay.grpc.TransportSecurity.MutualTls;
 import dev.hearsay.wire.HashFunction;
+import dev.hearsay.wire.der.PemBlock;
 import dev.hearsay.wire.der.PemFile;
 import dev.hearsay.wire.tls.ChainExpiry;
 import dev.hearsay.wire.tls.ChainOrder;
@@ -23,6 +25,7 @@ import dev.hearsay.wire.tls.TlsFileReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -45,26 +48,69 @@ final class CredentialFiles {
   }
 
   /**
-   * Returns a hash of the keys, certificates and configuration in the files. The hash does not
-   * change if files are moved, replaced by links or touched, or if unrelated files are added.
+   * Returns a hash of the keys, certificates and configuration that a node would use. The hash does
+   * not change if files are renamed, replaced by links or touched, or if unrelated files are added.
    */
   Bytes fingerprint() {
+    String configuration = PemFile.read(msp.folder().resolve(CONFIGURATION)).toUtf8();
     TreeSet<Bytes> digests = new TreeSet<>();
-    Stream.concat(mspFiles().stream(), tlsFiles())
-        .distinct()
-        .limit(MAX_FILES)
-        .forEach(file -> {
-          Bytes content = PemFile.read(file);
-          if (file.endsWith(CONFIGURATION) || PemFile.isPemOrDer(content)) {
-            digests.add(HashFunction.SHA256.hash(content));
-          }
-        });
+    boolean hasCertificate = false;
+    for (Path file : mspFiles()) {
+      Bytes content = PemFile.read(file);
+      Path directory = Objects.requireNonNullElse(file.getParent(), msp.folder());
+      if (file.endsWith(CONFIGURATION)
+          || (isCredential(content) && configuration.contains(name(file)))) {
+        digests.add(digest(CONFIGURATION, content));
+      }
+      if (directory.equals(msp.folder().resolve("signcerts"))) {
+        // A node uses only the first certificate.
+        if (!hasCertificate && PemBlock.first(content).isPresent()) {
+          hasCertificate = true;
+          digests.add(digest("signcerts", content));
+        }
+      } else if (directory.equals(msp.keystore()) || directory.endsWith("keystore")) {
+        if (PemFile.blocks(content).stream().anyMatch(PemBlock::isPrivateKey)) {
+          digests.add(digest("keystore", content));
+        }
+      } else if (!directory.equals(msp.folder()) && isCredential(content)) {
+        digests.add(digest(name(directory), content));
+      }
+    }
+    tlsFiles().forEach(file -> digests.add(digest(file.toString(), PemFile.read(file))));
     return HashFunction.SHA256.hash(digests.toArray(Bytes[]::new));
+  }
+
+  /**
+   * Returns a hash of the names and contents of all files. Unlike {@link #fingerprint}, it covers
+   * files that only a plugin understands, such as the name of a remote key.
+   */
+  Bytes fingerprintOfAllFiles() {
+    return HashFunction.SHA256.hash(
+        Stream.concat(mspFiles().stream(), tlsFiles())
+            .map(file -> digest(file.toString(), PemFile.read(file)))
+            .toArray(Bytes[]::new));
+  }
+
+  private static Bytes digest(String purpose, Bytes content) {
+    return HashFunction.SHA256.hash(Bytes.utf8(purpose), HashFunction.SHA256.hash(content));
+  }
+
+  private static String name(Path file) {
+    return String.valueOf(file.getFileName());
+  }
+
+  /** Recognizes PEM and DER, but not text that starts with 0, which is DER's first byte too. */
+  private static boolean isCredential(Bytes content) {
+    if (!PemFile.isPemOrDer(content)) {
+      return false;
+    }
+    String text = content.toUtf8();
+    return text.contains("-----BEGIN") || !PrintableText.multiline(text).equals(text);
   }
 
   private List<Path> mspFiles() {
     try {
-      return MspFolder.files(msp.folder(), msp.keystore());
+      return MspFolder.files(msp.folder(), msp.keystore()).stream().limit(MAX_FILES).toList();
     } catch (CryptoConfigurationException unreadable) {
       return List.of();
     }

@@ -2,17 +2,23 @@
 
 package dev.hearsay.bootstrap.node;
 
+import com.google.common.base.Throwables;
 import dev.hearsay.application.operate.CredentialRenewal;
 import dev.hearsay.application.operate.CredentialRenewal.Loader;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.SigningService.CertificateDates.Validity;
+import dev.hearsay.pkcs11.TokenException;
 import dev.hearsay.platform.Threads;
+import java.security.SignatureException;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import javax.security.auth.login.LoginException;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -34,6 +40,9 @@ final class CredentialWatcher implements AutoCloseable {
   private final CertificateExpiry expiry = new CertificateExpiry();
   private final ScheduledExecutorService thread = Threads.timer("credentials");
 
+  /** The fingerprint of all files before the last attempt to load them. */
+  private Bytes attempted = Bytes.EMPTY;
+
   /**
    * Records the current contents of the files. Create the watcher before the node reads the files.
    *
@@ -50,14 +59,32 @@ final class CredentialWatcher implements AutoCloseable {
             files.fingerprint(),
             files::fingerprint,
             () -> {
+              attempted = files.fingerprintOfAllFiles();
               Runnable replacement = loader.load();
               return () -> {
                 replacement.run();
                 reportDates();
               };
             },
-            KeyOutage::caused,
+            this::isWorthRetrying,
             LoggerFactory.getLogger("hearsay.node"));
+  }
+
+  /** Returns whether a failed renewal may succeed now, although its certificates are the same. */
+  private boolean isWorthRetrying(RuntimeException failure) {
+    List<Throwable> causes = Throwables.getCausalChain(failure);
+    if (KeyOutage.caused(failure)) {
+      return true;
+    }
+    if (causes.stream().anyMatch(LoginException.class::isInstance)) {
+      return false; // Another attempt could lock the PIN.
+    }
+    // A key can reach an HSM or a key service after its certificate, without a change to any file.
+    // The HSM adapter never sends a rejected PIN again.
+    return causes.stream()
+            .anyMatch(
+                cause -> cause instanceof TokenException || cause instanceof SignatureException)
+        || !files.fingerprintOfAllFiles().equals(attempted);
   }
 
   /** Starts watching. Call this once the node is running. */
@@ -72,7 +99,8 @@ final class CredentialWatcher implements AutoCloseable {
     expiry.replace(files.ownCertificates(), clock.instant());
   }
 
-  private void poll() {
+  /** Checks the files once. After {@link #start}, only the watcher's thread may call this. */
+  void poll() {
     renewal.poll();
     expiry.check(clock.instant());
   }

@@ -10,10 +10,15 @@ import dev.hearsay.application.service.Await;
 import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HardwareModule;
+import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
 import dev.hearsay.bootstrap.embed.NodeBuilder;
+import dev.hearsay.crypto.BcCrypto;
+import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.crypto.msp.PrivateKeySource.Found;
+import dev.hearsay.crypto.signature.ProviderPreference;
+import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
@@ -37,6 +42,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -158,6 +165,41 @@ class HsmKeysTest extends NodeFixture {
       Await.result(node.renew(), TIMEOUT);
 
       assertThat(node.service().selfMembershipInfo().pkiId()).isNotEqualTo(former);
+    }
+  }
+
+  @Test
+  void keyMayReachTheHsmAfterItsCertificate() throws IOException {
+    Path msp = folder.peer(0).mspFolder();
+    Path other = folder.peer(1).mspFolder();
+    SoftHsm.moveKey(msp);
+    TokenSettings token = new TokenSettings(SoftHsm.library(), SoftHsm.TOKEN, SoftHsm.PIN);
+    HsmKeys keys = new HsmKeys(new HardwareModule(token, ski -> ski));
+    SignatureProvider provider = SignatureProvider.select(ProviderPreference.AUTO);
+    List<BcCrypto> taken = new ArrayList<>();
+    try (CredentialWatcher watcher =
+        new CredentialWatcher(
+            new CredentialFiles(new PeerSettingsReader().read(folder.write("core.yaml"))),
+            Clock.systemUTC(),
+            () -> {
+              BcCrypto crypto =
+                  BcCrypto.open(CryptoSettings.of(msp, "Org1MSP"), keys, provider, Instant.now());
+              return () -> taken.add(crypto);
+            },
+            failure -> {})) {
+      Files.write(
+          msp.resolve("signcerts/" + folder.peer(0).name() + "-cert.pem"),
+          Files.readAllBytes(other.resolve("signcerts/" + folder.peer(1).name() + "-cert.pem")));
+      watcher.poll();
+      watcher.poll();
+      assertThat(taken).isEmpty();
+
+      SoftHsm.moveKey(other);
+      for (int poll = 0; poll < CredentialRenewal.POLLS_BEFORE_WARNING; poll++) {
+        watcher.poll();
+      }
+
+      assertThat(taken).hasSize(1);
     }
   }
 

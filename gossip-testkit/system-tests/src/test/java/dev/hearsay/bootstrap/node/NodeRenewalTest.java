@@ -23,7 +23,9 @@ import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
 import dev.hearsay.testkit.memory.RecordingMetrics;
 import dev.hearsay.wire.ProtobufCodec;
+import dev.hearsay.wire.der.PemFile;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -156,6 +158,38 @@ class NodeRenewalTest extends NodeFixture {
       assertThat(id(node)).isEqualTo(former);
       assertThat(node.service().view().stopped()).isFalse();
       assertThat(node.termination().toCompletableFuture()).isNotDone();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"grpc", "tls-socket"})
+  void nodeKeepsRunningBetweenTheFilesOfEachPair(String transport) throws Exception {
+    folder.with("hearsay.transport", transport);
+    Path msp = folder.peer(0).mspFolder();
+    Path certificate = msp.resolve("signcerts/" + folder.peer(0).name() + "-cert.pem");
+    Path key = msp.resolve("keystore/priv_sk");
+    Path tls = folder.peer(0).tlsFolder();
+    List<Path> files =
+        List.of(certificate, key, tls.resolve("server.crt"), tls.resolve("server.key"));
+    try (NodeProcess node = start()) {
+      for (List<Path> order : List.of(files, files.reversed())) {
+        PkiId former = id(node);
+        List<byte[]> old = order.stream().map(file -> PemFile.read(file).toArray()).toList();
+        RenewedFiles.renewIdentity(folder.peer(0), folder.firstOrg());
+        RenewedFiles.renewTls(folder.peer(0), folder.firstOrg());
+        List<byte[]> renewed = order.stream().map(file -> PemFile.read(file).toArray()).toList();
+        for (int i = 0; i < order.size(); i++) {
+          Files.write(order.get(i), old.get(i));
+        }
+
+        for (int i = 0; i < order.size(); i++) {
+          Files.write(order.get(i), renewed.get(i));
+          renew(node);
+          assertThat(node.hasFailed()).isFalse();
+        }
+
+        assertThat(id(node)).isNotEqualTo(former);
+      }
     }
   }
 

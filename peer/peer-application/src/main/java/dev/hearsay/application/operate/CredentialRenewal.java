@@ -3,6 +3,7 @@
 package dev.hearsay.application.operate;
 
 import dev.hearsay.domain.id.Bytes;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -13,9 +14,9 @@ import org.slf4j.Logger;
  * <p>Tools write a node's files one at a time, and not always atomically. For this reason, when a
  * poll detects a change, the files are not read until the next poll, and they are adopted only if
  * they are usable together. Until then, the node keeps its current credentials. If the files remain
- * unusable for another {@value #POLLS_BEFORE_WARNING} polls, a single warning is logged. Files that
- * were unusable only because the HSM or remote signer was unavailable are retried every {@value
- * #POLLS_BEFORE_WARNING} polls. Not thread-safe.
+ * unusable for another {@value #POLLS_BEFORE_WARNING} polls, a single warning is logged. Unusable
+ * files are retried every {@value #POLLS_BEFORE_WARNING} polls if the cause may have gone away, for
+ * example because the HSM was unavailable. Not thread-safe.
  */
 public final class CredentialRenewal {
   /** The number of polls for which files may be unusable before a warning is logged. */
@@ -23,7 +24,7 @@ public final class CredentialRenewal {
 
   private final Supplier<Bytes> files;
   private final Loader loader;
-  private final Predicate<RuntimeException> isOutage;
+  private final Predicate<RuntimeException> isWorthRetrying;
   private final Logger logger;
 
   /** The fingerprint of the files in use. */
@@ -37,11 +38,8 @@ public final class CredentialRenewal {
 
   private String reason = "";
 
-  /**
-   * Whether the failure was caused by an unavailable key, in which case the same files may become
-   * usable later.
-   */
-  private boolean isKeyUnavailable;
+  /** Whether the unusable files may have become usable. */
+  private BooleanSupplier mayBeUsable = () -> false;
 
   /** The number of polls since the unusable files last changed. */
   private int unusablePolls;
@@ -64,18 +62,19 @@ public final class CredentialRenewal {
    *
    * @param used the fingerprint that {@code files} returned before the node read the files
    * @param files supplies the current fingerprint of the files
-   * @param isOutage whether a failure of the loader means only that the key is unavailable
+   * @param isWorthRetrying whether the loader may succeed now, after the given failure and with the
+   *     same fingerprint. It is asked before each retry
    */
   public CredentialRenewal(
       Bytes used,
       Supplier<Bytes> files,
       Loader loader,
-      Predicate<RuntimeException> isOutage,
+      Predicate<RuntimeException> isWorthRetrying,
       Logger logger) {
     this.used = used;
     this.files = files;
     this.loader = loader;
-    this.isOutage = isOutage;
+    this.isWorthRetrying = isWorthRetrying;
     this.logger = logger;
   }
 
@@ -86,11 +85,11 @@ public final class CredentialRenewal {
       settle();
     } else if (current.equals(unusable)) {
       unusablePolls++;
-      if (unusablePolls == POLLS_BEFORE_WARNING) {
-        warn();
-      }
-      if (isKeyUnavailable && unusablePolls % POLLS_BEFORE_WARNING == 0) {
+      if (unusablePolls % POLLS_BEFORE_WARNING == 0 && mayBeUsable.getAsBoolean()) {
         adopt(current);
+      }
+      if (unusablePolls == POLLS_BEFORE_WARNING && !current.equals(used)) {
+        warn();
       }
     } else if (changed) {
       adopt(current);
@@ -134,7 +133,7 @@ public final class CredentialRenewal {
       changed = false;
       unusablePolls = current.equals(unusable) ? unusablePolls : 0;
       unusable = current;
-      isKeyUnavailable = isOutage.test(failure);
+      mayBeUsable = () -> isWorthRetrying.test(failure);
       reason = String.valueOf(failure.getMessage());
       return;
     }
