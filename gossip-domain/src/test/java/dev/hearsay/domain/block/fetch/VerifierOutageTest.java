@@ -32,10 +32,15 @@ class VerifierOutageTest {
     final List<Node> peers;
 
     Network(Sources sources) {
+      this(sources, 0);
+    }
+
+    /** Creates peers that have no blocks below {@code first}. */
+    Network(Sources sources, long first) {
       peers = IntStream.range(0, sources.count()).mapToObj(i -> fixture.node("peer" + i)).toList();
       for (Node peer : peers) {
-        peer.has(LongStream.range(0, sources.backlog()).toArray());
-        LongStream.range(0, sources.backlog())
+        peer.has(LongStream.range(first, sources.backlog()).toArray());
+        LongStream.range(first, sources.backlog())
             .forEach(number ->
                 peer.ledger.put(
                     number,
@@ -118,15 +123,16 @@ class VerifierOutageTest {
   @ParameterizedTest
   @ValueSource(longs = {2, 50, 99})
   void searchForTheStartOfAPartialLedgerGoesOnAfterTheRecovery(long first) {
-    Network network = new Network(new Sources(1, 100, /* isForeign= */ true));
-    network.peers.getFirst().ledger.keySet().removeIf(number -> number < first);
-    network.node.adapterFailsFor = sender -> true;
-    network.fixture.advance(Duration.ofSeconds(40));
+    for (int outageSeconds = 5; outageSeconds <= 80; outageSeconds *= 2) {
+      Network network = new Network(new Sources(1, 100, /* isForeign= */ true), first);
+      network.node.adapterFailsFor = sender -> true;
+      network.fixture.advance(Duration.ofSeconds(outageSeconds));
 
-    network.node.adapterFailsFor = sender -> false;
-    network.fixture.advance(Duration.ofSeconds(10));
+      network.node.adapterFailsFor = sender -> false;
+      network.fixture.advance(Duration.ofSeconds(10));
 
-    assertThat(network.node.delivered).isNotEmpty();
+      assertThat(network.node.delivered).as("after %s s", outageSeconds).isNotEmpty();
+    }
   }
 
   @ParameterizedTest
