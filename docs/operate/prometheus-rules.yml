@@ -4,7 +4,8 @@
 # explains how to respond.
 #
 # A critical alert means that a person must act now, so none fires for a healthy node, or for a brief fault that has
-# healed without a loss. Scrape at least once a minute.
+# healed without a loss. These alerts use a short window. For servers that scrape too rarely for that window, they also
+# compare the last two samples of a series that still exists.
 #
 # increase() misses events that a new node counted before its first scrape, and events that occurred while Prometheus
 # was down. Most faults recur, so they are detected anyway. For faults that may be counted only once, the alert also
@@ -82,7 +83,9 @@ groups:
           runbook: docs/howto/operate.md#hearsaypeersrefused
 
       - alert: HearsayIdentityUsedTwice
-        expr: increase(gossip_membership_duplicate_identities_total[2m]) > 0
+        expr: >-
+          increase(gossip_membership_duplicate_identities_total[2m]) > 0
+          or irate(gossip_membership_duplicate_identities_total[10m]) > 0 and gossip_membership_duplicate_identities_total
         for: 10m
         labels: {severity: critical}
         annotations:
@@ -90,7 +93,9 @@ groups:
           runbook: docs/howto/operate.md#hearsayidentityusedtwice
 
       - alert: HearsayCannotSign
-        expr: increase(gossip_signing_failures_total[2m]) > 0
+        expr: >-
+          increase(gossip_signing_failures_total[90s]) > 0
+          or irate(gossip_signing_failures_total[10m]) > 0 and gossip_signing_failures_total
         for: 3m
         labels: {severity: critical}
         annotations:
@@ -98,7 +103,9 @@ groups:
           runbook: docs/howto/operate.md#hearsaycannotsign
 
       - alert: HearsayCannotVerify
-        expr: increase(gossip_rejections_total{reason="CRYPTO_ADAPTER_FAILED"}[2m]) > 0
+        expr: >-
+          increase(gossip_rejections_total{reason="CRYPTO_ADAPTER_FAILED"}[90s]) > 0
+          or irate(gossip_rejections_total{reason="CRYPTO_ADAPTER_FAILED"}[10m]) > 0 and gossip_rejections_total
         for: 3m
         labels: {severity: critical}
         annotations:

@@ -88,6 +88,24 @@ tests:
           - {labels: '{alertname="HearsayCannotSign", instance="down"}', value: 1}
           - {labels: '{alertname="HearsayCannotVerify", instance="down"}', value: 1}
 
+  - name: with scrapes every 2m, lasting faults are critical
+    interval: 2m
+    input_series:
+      - {series: 'gossip_signing_failures_total{job="a", instance="down"}', values: '0x5 1+1x20'}
+      - {series: 'gossip_rejections_total{job="a", instance="down", reason="CRYPTO_ADAPTER_FAILED"}', values: '0x5 1+1x20'}
+      - {series: 'gossip_membership_duplicate_identities_total{job="a", instance="down"}', values: '0x5 1+1x20'}
+    promql_expr_test:
+      - expr: count(ALERTS{alertstate="firing", severity="critical"})
+        eval_time: 25m
+        exp_samples: [{labels: '{}', value: 3}]
+
+  - name: failures just before a node is removed are not critical
+    interval: 15s
+    input_series:
+      - {series: 'gossip_signing_failures_total{job="a", instance="removed"}', values: '0x40 1 2 stale'}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 30m}
+
   - name: faults of the network that have healed, and the only node of a network, are not critical
     interval: 1m
     input_series:
