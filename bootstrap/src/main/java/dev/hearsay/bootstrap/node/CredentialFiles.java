@@ -25,8 +25,11 @@ import dev.hearsay.wire.tls.TlsFileReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +45,11 @@ final class CredentialFiles {
   private final LocalMsp msp;
   private final TransportSecurity security;
 
+  /** The search takes a signature per key, so it is not repeated for the same files. */
+  private volatile KeySearch lastSearch = new KeySearch(Bytes.EMPTY, Set.of(), Set.of());
+
+  private record KeySearch(Bytes certificate, Set<Bytes> keys, Set<Bytes> inUse) {}
+
   CredentialFiles(PeerSettings settings) {
     this.msp = settings.msp();
     this.security = settings.transport().security();
@@ -54,7 +62,8 @@ final class CredentialFiles {
   Bytes fingerprint() {
     String configuration = PemFile.read(msp.folder().resolve(CONFIGURATION)).toUtf8();
     TreeSet<Bytes> digests = new TreeSet<>();
-    boolean hasCertificate = false;
+    Path certificate = null;
+    Map<Bytes, Path> keys = new TreeMap<>();
     for (Path file : mspFiles()) {
       Bytes content = PemFile.read(file);
       Path directory = Objects.requireNonNullElse(file.getParent(), msp.folder());
@@ -64,20 +73,50 @@ final class CredentialFiles {
       }
       if (directory.equals(msp.folder().resolve("signcerts"))) {
         // A node uses only the first certificate.
-        if (!hasCertificate && PemBlock.first(content).isPresent()) {
-          hasCertificate = true;
+        if (certificate == null && PemBlock.first(content).isPresent()) {
+          certificate = file;
           digests.add(digest("signcerts", content));
         }
       } else if (directory.equals(msp.keystore()) || directory.endsWith("keystore")) {
         if (PemFile.blocks(content).stream().anyMatch(PemBlock::isPrivateKey)) {
-          digests.add(digest("keystore", content));
+          keys.put(digest("keystore", content), file);
         }
       } else if (!directory.equals(msp.folder()) && isCredential(content)) {
         digests.add(digest(name(directory), content));
       }
     }
+    digests.addAll(certificate == null ? keys.keySet() : keysInUse(certificate, keys));
     tlsFiles().forEach(file -> digests.add(digest(file.toString(), PemFile.read(file))));
     return HashFunction.SHA256.hash(digests.toArray(Bytes[]::new));
+  }
+
+  /** Returns the digest of the certificate's key, or of every key if none is known to match. */
+  private Set<Bytes> keysInUse(Path certificate, Map<Bytes, Path> keys) {
+    if (keys.size() < 2) {
+      return keys.keySet();
+    }
+    Bytes content = PemFile.read(certificate);
+    KeySearch search = lastSearch;
+    if (!search.certificate().equals(content) || !search.keys().equals(keys.keySet())) {
+      Set<Bytes> inUse =
+          keys.entrySet().stream()
+              .filter(key -> isKeyOf(certificate, key.getValue()))
+              .findFirst()
+              .map(key -> Set.of(key.getKey()))
+              .orElse(keys.keySet());
+      search = new KeySearch(content, keys.keySet(), inUse);
+      lastSearch = search;
+    }
+    return search.inUse();
+  }
+
+  private static boolean isKeyOf(Path certificate, Path key) {
+    try {
+      var ignored = TlsFileReader.certifiedKey(certificate, key);
+      return true;
+    } catch (CommException mismatch) {
+      return false;
+    }
   }
 
   /**

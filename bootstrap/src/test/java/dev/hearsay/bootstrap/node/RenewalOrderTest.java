@@ -181,6 +181,22 @@ class RenewalOrderTest extends NodeFixture {
   }
 
   @Test
+  void renewalThatKeepsBothKeysForAWhileReplacesTheNodeOnce() throws IOException {
+    try (CredentialWatcher watcher = watch(message -> sign(newKey, message))) {
+      copy(newKey, msp.resolve("keystore/new_sk"));
+      settle(watcher);
+      assertThat(loads).isZero();
+
+      copy(newCertificate, certificate);
+      settle(watcher);
+      Files.delete(key);
+      settle(watcher);
+
+      assertThat(replacements).isOne();
+    }
+  }
+
+  @Test
   void certificateThatTheConfigurationNamesIsNotAStrayFile() throws IOException {
     Files.writeString(
         msp.resolve("config.yaml"), "NodeOUs: {PeerOUIdentifier: {Certificate: ca.pem}}");
