@@ -159,6 +159,8 @@ class AddressFormsTest {
     }
 
     private void forms() throws Exception {
+      // On a busy machine, a server's first handshake with the JDK's TLS can take several seconds.
+      folder.with("peer.gossip.dialTimeout", "30s");
       for (String transport : TRANSPORTS) {
         // The node's TLS is not visible inside a WebSocket.
         boolean showsName = !transport.equals("websocket");
