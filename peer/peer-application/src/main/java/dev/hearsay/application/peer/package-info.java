@@ -31,7 +31,7 @@
  *       dev.hearsay.application.ledger.ChannelGossip}. The simulator replaces both.
  * </ul>
  *
- * <p>Besides the gossip service's public API, the peer uses these internal types: {@code
+ * <p>Besides the gossip service's public API, the peer mainly uses these internal types: {@code
  * CommitService}, {@code Input.Command} and {@code Reply} for commands that only a node with a
  * ledger needs, {@code Subscriptions} to read a subscription without blocking a thread, {@code
  * BuiltInMaker} and {@code HeapLimits} to configure the node, and the utilities {@code Closer},
