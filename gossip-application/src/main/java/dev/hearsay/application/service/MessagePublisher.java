@@ -4,13 +4,14 @@ package dev.hearsay.application.service;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.Reply;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.message.SigningRules;
 import dev.hearsay.domain.message.TagRules;
+import dev.hearsay.domain.port.BlockMessages;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
@@ -114,8 +115,12 @@ final class MessagePublisher {
   }
 
   private SignedMessage encode(GossipMessage message) {
-    return SigningRules.isSigned(message.content())
-        ? signer.sign(message, Optional.empty())
-        : new SignedMessage(Envelope.unsigned(codec.encode(message)), message);
+    if (!(message.content() instanceof Content.DataMessage(Content.Payload payload))) {
+      return signer.sign(message, Optional.empty());
+    }
+    // The decoded message shares the encoded bytes, so the node does not keep the block twice.
+    Bytes encoded = codec.encode(message);
+    return BlockMessages.decode(codec, encoded, message.channel(), payload.number())
+        .orElseGet(() -> new SignedMessage(Envelope.unsigned(encoded), message));
   }
 }
