@@ -4,7 +4,6 @@ package dev.hearsay.bootstrap;
 import dev.hearsay.platform.Threads;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import javax.management.NotificationEmitter;
 
@@ -16,10 +15,8 @@ import javax.management.NotificationEmitter;
  * collector does not collect the old generation until it has expanded to the maximum heap size, and
  * no JVM option changes that. The maximum cannot be lowered, because it determines the largest
  * block that a node accepts. This class therefore requests a full collection whenever the old
- * generation has grown by half, and by at least 64 MiB. If that happens every few seconds, the
- * generation may grow by 192 MiB, because the collections would otherwise take a tenth of the CPU
- * time when the node needs it most. Other collectors size their heaps themselves and are left
- * alone.
+ * generation has grown by half, and by at least 64 MiB. Other collectors size their heaps
+ * themselves and are left alone.
  */
 final class HeapGrowth {
   private static final String SERIAL_OLD_GENERATION = "Tenured Gen";
@@ -27,14 +24,7 @@ final class HeapGrowth {
   /** The minimum growth between full collections, which keeps them rare while little is live. */
   private static final long MIN_GROWTH_BYTES = 64 << 20;
 
-  /** The minimum growth after a collection that soon followed the previous one. */
-  private static final long MIN_BUSY_GROWTH_BYTES = 192 << 20;
-
-  private static final Duration BUSY_INTERVAL = Duration.ofSeconds(5);
-
   private final MemoryPoolMXBean old;
-  private long minGrowthBytes = MIN_GROWTH_BYTES;
-  private long collectedNanos = System.nanoTime();
 
   private HeapGrowth(MemoryPoolMXBean old) {
     this.old = old;
@@ -67,21 +57,14 @@ final class HeapGrowth {
   private void collect() {
     // isUsageThresholdExceeded() can remain true for a moment after a collection.
     if (old.getUsage().getUsed() >= old.getUsageThreshold()) {
-      minGrowthBytes = minGrowthAfter(Duration.ofNanos(System.nanoTime() - collectedNanos));
-      collectedNanos = System.nanoTime();
       System.gc();
     }
     setThreshold();
   }
 
-  /** Returns the minimum growth until the next collection, given how long the last growth took. */
-  static long minGrowthAfter(Duration interval) {
-    return interval.compareTo(BUSY_INTERVAL) < 0 ? MIN_BUSY_GROWTH_BYTES : MIN_GROWTH_BYTES;
-  }
-
   private void setThreshold() {
     long live = old.getCollectionUsage().getUsed();
-    long threshold = live + Math.max(live / 2, minGrowthBytes);
+    long threshold = live + Math.max(live / 2, MIN_GROWTH_BYTES);
     old.setUsageThreshold(Math.min(threshold, old.getUsage().getMax()));
   }
 }

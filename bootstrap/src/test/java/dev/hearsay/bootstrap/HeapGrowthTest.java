@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.fixtures.process.ChildProcess;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -41,10 +40,29 @@ final class HeapGrowthTest {
     assertThat(store.run().expectSuccess().strip()).asInt().isLessThan(600);
   }
 
+  /** Fills the old generation with garbage in a burst, and prints the next threshold in MiB. */
+  static final class Burst {
+    private Burst() {}
+
+    public static void main(String[] args) {
+      MemoryPoolMXBean old = oldGeneration();
+      HeapGrowth.limit();
+      long initial = old.getUsageThreshold();
+      Queue<byte[]> garbage = new ArrayDeque<>();
+      while (old.getUsageThreshold() == initial) {
+        // The array is too large for the young generation.
+        garbage.add(new byte[10 << 20]);
+        garbage.clear();
+      }
+      System.out.println(old.getUsageThreshold() >> 20);
+    }
+  }
+
   @Test
-  void heapGrowsFurtherOnlyWhileCollectionsAreFrequent() {
-    assertThat(HeapGrowth.minGrowthAfter(Duration.ofSeconds(1))).isEqualTo(192 << 20);
-    assertThat(HeapGrowth.minGrowthAfter(Duration.ofSeconds(30))).isEqualTo(64 << 20);
+  void burstOfGarbageDoesNotLetTheHeapGrowFurther() {
+    ChildProcess burst = ChildProcess.jvm(Burst.class, "-Xms512m", "-Xmx512m", "-Xmn8m");
+
+    assertThat(burst.run().expectSuccess().strip()).asInt().isBetween(64, 128);
   }
 
   /** Fills most of the heap once, and exits when the threshold is low again. */
@@ -52,11 +70,7 @@ final class HeapGrowthTest {
     private Spike() {}
 
     public static void main(String[] args) {
-      MemoryPoolMXBean old =
-          ManagementFactory.getMemoryPoolMXBeans().stream()
-              .filter(pool -> pool.getName().equals("Tenured Gen"))
-              .findAny()
-              .orElseThrow();
+      MemoryPoolMXBean old = oldGeneration();
       Queue<byte[]> spike = new ArrayDeque<>(List.of(new byte[170 << 20]));
       System.gc();
       HeapGrowth.limit();
@@ -75,5 +89,12 @@ final class HeapGrowthTest {
     ChildProcess spike = ChildProcess.jvm(Spike.class, "-Xmx256m", "-XX:NewRatio=7");
 
     assertThat(spike.run().expectSuccess().lines()).containsExactly("true", "0");
+  }
+
+  private static MemoryPoolMXBean oldGeneration() {
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getName().equals("Tenured Gen"))
+        .findAny()
+        .orElseThrow();
   }
 }
