@@ -108,6 +108,8 @@ class Contender:
 def contenders(baseline=None, settings=None):
     return {
         "hearsay": Contender("Hearsay, gossip", CHECKOUT, settings),
+        "hearsay-whole": Contender("Hearsay, whole blocks", CHECKOUT,
+                                   (settings or {}) | {"dissemination": "prefix-tree-whole"}),
         "hearsay-direct": Contender("Hearsay, direct", CHECKOUT, settings, direct=True, hearsay_gossips=False),
         "baseline": Contender("Hearsay, baseline", baseline),
         "fabric": Contender("Fabric, gossip"),
