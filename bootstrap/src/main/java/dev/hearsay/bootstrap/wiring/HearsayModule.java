@@ -8,7 +8,6 @@ import com.google.inject.Provides;
 import com.google.inject.Singleton;
 import com.google.inject.multibindings.Multibinder;
 import com.google.inject.multibindings.OptionalBinder;
-import com.google.inject.util.Modules;
 import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.commit.CommitPorts;
 import dev.hearsay.application.commit.LedgerStore;
@@ -72,7 +71,8 @@ public final class HearsayModule extends AbstractModule {
   @Override
   protected void configure() {
     install(new LifecycleModule());
-    install(Modules.override(new NodeModule(plan, runtime)).with(new NodePortsModule()));
+    install(new NodePortsModule());
+    install(new AssembledNodeModule(plan, runtime));
     bind(OffloadFactory.class).toInstance(LoopPorts.defaults(runtime).offload());
     install(new BlockFormatModule());
     adapters.forEach(this::install);

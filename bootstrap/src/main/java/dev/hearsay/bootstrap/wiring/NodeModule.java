@@ -5,18 +5,11 @@ package dev.hearsay.bootstrap.wiring;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
-import com.google.inject.multibindings.OptionalBinder;
 import dev.hearsay.application.base.Deflate;
-import dev.hearsay.application.node.BuiltInMaker;
-import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
-import dev.hearsay.application.service.AdvertisedEndpoints;
 import dev.hearsay.application.service.LoopPorts;
 import dev.hearsay.application.service.NodeRuntime;
-import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.bootstrap.gossip.NodePortsModule;
-import dev.hearsay.bootstrap.gossip.WiringCheck;
-import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.Compressor;
@@ -25,11 +18,7 @@ import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.port.TlsTrust;
-import dev.hearsay.domain.provider.CryptoAdapter;
-import dev.hearsay.domain.provider.TransportAdapter;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -40,16 +29,9 @@ import java.util.Set;
  * MessageCryptoService}, {@link ChannelConfigurations} and {@link SecurityAdvisor}. Those modules
  * may also add listeners with a {@link ListenerModule}, and bind {@link LoopPorts}. This module
  * neither binds nor takes {@link GossipMetrics} and the loop's individual ports, because existing
- * applications bind those types for their own use; {@link HearsayModule} adds them.
+ * applications bind those types for their own use; {@link HearsayModule} binds them.
  */
 public final class NodeModule extends AbstractModule {
-  /** The types that the node takes only if other modules pass them on. */
-  private static final Map<Class<?>, String> NEEDS_A_MODULE =
-      Map.of(
-          CryptoAdapter.class, "pass it to a CryptoAdapterModule",
-          TransportAdapter.class, "pass it to a TransportAdapterModule",
-          GossipMetrics.class, "pass it to a ListenerModule");
-
   private final NodePlan plan;
   private final NodeRuntime runtime;
 
@@ -67,8 +49,7 @@ public final class NodeModule extends AbstractModule {
   protected void configure() {
     NodePortsModule.listeners(binder());
     bind(Compressor.class).toInstance(new Deflate());
-    bind(WiringCheck.class);
-    OptionalBinder.newOptionalBinder(binder(), LoopPorts.class);
+    install(new AssembledNodeModule(plan, runtime));
   }
 
   @Provides
@@ -83,31 +64,5 @@ public final class NodeModule extends AbstractModule {
       Set<GossipMetrics> listeners) {
     GossipMetrics metrics = GossipMetrics.all(List.copyOf(listeners));
     return new NodePorts(comm, codec, crypto, advisor, channels, tls, metrics);
-  }
-
-  @Provides
-  SelfDescription self(MessageCryptoService crypto) {
-    return AdvertisedEndpoints.describe(
-        plan.internalEndpoint(), plan.externalEndpoint(), crypto.self());
-  }
-
-  @Provides
-  @Singleton
-  AssembledNode node(
-      NodePorts ports,
-      SelfDescription self,
-      Compressor compressor,
-      Optional<LoopPorts> bound,
-      WiringCheck check) {
-    LoopPorts loop = bound.orElseGet(() -> LoopPorts.defaults(runtime));
-    return new AssembledNode(
-        self,
-        ports,
-        maker -> {
-          check.report(ports, compressor, loop);
-          check.warnIfUnused(NEEDS_A_MODULE);
-          NodeMaker nodes = BuiltInMaker.withCompressor(maker, compressor);
-          return RunningNode.start(plan.settings(), self, ports, runtime, nodes, loop);
-        });
   }
 }
