@@ -121,7 +121,7 @@ public final class ChannelManager implements AutoCloseable {
       OrgId org = ports.crypto().self().org();
       boolean wasRemoved = ports.ledgers().isOptional() && committer.isMember(start.config());
       // A channel without orderers never adds an organization.
-      boolean mayBeAdded = canFetchFromOutside && !committer.orderers().orderers().isEmpty();
+      boolean mayBeAdded = canFetchFromOutside && committer.hasOrderers();
       if (!mayBeAdded && !wasRemoved) {
         throw new SetupException(
             "%s: %s is not a member of channel '%s'; use a newer configuration block, or start the node without this channel"

@@ -553,6 +553,11 @@ public final class Committer implements ChannelLedger, AutoCloseable {
     return configurations.newest().orderers();
   }
 
+  /** Returns whether the channel's newest configuration lists an orderer to fetch blocks from. */
+  public boolean hasOrderers() {
+    return !orderers().orderers().isEmpty();
+  }
+
   @Override
   public long height() {
     return position.height();

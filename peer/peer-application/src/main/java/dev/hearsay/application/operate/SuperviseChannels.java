@@ -70,7 +70,7 @@ public final class SuperviseChannels {
   void reportUnusedOrderers() {
     List<ChannelId> ordered =
         channels.all().stream()
-            .filter(channel -> !channel.committer().orderers().orderers().isEmpty())
+            .filter(channel -> channel.committer().hasOrderers())
             .map(channel -> channel.joinBlock().channel())
             .filter(withUnusedOrderers::add)
             .toList();

@@ -118,7 +118,7 @@ public final class ReadinessMonitor implements InlineListener {
 
     /** Returns what a starting node still has to wait for. */
     Optional<String> problem(NodeView node, Now now) {
-      if (channel.committer().orderers().orderers().isEmpty()) {
+      if (!channel.committer().hasOrderers()) {
         return Optional.empty();
       }
       // These are read before the lag, so that a first block cannot slip in between.

@@ -224,7 +224,7 @@ public final class StallDetector implements InlineListener {
      * ready.
      */
     private Optional<Stall> obstacle(Heights heights, NodeView node) {
-      if (channel.committer().orderers().orderers().isEmpty()) {
+      if (!channel.committer().hasOrderers()) {
         return Optional.empty();
       }
       Optional<String> ordererProblem = channel.delivery().map(DeliveryView::problem);
