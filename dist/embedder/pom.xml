@@ -98,6 +98,7 @@
             <collectedProject>docs/examples/fabric-client-test/pom.xml</collectedProject>
             <collectedProject>docs/examples/gossip-service/pom.xml</collectedProject>
             <collectedProject>docs/examples/metrics-plugin/pom.xml</collectedProject>
+            <collectedProject>docs/examples/partition-test/pom.xml</collectedProject>
             <collectedProject>docs/examples/unix-socket-transport/pom.xml</collectedProject>
             <collectedProject>docs/examples/vault-signer/pom.xml</collectedProject>
           </collectedProjects>

@@ -13,6 +13,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>21</maven.compiler.release>
     <hearsay.version>0.1.0-SNAPSHOT</hearsay.version>
+    <!-- The directory that contains the keys and the genesis block. The default is where you run Maven. -->
+    <folder>${user.dir}</folder>
   </properties>
 
   <dependencyManagement>
@@ -102,13 +104,17 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- mvn compile exec:exec -Dfolder=… runs the example with the JDK selected above. -->
+        <!-- mvn compile exec:exec runs the example with the JDK selected above. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.6.4</version>
         <configuration>
           <executable>java</executable>
           <arguments>
+            <!-- These options prevent Java 25's warnings about gRPC and Guice. The last lets Java 21 ignore the second. -->
+            <argument>--enable-native-access=ALL-UNNAMED</argument>
+            <argument>--sun-misc-unsafe-memory-access=allow</argument>
+            <argument>-XX:+IgnoreUnrecognizedVMOptions</argument>
             <argument>-classpath</argument>
             <classpath/>
             <argument>example.TwoNodes</argument>

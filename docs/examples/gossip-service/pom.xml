@@ -10,6 +10,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>21</maven.compiler.release>
     <hearsay.version>0.1.0-SNAPSHOT</hearsay.version>
+    <!-- The class that mvn exec:exec runs. -->
+    <program>TwoOrganizations</program>
   </properties>
 
   <dependencyManagement>
@@ -89,8 +91,15 @@
         <version>3.6.4</version>
         <configuration>
           <executable>java</executable>
-          <!-- The first option prevents a warning about gRPC's native library on recent Java versions. -->
-          <commandlineArgs>--enable-native-access=ALL-UNNAMED -classpath %classpath example.TwoOrganizations</commandlineArgs>
+          <arguments>
+            <!-- These options prevent Java 25's warnings about gRPC and Guice. The last lets Java 21 ignore the second. -->
+            <argument>--enable-native-access=ALL-UNNAMED</argument>
+            <argument>--sun-misc-unsafe-memory-access=allow</argument>
+            <argument>-XX:+IgnoreUnrecognizedVMOptions</argument>
+            <argument>-classpath</argument>
+            <classpath/>
+            <argument>example.${program}</argument>
+          </arguments>
         </configuration>
       </plugin>
     </plugins>
