@@ -76,6 +76,11 @@ public final class Minimal {
     return Guice.createInjector(inMemory ? Modules.override(node).with(swap) : node);
   }
 
+  private TransportAdapter memoryLinks(String endpoint) {
+    Endpoint address = Endpoint.parse(endpoint);
+    return TransportAdapter.withoutTls(links.join(endpoint, address), address::port);
+  }
+
   private DataMessage passBlock(GossipService a, GossipService b) throws InterruptedException {
     var blocks = b.accept(MessageFilter.blocksOf(CHANNEL));
     for (GossipService node : List.of(a, b)) {
@@ -88,10 +93,5 @@ public final class Minimal {
     a.gossipBlock(CHANNEL, block.number(), block.serialized());
     a.updateLedgerHeight(block.number() + 1, CHANNEL);
     return (DataMessage) blocks.poll(Duration.ofSeconds(60)).orElseThrow().content();
-  }
-
-  private TransportAdapter memoryLinks(String endpoint) {
-    Endpoint address = Endpoint.parse(endpoint);
-    return TransportAdapter.withoutTls(links.join(endpoint, address), address::port);
   }
 }
