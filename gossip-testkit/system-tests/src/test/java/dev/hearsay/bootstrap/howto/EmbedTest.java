@@ -52,7 +52,11 @@ class EmbedTest {
   @BeforeAll
   static void runTheCommands(@TempDir Path temporary) {
     folder = temporary;
-    for (List<String> words : PAGE.commands()) {
+    for (String command : PAGE.fences("sh").getFirst()) {
+      List<String> words = HowToPage.words(command);
+      if (words.getFirst().equals("mvn")) {
+        continue; // .ci/quick-starts runs Maven.
+      }
       String[] arguments =
           words.stream()
               .skip(1)

@@ -16,6 +16,7 @@ class HowToPageTest {
   @ParameterizedTest
   @CsvSource({
     "../tour.md, java",
+    "../tutorial.md, java",
     "embed.md, java",
     "get-the-artifacts.md, xml",
     "membership.md, java",
@@ -24,7 +25,7 @@ class HowToPageTest {
     "swap-an-adapter.md, java xml",
     "swap-crypto.md, java",
     "swap-the-transport.md, java",
-    "test-with-containers.md, java xml",
+    "test-with-containers.md, java",
     "use-the-service.md, java xml"
   })
   void everyCodeBlockIsAnExcerptOfItsSource(String name, String languages) {

@@ -61,8 +61,12 @@ class TutorialTest {
   }
 
   @Test
-  void everyCodeBlockIsAStep() {
-    assertThat(STEP.matcher(PAGE).replaceAll("")).doesNotContain("```", "~~~", "\n    ", "<pre");
+  void everyCodeBlockIsAStepOrJava() {
+    // HowToPageTest compares the Java code with its source.
+    String withoutJava = PAGE.replaceAll("(?ms)^```java$.+?^```$", "");
+
+    assertThat(STEP.matcher(withoutJava).replaceAll(""))
+        .doesNotContain("```", "~~~", "\n    ", "<pre");
   }
 
   @Test
