@@ -85,7 +85,7 @@ public final class Minimal {
     var blocks = b.accept(MessageFilter.blocksOf(CHANNEL));
     for (GossipService node : List.of(a, b)) {
       node.joinChan(network.channel(CHANNEL));
-      node.updateLedgerHeight(1, CHANNEL);
+      node.updateLedgerHeight(1, CHANNEL); // The node has one block, which is number 0.
     }
     b.connect(new Seed.Bootstrap(a.selfMembershipInfo().externalEndpoint()));
 
