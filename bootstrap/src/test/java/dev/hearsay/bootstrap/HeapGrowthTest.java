@@ -48,11 +48,9 @@ final class HeapGrowthTest {
       MemoryPoolMXBean old = oldGeneration();
       HeapGrowth.limit();
       long initial = old.getUsageThreshold();
-      Queue<byte[]> garbage = new ArrayDeque<>();
       while (old.getUsageThreshold() == initial) {
         // The array is too large for the young generation.
-        garbage.add(new byte[10 << 20]);
-        garbage.clear();
+        var ignored = new byte[10 << 20];
       }
       System.out.println(old.getUsageThreshold() >> 20);
     }
