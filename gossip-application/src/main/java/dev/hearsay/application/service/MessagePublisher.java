@@ -10,6 +10,7 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.message.SigningRules;
 import dev.hearsay.domain.message.TagRules;
 import dev.hearsay.domain.port.BlockMessages;
 import dev.hearsay.domain.port.MessageCodec;
@@ -115,12 +116,14 @@ final class MessagePublisher {
   }
 
   private SignedMessage encode(GossipMessage message) {
-    if (!(message.content() instanceof Content.DataMessage(Content.Payload payload))) {
+    if (SigningRules.isSigned(message.content())) {
       return signer.sign(message, Optional.empty());
     }
+    // Blocks are the only unsigned messages that applications may gossip.
+    long number = ((Content.DataMessage) message.content()).payload().number();
     // The decoded message shares the encoded bytes, so the node does not keep the block twice.
     Bytes encoded = codec.encode(message);
-    return BlockMessages.decode(codec, encoded, message.channel(), payload.number())
+    return BlockMessages.decode(codec, encoded, message.channel(), number)
         .orElseGet(() -> new SignedMessage(Envelope.unsigned(encoded), message));
   }
 }
