@@ -25,7 +25,7 @@ class HowToPageTest {
     "swap-an-adapter.md, java xml",
     "swap-crypto.md, java",
     "swap-the-transport.md, java",
-    "test-with-containers.md, java",
+    "test-with-containers.md, java xml",
     "use-the-service.md, java xml"
   })
   void everyCodeBlockIsAnExcerptOfItsSource(String name, String languages) {
