@@ -28,7 +28,7 @@ import java.util.Optional;
  * of them binds {@link NodePorts} and {@link Compressor} in its own way.
  */
 final class AssembledNodeModule extends AbstractModule {
-  /** The types that the node takes only if other modules pass them on. */
+  /** The types that the node ignores unless they are passed to their own module. */
   private static final Map<Class<?>, String> NEEDS_A_MODULE =
       Map.of(
           CryptoAdapter.class, "pass it to a CryptoAdapterModule",
