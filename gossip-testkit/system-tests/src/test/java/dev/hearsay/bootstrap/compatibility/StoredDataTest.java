@@ -44,7 +44,8 @@ class StoredDataTest {
     "68e2ab74, 0",
     "0d6ac458, 0",
     "127530b7, 0",
-    "37434f7f, 0"
+    "37434f7f, 0",
+    "0dc0f80a, 0"
   })
   void everyBlockIsReadWithoutAWarning(String release, long firstVerified) throws IOException {
     unpack("data-" + release + ".zip", data);
