@@ -162,11 +162,11 @@ public final class BlockFetcher {
    * node was overloaded or the crypto adapter failed, the block simply remains missing.
    */
   public void rejected(Copy copy, Rejection reason, Now now) {
-    boolean isUnverified = reason == Rejection.CRYPTO_ADAPTER_FAILED;
-    if (isUnverified) {
+    if (reason == Rejection.CRYPTO_ADAPTER_FAILED) {
       gate.unverified().add(copy.from(), now);
     }
-    if (isUnverified || reason == Rejection.OVERLOADED || reason == Rejection.EARLY_BLOCK) {
+    lost.onRejected(copy.number(), reason, copy.from(), now);
+    if (BlockGate.leavesUnverified(reason) || reason == Rejection.EARLY_BLOCK) {
       pull.dropped(BlockName.of(copy.number()), now);
     } else {
       pull.rejected(BlockName.of(copy.number()), now);
@@ -174,7 +174,7 @@ public final class BlockFetcher {
     }
     missing.check();
     if (copy.route() == BlockRoute.PULLED) {
-      stateTransfer.rejected(copy.number(), copy.from(), now);
+      stateTransfer.rejected(copy.number(), reason, copy.from(), now);
     }
   }
 
@@ -389,6 +389,7 @@ public final class BlockFetcher {
      */
     private void notAdmitted(long number, Rejection reason, PkiId from, Now now) {
       reports.rejected(reason, from, gate.detailOf(reason, from, number));
+      lost.onRejected(number, reason, from, now);
       if (reason != Rejection.KNOWN_BLOCK || delivered.isPast(number)) {
         pull.dropped(BlockName.of(number), now);
       }

@@ -9,10 +9,12 @@ import static dev.hearsay.domain.id.BlockNumbers.lower;
 import dev.hearsay.domain.block.BlockPeers;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.state.BlockContext;
+import dev.hearsay.domain.block.state.BlockGate;
 import dev.hearsay.domain.block.state.DeliveredBlocks;
 import dev.hearsay.domain.block.transfer.TransferPeers;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -38,11 +40,14 @@ import java.util.Set;
  *       as blocks are stored (their time to live). This happens even if peers claim to have the
  *       blocks.
  * </ul>
+ *
+ * <p>A block that a live peer has sent, and that this node was unable to verify, is not skipped as
+ * long as that peer still has the block.
  */
 final class LostBlockDetector {
 
-  /** The maximum number of absent peers to wait for. */
-  private static final int MAX_ABSENT = 1_000;
+  /** The maximum number of peers to wait for. */
+  private static final int MAX_PEERS = 1_000;
 
   private final DeliveredBlocks delivered;
   private final BlockPeers peers;
@@ -50,6 +55,10 @@ final class LostBlockDetector {
   private final Duration lossTimeout;
   private final Duration lifetime;
   private final Map<PkiId, Long> lowestOffers = new LinkedHashMap<>();
+
+  /** The peers that have sent a block of the watched gap that this node was unable to verify. */
+  private final Set<PkiId> unverifiedSenders = new LinkedHashSet<>();
+
   private Set<PkiId> presentPeers = new LinkedHashSet<>();
   private final Map<PkiId, Long> absentSinceNanos = new LinkedHashMap<>();
 
@@ -96,7 +105,7 @@ final class LostBlockDetector {
    * blocks.
    */
   void onPushFrom(PkiId peer) {
-    if (presentPeers.size() < MAX_ABSENT) {
+    if (presentPeers.size() < MAX_PEERS) {
       presentPeers.add(peer);
     }
   }
@@ -112,6 +121,22 @@ final class LostBlockDetector {
       watch(now);
       lowestOffers.put(peer, lowest);
     }
+  }
+
+  /** Called when a peer's copy of a block is rejected. */
+  void onRejected(long number, Rejection reason, PkiId from, Now now) {
+    if (BlockGate.leavesUnverified(reason) && isInLowestGap(number)) {
+      watch(now);
+      if (unverifiedSenders.size() < MAX_PEERS) {
+        unverifiedSenders.add(from);
+      }
+    }
+  }
+
+  private boolean isInLowestGap(long number) {
+    return delivered.hasGap()
+        && !delivered.isPast(number)
+        && isBelow(number, delivered.firstAboveGap());
   }
 
   /**
@@ -139,25 +164,27 @@ final class LostBlockDetector {
       stuckAt = delivered.height();
       sinceNanos = now.elapsedNanos();
       lowestOffers.clear();
+      unverifiedSenders.clear();
     }
   }
 
   private void updatePeers(Set<PkiId> alive, Now now) {
     long above = delivered.firstAboveGap();
     presentPeers.stream()
-        .filter(peer -> !alive.contains(peer) && absentSinceNanos.size() < MAX_ABSENT)
+        .filter(peer -> !alive.contains(peer) && absentSinceNanos.size() < MAX_PEERS)
         .filter(peer -> isBelow(lowestOffers.getOrDefault(peer, stuckAt), above))
         .forEach(peer -> absentSinceNanos.put(peer, now.elapsedNanos()));
     absentSinceNanos.keySet().removeAll(alive);
     absentSinceNanos.values().removeIf(since -> now.hasPassed(lifetime, since));
     presentPeers = alive;
     lowestOffers.keySet().retainAll(alive);
+    unverifiedSenders.retainAll(alive);
   }
 
   private long lostBelow(BlockRange missing, Now now) {
     long returned = ranges.lowestPresent(missing);
     if (now.hasPassed(lifetime, sinceNanos)) {
-      return returned;
+      return higher(stuckAt, lower(returned, lowestOfferOf(unverifiedSenders)));
     }
     boolean allHaveAnswered =
         absentSinceNanos.isEmpty()
@@ -166,11 +193,14 @@ final class LostBlockDetector {
                 .allMatch(
                     peer -> lowestOffers.containsKey(peer) || ranges.lacks(peer, stuckAt, now));
     return now.hasPassed(lossTimeout, sinceNanos) && allHaveAnswered
-        ? higher(stuckAt, lower(firstDelivered, lower(returned, lowestOffer())))
+        ? higher(stuckAt, lower(firstDelivered, lower(returned, lowestOfferOf(presentPeers))))
         : stuckAt;
   }
 
-  private long lowestOffer() {
-    return lowestOffers.values().stream().min(BlockNumbers.ORDER).orElse(HIGHEST);
+  private long lowestOfferOf(Set<PkiId> owners) {
+    return owners.stream()
+        .map(peer -> lowestOffers.getOrDefault(peer, HIGHEST))
+        .min(BlockNumbers.ORDER)
+        .orElse(HIGHEST);
   }
 }

@@ -64,6 +64,14 @@ public final class BlockGate {
     return unverified;
   }
 
+  /**
+   * Returns whether a rejection says nothing about the block, because the crypto adapter failed or
+   * had too many blocks to verify.
+   */
+  public static boolean leavesUnverified(Rejection reason) {
+    return reason == Rejection.CRYPTO_ADAPTER_FAILED || reason == Rejection.OVERLOADED;
+  }
+
   /** Returns the detail with which to report a peer's copy that was not admitted. */
   public String detailOf(Rejection reason, PkiId from, long number) {
     return reason == Rejection.OVERSIZED_MESSAGE

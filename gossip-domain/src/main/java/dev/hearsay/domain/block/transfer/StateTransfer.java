@@ -325,10 +325,19 @@ public final class StateTransfer {
             ? receiver.admit(block, request.peer(), now)
             : Optional.of(Rejection.UNEXPECTED_ELEMENT);
     rejection.ifPresentOrElse(
-        reason ->
-            reports.rejected(
-                reason, request.peer(), gate.detailOf(reason, request.peer(), payload.number())),
+        reason -> notAdmitted(payload.number(), reason, request.peer()),
         () -> admitted.put(payload.number(), request.peer()));
+  }
+
+  private void notAdmitted(long number, Rejection reason, PkiId peer) {
+    reports.rejected(reason, peer, gate.detailOf(reason, peer, number));
+    recordIfUnverified(number, reason, peer);
+  }
+
+  private void recordIfUnverified(long number, Rejection reason, PkiId peer) {
+    if (BlockGate.leavesUnverified(reason) && !delivered.isPast(number)) {
+      peers.couldNotVerify(peer, number, delivered.height());
+    }
   }
 
   /** Records how useful a response was, and requests more blocks. */
@@ -358,8 +367,9 @@ public final class StateTransfer {
    * Pauses requests to a peer if its rejected block came in a range. Pull keeps fetching blocks
    * that the ledger cannot verify yet, which would otherwise extend the pause indefinitely.
    */
-  public void rejected(long number, PkiId peer, Now now) {
+  public void rejected(long number, Rejection reason, PkiId peer, Now now) {
     if (admitted.remove(number, peer)) {
+      recordIfUnverified(number, reason, peer);
       peers.rejected(peer, now);
     }
     request(now);

@@ -50,6 +50,7 @@ public final class TransferPeer {
   private long absentBelow;
   private long absentNanos;
   private long present = HIGHEST;
+  private long unverified = HIGHEST;
 
   /** Creates the state for a peer that is first asked for the longest range that Fabric serves. */
   public TransferPeer() {
@@ -101,12 +102,31 @@ public final class TransferPeer {
     return present;
   }
 
+  /**
+   * Returns the lowest block number that the peer returned and this node was unable to verify, or
+   * the highest possible number if there is none.
+   */
+  long unverified() {
+    return unverified;
+  }
+
+  /**
+   * Records that this node was unable to verify a block that the peer returned.
+   *
+   * @param height the number of the lowest block that the node still needs
+   */
+  void couldNotVerify(long number, long height) {
+    unverified = isBelow(unverified, height) ? number : lower(unverified, number);
+  }
+
   /** Records that the peer returned at least the first block of a range. */
   public void answered(RemoteStateRequest range) {
     hasAnswered = true;
     timeouts = 0;
     pauses = 0;
     present = lower(present, range.first());
+    // The block is being verified again, and the result replaces the earlier failure.
+    unverified = unverified == range.first() ? HIGHEST : unverified;
     if (range.last() - range.first() == span) {
       answersWithSpan++;
       answersBeforeGrowth = grown ? ANSWERS_BEFORE_GROWTH : answersBeforeGrowth;
@@ -126,6 +146,7 @@ public final class TransferPeer {
     absentBelow = higher(absentBelow(now), first + 1);
     absentNanos = now.elapsedNanos();
     present = isBelow(first, present) ? present : HIGHEST;
+    unverified = isBelow(first, unverified) ? unverified : HIGHEST;
   }
 
   /** Records that the peer did not respond in time. */

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -102,13 +103,23 @@ public final class TransferPeers {
   }
 
   private Optional<Target> search(BlockRange gap, Now now) {
-    long end = lowestPresent(gap);
+    long end = endOfSearch(gap, now);
     return anyOf(best(gap, end, now), peer -> true)
         .map(peer -> {
           long begin = of(peer).absentBelow(now);
           long middle = begin + Long.divideUnsigned(endOf(peer, end) - begin, 2);
           return new Target(peer, new RemoteStateRequest(middle, middle));
         });
+  }
+
+  /**
+   * Returns the number below which the search continues. If the search has found the first
+   * available block, but that block could not be verified, the search requests the block again.
+   */
+  private long endOfSearch(BlockRange gap, Now now) {
+    long found = lowestPresent(gap);
+    boolean isUnverified = lowestOf(gap, TransferPeer::unverified) == found && found != gap.to();
+    return isUnverified && !mayHaveBelow(found, gap, now) ? found + 1 : found;
   }
 
   /** Returns whether peers claim to have the block, but all of their copies are too large. */
@@ -151,14 +162,17 @@ public final class TransferPeers {
 
   /**
    * Returns the lowest block number in the gap that a peer has returned, or the end of the gap if
-   * no peer has returned any of its blocks. A block that could not be verified does not count, or
-   * the search would end without a block.
+   * no peer has returned any of its blocks. A block that could not be verified counts too.
    */
   public long lowestPresent(BlockRange gap) {
+    return lower(lowestOf(gap, TransferPeer::present), lowestOf(gap, TransferPeer::unverified));
+  }
+
+  private long lowestOf(BlockRange gap, ToLongFunction<TransferPeer> numberOf) {
     long lowest = gap.to();
     for (Reachable peer : above(gap.from())) {
-      long present = unverified.contains(peer.pkiId()) ? gap.to() : of(peer).present();
-      lowest = isBelow(present, gap.from()) ? lowest : lower(lowest, present);
+      long number = numberOf.applyAsLong(of(peer));
+      lowest = isBelow(number, gap.from()) ? lowest : lower(lowest, number);
     }
     return lowest;
   }
@@ -225,6 +239,11 @@ public final class TransferPeers {
   /** Records that a peer's response did not include the first block of a range. */
   void lacks(PkiId peer, RemoteStateRequest range, Now now) {
     stored(peer).lacks(range.first(), now);
+  }
+
+  /** See {@link TransferPeer#couldNotVerify}. */
+  void couldNotVerify(PkiId peer, long number, long height) {
+    stored(peer).couldNotVerify(number, height);
   }
 
   /** Records that a peer did not respond in time. */

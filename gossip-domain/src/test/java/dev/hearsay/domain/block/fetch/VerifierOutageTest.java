@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.block.BlockFixture;
 import dev.hearsay.domain.block.BlockFixture.Node;
+import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.block.BlockSettings;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content;
 import java.time.Duration;
 import java.util.List;
@@ -12,11 +15,14 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a node fetches while its crypto adapter throws, for all blocks or for one peer's. */
 class VerifierOutageTest {
+
+  private static final Duration LIFETIME = BlockSettings.defaults().store().ttl();
 
   /**
    * The peers from which the node can fetch.
@@ -151,6 +157,74 @@ class VerifierOutageTest {
     }
 
     assertThat(network.node.checks).isBetween(1, count * 25 + 15);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, false", "true, true", "false, false", "false, true"})
+  void blockThatAPeerHasSentIsNotSkipped(boolean isInRange, boolean isOverloaded) {
+    Network network = behindAGap(isInRange);
+    network.node.overloaded = isOverloaded;
+    network.fixture.advance(LIFETIME.multipliedBy(3));
+
+    network.node.adapterFailsFor = sender -> false;
+    network.node.overloaded = false;
+
+    assertThat(network.millisUntilHeight(10)).isLessThan(10_000);
+    assertThat(network.node.givenUp).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void blockIsSkippedOnceItsSenderNoLongerHasIt(boolean isInRange) {
+    Network network = behindAGap(isInRange);
+    network.fixture.advance(Duration.ofSeconds(60));
+
+    Node peer = network.peers.getFirst();
+    peer.ledger.clear();
+    peer.store.remove(new BlockRange(0, 10));
+    network.fixture.advance(LIFETIME);
+
+    assertThat(network.node.givenUp).containsExactly("3 to 8");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void blockThatIsMerelyClaimedIsSkipped(boolean isInRange) {
+    Network network = behindAGap(isInRange);
+    network.fixture.lost =
+        sent ->
+            sent.content() instanceof Content.DataUpdate
+                || sent.content() instanceof Content.RemoteStateResponse;
+
+    network.fixture.advance(LIFETIME.plusSeconds(15));
+
+    assertThat(network.node.givenUp).containsExactly("3 to 8");
+  }
+
+  /**
+   * Returns a network whose node has fetched blocks 0 to 2 from its peer, and has received block 9.
+   * The node's adapter then fails, and the peer has all ten blocks.
+   *
+   * @param isInRange whether the peer serves only ranges, instead of only pull
+   */
+  private static Network behindAGap(boolean isInRange) {
+    Network network = new Network(new Sources(1, 10, /* isForeign= */ isInRange));
+    // Nothing is skipped until some peer has answered that it lacks the block.
+    network.node.known.add(network.fixture.node("empty"));
+    Node peer = network.peers.getFirst();
+    network.node.statedHeights.put(peer, isInRange ? 3L : 0L);
+    List<Bytes> later = LongStream.range(3, 10).mapToObj(peer.ledger::remove).toList();
+    peer.store.remove(new BlockRange(3, 10));
+    network.millisUntilHeight(3);
+    network.node.push(9);
+    network.fixture.advanceMillis(10);
+    assertThat(network.node.delivered).containsExactlyInAnyOrder(0L, 1L, 2L, 9L);
+
+    network.node.adapterFailsFor = sender -> true;
+    peer.has(3, 4, 5, 6, 7, 8, 9);
+    IntStream.range(3, 10).forEach(number -> peer.ledger.put((long) number, later.get(number - 3)));
+    network.node.statedHeights.put(peer, isInRange ? 10L : 0L);
+    return network;
   }
 
   static Stream<Sources> severalSources() {

@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,6 +78,7 @@ public final class SimulatedNode {
   private StrategyProvider strategies;
   private Duration stepTime = Duration.ZERO;
   private CpuCost cpuCost = CpuCost.NONE;
+  private UnaryOperator<MessageCryptoService> cryptoWrapper = UnaryOperator.identity();
   private boolean recording;
   private boolean seesProgress = true;
   private @Nullable Running running;
@@ -231,7 +233,7 @@ public final class SimulatedNode {
         new NodePorts(
             new FilteredComm(transport),
             simulation.codec(),
-            keyless,
+            cryptoWrapper.apply(keyless),
             keyless,
             keyless,
             certificates -> {},
@@ -459,6 +461,12 @@ public final class SimulatedNode {
   @InternalApi
   public void limitCpu(CpuCost cost) {
     cpuCost = cost;
+  }
+
+  /** Wraps the crypto service that the node calls, effective at the next start. */
+  @InternalApi
+  public void wrapCrypto(UnaryOperator<MessageCryptoService> wrapper) {
+    cryptoWrapper = wrapper;
   }
 
   /** Hides the progress of large incoming messages from the node, as a custom transport may. */
