@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.ledger;
 
+import dev.hearsay.application.commit.AppendedBlocks;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.Ledger;
@@ -14,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * are independent, so backfilling never delays an append, and versions of Hearsay that do not
  * backfill can still open the ledger.
  */
-final class LedgerWithHistory implements BackfillableLedger {
+final class LedgerWithHistory implements BackfillableLedger, AppendedBlocks {
 
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
@@ -39,6 +40,11 @@ final class LedgerWithHistory implements BackfillableLedger {
   @Override
   public long first() {
     return history.firstBelow(recent.first());
+  }
+
+  @Override
+  public long firstAppended() {
+    return recent.first();
   }
 
   @Override

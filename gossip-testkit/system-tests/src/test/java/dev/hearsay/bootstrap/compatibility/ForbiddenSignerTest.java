@@ -15,6 +15,7 @@ import dev.hearsay.domain.configupdate.ConfigDecision;
 import dev.hearsay.domain.configupdate.ConfigUpdateValidator;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.BlockVerifier;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Opens ledgers that release 37434f7f verified and wrote. Their orderer and administrator has the
@@ -72,11 +74,9 @@ class ForbiddenSignerTest {
           }
         };
     JoinBlock genesis = genesis(channel);
-    CommitPorts ports = new CommitPorts(crypto.service(), format, ledgers);
 
-    try (Committer committer = Committer.open(genesis, ports, warnings::add)) {
-      var node = new ServiceGossip(new ForwardingService() {}, genesis.channel());
-      CommitTarget served = committer.attach(node, crypto.service(), List.of());
+    try (Committer committer = open(genesis, ledgers, warnings)) {
+      CommitTarget served = attach(committer, genesis);
 
       assertThat(served.height()).isEqualTo(6);
       assertThat(committer.config().sequence()).isEqualTo(genesis.config().sequence() + 2);
@@ -123,6 +123,76 @@ class ForbiddenSignerTest {
     assertRefused(genesis, update);
     crypto.service().verifyPast(genesis.config(), BlockNumbers.HIGHEST);
     assertRefused(genesis, update);
+  }
+
+  @Test
+  void updateThatTheRunningNodeIgnoredIsStillIgnoredAfterARestart(@TempDir Path empty) {
+    JoinBlock genesis = genesis("backfilled");
+    BlockLogDirectory fresh = new BlockLogDirectory(empty, crypto, format);
+    List<Bytes> blocks = List.of(block(genesis, 1), block(genesis, 2), block(genesis, 3));
+    List<CommitWarning> warnings = new ArrayList<>();
+    try (Committer running = open(genesis, fresh, warnings)) {
+      CommitTarget target = attach(running, genesis);
+      crypto.channels().accept(genesis.config());
+      for (Bytes block : blocks) {
+        ((CommitTarget.Ready) target.prepare(target.height(), block)).append().run();
+      }
+      target.force();
+    }
+    crypto.channels().forget(genesis.channel());
+
+    assertThat(warnings).singleElement().isInstanceOf(CommitWarning.Ignored.class);
+    assertThat(updatesAfterRestart(genesis, fresh)).isZero();
+  }
+
+  @Test
+  void updateThatAnEarlierReleaseAdoptedStaysInEffectButALaterOneIsIgnored(@TempDir Path empty) {
+    JoinBlock genesis = genesis("backfilled");
+    BlockLogDirectory mixed = new BlockLogDirectory(empty, crypto, format);
+    try (Ledger ledger = mixed.open(genesis)) {
+      for (long number = 1; number < 4; number++) {
+        ledger.append(number, block(genesis, number), /* configures= */ number == 2);
+      }
+      ledger.appendInvalidConfiguration(4, block(genesis, 4));
+      ledger.force();
+    }
+
+    assertThat(updatesAfterRestart(genesis, mixed)).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void backfilledUpdatesTakeEffect(boolean isAudited, @TempDir Path empty) {
+    JoinBlock genesis = genesis("backfilled");
+    BlockLogDirectory backfilled = new BlockLogDirectory(empty, crypto, format);
+    try (BackfillableLedger ledger = (BackfillableLedger) backfilled.open(genesis)) {
+      ledger.append(5, block(genesis, 5), /* configures= */ false);
+      ledger.force();
+      for (long number = 4; number >= 0; number--) {
+        assertThat(ledger.prepend(number, block(genesis, number))).isTrue();
+      }
+      ledger.markVerified(isAudited ? 0 : 5);
+    }
+
+    assertThat(updatesAfterRestart(genesis, backfilled)).isEqualTo(2);
+  }
+
+  private long updatesAfterRestart(JoinBlock genesis, BlockLogDirectory directory) {
+    try (Committer restarted = open(genesis, directory, new ArrayList<>())) {
+      attach(restarted, genesis);
+      return restarted.config().sequence() - genesis.config().sequence();
+    }
+  }
+
+  private Committer open(
+      JoinBlock genesis, BlockLogDirectory directory, List<CommitWarning> warnings) {
+    return Committer.open(
+        genesis, new CommitPorts(crypto.service(), format, directory), warnings::add);
+  }
+
+  private CommitTarget attach(Committer committer, JoinBlock genesis) {
+    var node = new ServiceGossip(new ForwardingService() {}, genesis.channel());
+    return committer.attach(node, crypto.service(), List.of());
   }
 
   private void assertRefused(JoinBlock genesis, Bytes second) {

@@ -437,7 +437,8 @@ public final class Committer implements ChannelLedger, AutoCloseable {
     if (proves) {
       configurations.rewind(joinNumber, joinBlock.block(), joinBlock.config());
     }
-    configurations.revalidate(configurationsAfter(configurations.activeNumber()), ledger, warnings);
+    configurations.revalidate(
+        configurationsAfter(configurations.activeNumber()), endOfHistory(stored), ledger, warnings);
     if (isBelow(configurations.activeNumber(), stored)) {
       throw new SetupException(
           "%s: the configuration in block %s of channel '%s' does not follow from %s by valid updates; move the log aside, or join with a newer configuration block"
@@ -445,6 +446,21 @@ public final class Committer implements ChannelLedger, AutoCloseable {
     }
     isUnproven &= !proves;
     return new Attachment(node, listeners);
+  }
+
+  /**
+   * Returns the number of the first block after the history, which consists of the backfilled
+   * blocks and all blocks up to the join block or the configuration in effect. A configuration
+   * after the history is one that a running node has already refused.
+   */
+  private long endOfHistory(long inEffect) {
+    long known = higher(joinNumber, inEffect) + 1;
+    if (ledger instanceof AppendedBlocks appended) {
+      return higher(known, appended.firstAppended());
+    }
+    // In any other ledger, only a recorded configuration shows that the later blocks were appended.
+    boolean mayBeBackfilled = backfillable().isPresent() && ledger.configuration().isEmpty();
+    return mayBeBackfilled ? ledger.height() : known;
   }
 
   /**

@@ -116,20 +116,25 @@ final class ConfigurationTracker {
 
   /**
    * Validates the stored configuration blocks that come after the active one. Such a block was
-   * either backfilled, or marked as invalid because the node had joined with a later configuration.
+   * backfilled, or marked as invalid because its update was ignored or because the node had joined
+   * with a later configuration.
    *
    * @param later the numbers of those blocks, in ascending order
+   * @param endOfHistory the first block number to which the rules for new blocks apply. They are
+   *     stricter than the rules for history
    * @throws IllegalArgumentException if the crypto service cannot use a stored configuration
    */
-  void revalidate(List<Long> later, Ledger ledger, Consumer<CommitWarning> warnings) {
+  void revalidate(
+      List<Long> later, long endOfHistory, Ledger ledger, Consumer<CommitWarning> warnings) {
     for (long number : later) {
-      if (adopt(number, ledger).orElse(null) instanceof ConfigDecision.Refused) {
+      if (adopt(number, endOfHistory, ledger).orElse(null) instanceof ConfigDecision.Refused) {
         // The hash chain does not cover the references between configuration blocks, so a peer may
         // have hidden one. Look at every block instead.
         for (long next = BlockNumbers.higher(ledger.first(), active.number() + 1);
             BlockNumbers.isBelow(next, number + 1);
             next++) {
-          if (adopt(next, ledger).orElse(null) instanceof ConfigDecision.Refused(String reason)) {
+          if (adopt(next, endOfHistory, ledger).orElse(null)
+              instanceof ConfigDecision.Refused(String reason)) {
             warnings.accept(new CommitWarning.Ignored(next, reason));
           }
         }
@@ -140,11 +145,12 @@ final class ConfigurationTracker {
   }
 
   /** Validates a stored block's configuration, if it has one, and adopts it if it is valid. */
-  private Optional<ConfigDecision> adopt(long number, Ledger ledger) {
+  private Optional<ConfigDecision> adopt(long number, long endOfHistory, Ledger ledger) {
     Optional<Bytes> stored =
         ledger.read(number).filter(block -> format.configTransaction(block).isPresent());
     return stored.flatMap(block -> {
-      crypto.verifyPast(active.config(), newest.number());
+      boolean isHistory = BlockNumbers.isBelow(number, endOfHistory);
+      crypto.verifyPast(active.config(), isHistory ? newest.number() : BlockNumbers.HIGHEST);
       Optional<ConfigDecision> decision = validate(number, block);
       decision
           .flatMap(ConfigDecision::adopted)
