@@ -147,10 +147,14 @@ groups:
 
       - alert: HearsayNoOrderer
         # A node stays connected to a working orderer, so repeated failures mean that it has not found one.
+        # A lagging orderer counts as connected until the node leaves it, so only arriving blocks clear that cause.
+        # Becoming the leader also sets the time of the last block, so a single change does not count.
         expr: >-
           sum by (job, instance, channel) (increase(gossip_orderer_failures_total{cause!="INVALID_BLOCK"}[5m])) > 0
           unless on (job, instance, channel) gossip_orderer_connected == 1
           unless on (job, instance, channel) gossip_orderer_watching == 1
+          or sum by (job, instance, channel) (increase(gossip_orderer_failures_total{cause="LAGGING"}[3m])) > 0
+          unless on (job, instance, channel) changes(gossip_orderer_last_block_seconds[3m]) > 1
         for: 10m
         labels: {severity: critical}
         annotations:

@@ -241,6 +241,54 @@ tests:
               summary: n2 is not receiving blocks from any orderer on channel c
               runbook: docs/howto/operate.md#hearsaynoorderer
 
+  - name: all orderers accept connections and then lag
+    interval: 1m
+    input_series:
+      # The node switches orderers every 20 seconds, and each new orderer counts as connected after four seconds.
+      - {series: 'gossip_orderer_failures_total{job="a", instance="static", channel="c", cause="LAGGING"}', values: '0x10 3+3x14'}
+      - {series: 'gossip_orderer_connected{job="a", instance="static", channel="c"}', values: '1x25'}
+      - {series: 'gossip_orderer_last_block_seconds{job="a", instance="static", channel="c"}', values: '0+60x10 600x14'}
+      - {series: 'gossip_orderer_failures_total{job="a", instance="flapping", channel="c", cause="LAGGING"}', values: '0x10 3+3x14'}
+      - {series: 'gossip_orderer_connected{job="a", instance="flapping", channel="c"}', values: '1x10 0 1 1 1 0 1 1 1 0 1 1 1 0 1 1'}
+      - {series: 'gossip_orderer_last_block_seconds{job="a", instance="flapping", channel="c"}', values: '0+60x10 600x14'}
+      # Peers supply one block every two minutes.
+      - {series: 'gossip_orderer_failures_total{job="a", instance="quiet", channel="c", cause="LAGGING"}', values: '0x10 1 1 2 2 3 3 4 4 5 5 6 6 7 7 8'}
+      - {series: 'gossip_orderer_connected{job="a", instance="quiet", channel="c"}', values: '1x25'}
+      - {series: 'gossip_orderer_last_block_seconds{job="a", instance="quiet", channel="c"}', values: '600x25'}
+      # An elected leader steps down after two minutes, and is elected again a minute later.
+      - {series: 'gossip_orderer_failures_total{job="a", instance="elected", channel="c", cause="LAGGING"}', values: '0x10 3 5 5 8 10 10 13 15 15 18 20 20 23 25 25'}
+      - {series: 'gossip_orderer_connected{job="a", instance="elected", channel="c"}', values: '1x10 1 0 0 1 0 0 1 0 0 1 0 0 1 0 0'}
+      - {series: 'gossip_orderer_last_block_seconds{job="a", instance="elected", channel="c"}', values: '0+60x10 600x2 790x2 970x2 1150x2 1330x2'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="HearsayNoOrderer", alertstate="firing"}', eval_time: 20m}
+      - expr: count by (instance) (count_over_time(ALERTS{alertname="HearsayNoOrderer", alertstate="firing"}[210s]) == 4)
+        eval_time: 25m
+        exp_samples:
+          - {labels: '{instance="static"}', value: 1}
+          - {labels: '{instance="flapping"}', value: 1}
+          - {labels: '{instance="quiet"}', value: 1}
+          - {labels: '{instance="elected"}', value: 1}
+
+  - name: lagging is not critical if another orderer is healthy, or if the orderers recover
+    interval: 1m
+    input_series:
+      - {series: 'gossip_orderer_failures_total{job="a", instance="switched", channel="c", cause="LAGGING"}', values: '0x10 1x29'}
+      - {series: 'gossip_orderer_connected{job="a", instance="switched", channel="c"}', values: '1x40'}
+      - {series: 'gossip_orderer_last_block_seconds{job="a", instance="switched", channel="c"}', values: '0+60x40'}
+      - {series: 'gossip_orderer_failures_total{job="a", instance="idle", channel="c", cause="LAGGING"}', values: '0x10 1x29'}
+      - {series: 'gossip_orderer_connected{job="a", instance="idle", channel="c"}', values: '1x40'}
+      - {series: 'gossip_orderer_last_block_seconds{job="a", instance="idle", channel="c"}', values: '600x40'}
+      # A load balancer keeps sending the node back to the lagging orderer.
+      - {series: 'gossip_orderer_failures_total{job="a", instance="balanced", channel="c", cause="LAGGING"}', values: '0x10 1+1x29'}
+      - {series: 'gossip_orderer_connected{job="a", instance="balanced", channel="c"}', values: '1x40'}
+      - {series: 'gossip_orderer_last_block_seconds{job="a", instance="balanced", channel="c"}', values: '0+60x40'}
+      # All orderers lag for seven minutes, and the channel is idle afterward.
+      - {series: 'gossip_orderer_failures_total{job="a", instance="healed", channel="c", cause="LAGGING"}', values: '0x10 3+3x6 21x22'}
+      - {series: 'gossip_orderer_connected{job="a", instance="healed", channel="c"}', values: '1x40'}
+      - {series: 'gossip_orderer_last_block_seconds{job="a", instance="healed", channel="c"}', values: '300x40'}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing", severity="critical"}[1h])', eval_time: 40m}
+
   - name: one channel loses its leader, and the others are idle or have other sources
     interval: 1m
     input_series:
