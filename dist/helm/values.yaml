@@ -130,8 +130,10 @@ startupProbe: {periodSeconds: 1, timeoutSeconds: 6, failureThreshold: 600}
 livenessProbe: {periodSeconds: 10, timeoutSeconds: 6, failureThreshold: 6}
 readinessProbe: {periodSeconds: 2, timeoutSeconds: 6, failureThreshold: 3}
 
-# An existing ServiceAccount for the pod, such as one that a key service trusts. Its token is not mounted automatically.
+# An existing ServiceAccount for the pod, such as one that a key service trusts.
 serviceAccountName: ""
+# Mounts the ServiceAccount's token. Hearsay does not need the token, but Vault's Agent Injector does.
+automountServiceAccountToken: false
 podAnnotations: {}
 podLabels: {}
 priorityClassName: ""

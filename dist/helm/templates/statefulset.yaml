@@ -25,7 +25,7 @@ spec:
         {{- $checksum := dict "checksum/config" (include "hearsay.coreYaml" . | sha256sum) }}
         {{- merge $checksum (.Values.podAnnotations | default dict) | toYaml | nindent 8 }}
     spec:
-      automountServiceAccountToken: false
+      automountServiceAccountToken: {{ .Values.automountServiceAccountToken | default false }}
       # The variables for a Service whose name starts with "core" would look like settings.
       enableServiceLinks: false
       {{- range $key := list "serviceAccountName" "imagePullSecrets" "priorityClassName" "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" }}
