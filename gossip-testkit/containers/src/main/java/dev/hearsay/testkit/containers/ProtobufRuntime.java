@@ -22,8 +22,8 @@ final class ProtobufRuntime {
     } catch (LinkageError e) {
       throw new IllegalStateException(
           ("the protobuf-java on the test class path is too old for Hearsay (%s): remove the"
-               + " version that your project sets, or import dev.hearsay:hearsay-bom before other"
-               + " BOMs")
+               + " version that your project sets, or give dev.hearsay:hearsay-bom precedence over"
+               + " other BOMs")
               .formatted(e.getCause() == null ? e : e.getCause().getMessage()),
           e);
     }
