@@ -29,11 +29,13 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.port.BlockMessages;
 import dev.hearsay.domain.pull.PullEngine;
 import dev.hearsay.domain.pull.PullTopic;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -104,7 +106,7 @@ public final class BlockFetcher {
     this.missing = new MissingBlocks(context, requests, largePushes, this::gapTimeout);
     TransferPeers ranges = new TransferPeers(peers, gate, services.randomness());
     this.lost = new LostBlockDetector(context, ranges);
-    this.stateTransfer = new StateTransfer(context, ranges, missing, requests, receiver);
+    this.stateTransfer = new StateTransfer(context, ranges, missing, requests, this::admit);
     PullTopic topic = PullTopic.blocksOf(context.channel());
     this.blocks = new BlockPull(context, missing, requests, server, new PulledBlocks());
     this.pull =
@@ -127,6 +129,14 @@ public final class BlockFetcher {
   }
 
   // ---- block lifecycle, in order
+
+  /** Submits a requested block for verification, or returns why it is rejected. */
+  private Optional<Rejection> admit(SignedMessage block, PkiId from, Now now) {
+    Optional<Rejection> rejection = receiver.admit(block, from, now);
+    rejection.ifPresent(
+        reason -> lost.onRejected(BlockMessages.payloadOf(block).number(), reason, now));
+    return rejection;
+  }
 
   /**
    * Called when a new block is stored and marked as delivered. The block no longer counts toward
@@ -164,8 +174,9 @@ public final class BlockFetcher {
   public void rejected(Copy copy, Rejection reason, Now now) {
     if (reason == Rejection.CRYPTO_ADAPTER_FAILED) {
       gate.unverified().add(copy.from(), now);
+    } else if (reason != Rejection.OVERLOADED) {
+      gate.unverified().remove(copy.from());
     }
-    lost.onRejected(copy.number(), reason, copy.from(), now);
     if (BlockGate.leavesUnverified(reason) || reason == Rejection.EARLY_BLOCK) {
       pull.dropped(BlockName.of(copy.number()), now);
     } else {
@@ -174,6 +185,7 @@ public final class BlockFetcher {
     }
     missing.check();
     if (copy.route() == BlockRoute.PULLED) {
+      lost.onRejected(copy.number(), reason, now);
       stateTransfer.rejected(copy.number(), reason, copy.from(), now);
     }
   }
@@ -380,7 +392,7 @@ public final class BlockFetcher {
 
     @Override
     public void pulled(long number, SignedMessage block, PkiId from, Now now) {
-      receiver.admit(block, from, now).ifPresent(reason -> notAdmitted(number, reason, from, now));
+      admit(block, from, now).ifPresent(reason -> notAdmitted(number, reason, from, now));
     }
 
     /**
@@ -389,7 +401,6 @@ public final class BlockFetcher {
      */
     private void notAdmitted(long number, Rejection reason, PkiId from, Now now) {
       reports.rejected(reason, from, gate.detailOf(reason, from, number));
-      lost.onRejected(number, reason, from, now);
       if (reason != Rejection.KNOWN_BLOCK || delivered.isPast(number)) {
         pull.dropped(BlockName.of(number), now);
       }

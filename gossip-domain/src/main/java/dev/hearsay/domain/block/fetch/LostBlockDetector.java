@@ -41,8 +41,9 @@ import java.util.Set;
  *       blocks.
  * </ul>
  *
- * <p>A block that a live peer has sent, and that this node was unable to verify, is not skipped as
- * long as that peer still has the block.
+ * <p>The time in which this node cannot verify the gap's blocks does not count, so both waits start
+ * over with each such failure. A block that a live peer has returned in a range is never skipped
+ * until that peer responds that it no longer has the block.
  */
 final class LostBlockDetector {
 
@@ -55,10 +56,6 @@ final class LostBlockDetector {
   private final Duration lossTimeout;
   private final Duration lifetime;
   private final Map<PkiId, Long> lowestOffers = new LinkedHashMap<>();
-
-  /** The peers that have sent a block of the watched gap that this node was unable to verify. */
-  private final Set<PkiId> unverifiedSenders = new LinkedHashSet<>();
-
   private Set<PkiId> presentPeers = new LinkedHashSet<>();
   private final Map<PkiId, Long> absentSinceNanos = new LinkedHashMap<>();
 
@@ -72,7 +69,7 @@ final class LostBlockDetector {
 
   /**
    * Whether a gap is being watched. The next two fields hold the gap's first block number and the
-   * time when the gap appeared.
+   * time when the wait began.
    */
   private boolean watching;
 
@@ -123,13 +120,10 @@ final class LostBlockDetector {
     }
   }
 
-  /** Called when a peer's copy of a block is rejected. */
-  void onRejected(long number, Rejection reason, PkiId from, Now now) {
+  /** Called when a block that this node has requested is rejected. */
+  void onRejected(long number, Rejection reason, Now now) {
     if (BlockGate.leavesUnverified(reason) && isInLowestGap(number)) {
-      watch(now);
-      if (unverifiedSenders.size() < MAX_PEERS) {
-        unverifiedSenders.add(from);
-      }
+      sinceNanos = now.elapsedNanos();
     }
   }
 
@@ -164,7 +158,6 @@ final class LostBlockDetector {
       stuckAt = delivered.height();
       sinceNanos = now.elapsedNanos();
       lowestOffers.clear();
-      unverifiedSenders.clear();
     }
   }
 
@@ -178,13 +171,12 @@ final class LostBlockDetector {
     absentSinceNanos.values().removeIf(since -> now.hasPassed(lifetime, since));
     presentPeers = alive;
     lowestOffers.keySet().retainAll(alive);
-    unverifiedSenders.retainAll(alive);
   }
 
   private long lostBelow(BlockRange missing, Now now) {
     long returned = ranges.lowestPresent(missing);
     if (now.hasPassed(lifetime, sinceNanos)) {
-      return higher(stuckAt, lower(returned, lowestOfferOf(unverifiedSenders)));
+      return returned;
     }
     boolean allHaveAnswered =
         absentSinceNanos.isEmpty()
@@ -193,14 +185,11 @@ final class LostBlockDetector {
                 .allMatch(
                     peer -> lowestOffers.containsKey(peer) || ranges.lacks(peer, stuckAt, now));
     return now.hasPassed(lossTimeout, sinceNanos) && allHaveAnswered
-        ? higher(stuckAt, lower(firstDelivered, lower(returned, lowestOfferOf(presentPeers))))
+        ? higher(stuckAt, lower(firstDelivered, lower(returned, lowestOffer())))
         : stuckAt;
   }
 
-  private long lowestOfferOf(Set<PkiId> owners) {
-    return owners.stream()
-        .map(peer -> lowestOffers.getOrDefault(peer, HIGHEST))
-        .min(BlockNumbers.ORDER)
-        .orElse(HIGHEST);
+  private long lowestOffer() {
+    return lowestOffers.values().stream().min(BlockNumbers.ORDER).orElse(HIGHEST);
   }
 }

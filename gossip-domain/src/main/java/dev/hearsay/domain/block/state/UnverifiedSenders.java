@@ -9,8 +9,8 @@ import java.util.Map;
 
 /**
  * The peers whose latest block could not be verified because the crypto adapter failed. Such a peer
- * is asked for only one block at a time, until one of its blocks passes. Otherwise, the node would
- * download its whole backlog again and again while the adapter is down.
+ * is asked for only one block at a time, until the adapter accepts or refuses one of its blocks.
+ * Otherwise, the node would download its whole backlog again and again while the adapter is down.
  *
  * <p>After repeated failures, the peer is not asked at all for 0.75 s, which doubles up to 3 s. The
  * state is kept per peer because one peer's copy may be what makes the adapter fail, and the other
@@ -54,7 +54,7 @@ public final class UnverifiedSenders {
     }
   }
 
-  /** Forgets a peer, because one of its blocks has passed or because it has disconnected. */
+  /** Forgets a peer, because one of its blocks has been checked or because it has disconnected. */
   public void remove(PkiId peer) {
     peers.remove(peer);
   }

@@ -9,11 +9,13 @@ import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.port.BlockMessages;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -182,9 +184,54 @@ class VerifierOutageTest {
     Node peer = network.peers.getFirst();
     peer.ledger.clear();
     peer.store.remove(new BlockRange(0, 10));
-    network.fixture.advance(LIFETIME);
+    network.fixture.advance(LIFETIME.plusSeconds(15));
 
     assertThat(network.node.givenUp).containsExactly("3 to 8");
+  }
+
+  @Test
+  void blocksAreNotSkippedWhileTheirHolderRestartsLateInAnOutage() {
+    Network network = behindAGap(/* isInRange= */ true);
+    network.fixture.advance(LIFETIME.multipliedBy(2));
+    Node peer = network.peers.getFirst();
+
+    network.node.foreign.remove(peer);
+    network.fixture.advance(Duration.ofSeconds(30));
+    network.node.foreign.add(peer);
+    network.node.adapterFailsFor = sender -> false;
+
+    assertThat(network.millisUntilHeight(10)).isLessThan(10_000);
+    assertThat(network.node.givenUp).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {4, 5, 6, 7, 8})
+  void blocksOfALedgerThatIsPrunedLateInAnOutageAreNotSkipped(long first) {
+    Network network = behindAGap(/* isInRange= */ true);
+    network.fixture.advance(LIFETIME.multipliedBy(2));
+
+    network.peers.getFirst().ledger.keySet().removeIf(number -> number < first);
+    network.peers.getFirst().store.remove(new BlockRange(0, first));
+    network.fixture.advance(Duration.ofSeconds(30));
+    network.node.adapterFailsFor = sender -> false;
+    network.fixture.advance(LIFETIME.plusSeconds(30));
+
+    assertThat(network.node.givenUp).containsExactly("3 to " + (first - 1));
+    assertThat(network.node.height()).isEqualTo(10);
+  }
+
+  @Test
+  void damagedBlockDoesNotHoldUpTheLaterOnesAfterTheRecovery() {
+    Network network = behindAGap(/* isInRange= */ true);
+    Node peer = network.peers.getFirst();
+    peer.store.remove(new BlockRange(0, 10));
+    peer.ledger.put(3L, BlockMessages.payloadOf(network.fixture.forged(3)).block());
+    network.fixture.advance(Duration.ofSeconds(30));
+
+    network.node.adapterFailsFor = sender -> false;
+    network.fixture.advance(Duration.ofSeconds(30));
+
+    assertThat(network.node.delivered).contains(4L, 5L, 6L, 7L, 8L);
   }
 
   @ParameterizedTest
