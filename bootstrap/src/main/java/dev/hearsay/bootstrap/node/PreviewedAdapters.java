@@ -4,12 +4,14 @@ package dev.hearsay.bootstrap.node;
 
 import com.google.inject.Injector;
 import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.service.GuardedAdvisor;
 import dev.hearsay.cli.node.NodePreview;
 import dev.hearsay.crypto.msp.ChannelOrganizations;
 import dev.hearsay.crypto.msp.ParsedIdentity;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
+import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.provider.TransportAdapter;
@@ -38,14 +40,25 @@ record PreviewedAdapters(
     return node.getInstance(OrdererClient.class);
   }
 
+  @Override
+  public SecurityAdvisor advisor() {
+    return new GuardedAdvisor(node.getInstance(SecurityAdvisor.class), System::nanoTime);
+  }
+
   /**
    * Falls back to Fabric's identity format, because an advisor knows only trusted organizations.
    */
   @Override
   public Optional<OrgId> claimedOrg(PeerIdentity identity) {
-    return node.getInstance(SecurityAdvisor.class)
-        .orgOf(identity)
-        .or(() -> ParsedIdentity.parse(identity).map(ParsedIdentity::org));
+    return advisedOrg(identity).or(() -> ParsedIdentity.parse(identity).map(ParsedIdentity::org));
+  }
+
+  private Optional<OrgId> advisedOrg(PeerIdentity identity) {
+    try {
+      return advisor().orgOf(identity);
+    } catch (AdapterException failure) {
+      return Optional.empty(); // The verdict on the peer's handshake reports the failure.
+    }
   }
 
   @Override

@@ -204,8 +204,7 @@ public final class GossipNode implements DrivenNode {
           components.discovery.resolved(name, addresses, now);
       case Input.CompressionDone(var completed) -> components.compression.complete(completed, now);
       case Input.MessageSigned(var completed) -> components.signatures.complete(completed, now);
-      case Input.Revalidated(var identity, var verdict) ->
-          components.revalidate.completed(identity, verdict, now);
+      case Input.Revalidated result -> components.revalidate.completed(result, now);
       case Input.ConfigAccepted(long ticket, var config) ->
           components.join.accepted(ticket, config, now);
       case Input.ConfigRefused refused -> components.join.refused(refused, now);

@@ -111,8 +111,19 @@ public sealed interface Input {
   /** The signing of an outgoing message has finished. */
   record MessageSigned(SigningQueue.Completed completed) implements Input {}
 
-  /** The revalidation of a stored identity has finished. */
-  record Revalidated(ValidatedIdentity identity, IdentityVerdict verdict) implements Input {}
+  /**
+   * The revalidation of a stored identity has finished.
+   *
+   * @param advisorFailure why the verdict lacks the security advisor's answer, or an empty string
+   */
+  record Revalidated(ValidatedIdentity identity, IdentityVerdict verdict, String advisorFailure)
+      implements Input {
+
+    /** Creates the input for a complete verdict. */
+    public Revalidated(ValidatedIdentity identity, IdentityVerdict verdict) {
+      this(identity, verdict, "");
+    }
+  }
 
   /**
    * The crypto and transport adapters have accepted a configuration and are now using it.

@@ -34,6 +34,7 @@ import dev.hearsay.domain.routing.GossipMessenger;
 import dev.hearsay.domain.routing.PushGossip;
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.domain.time.Now;
+import dev.hearsay.domain.trust.AdvisedCrypto;
 import dev.hearsay.domain.trust.BlockVerificationQueue;
 import dev.hearsay.domain.trust.MessageSigner;
 import dev.hearsay.domain.trust.MessageVerificationQueue;
@@ -95,7 +96,8 @@ final class NodeComponents {
     this.ownOrg = ownOrg(ports);
     Randomness randomness = environment.randomness();
     MessageSigner signer = new MessageSigner(ports.crypto(), ports.codec());
-    MessageVerifier verifier = new MessageVerifier(ports.crypto(), ports.codec());
+    AdvisedCrypto crypto = new AdvisedCrypto(ports.crypto(), ports.advisor());
+    MessageVerifier verifier = new MessageVerifier(crypto, ports.codec());
     Rejections rejections = new Rejections(ports.metrics());
     NodeEvents events = new NodeEvents(this);
     MessageRouter router = new MessageRouter(this, rejections);
@@ -118,7 +120,7 @@ final class NodeComponents {
             environment.timers().mapping(Input.IdentityDue::new),
             ports.metrics(),
             events);
-    Revalidations revalidations = new Revalidations(ports.crypto(), environment.offload());
+    Revalidations revalidations = new Revalidations(crypto, environment.offload());
     verifications =
         new MessageVerificationQueue(
             verifier,
@@ -140,7 +142,7 @@ final class NodeComponents {
             new ConnectionPorts(
                 ports.comm(),
                 ports.codec(),
-                ports.crypto(),
+                crypto,
                 environment.timers().mapping(Input.ConnectionDue::new),
                 Offload.mapping(environment.offload(), Input.ConnectionJobDone::new),
                 randomness.fork("connections"),
@@ -254,7 +256,8 @@ final class NodeComponents {
             connections,
             environment.timers());
     revalidate =
-        new Revalidate(identities, revalidations, verifications, blockVerifications, connections);
+        new Revalidate(
+            identities, revalidations, verifications, blockVerifications, connections, rejections);
     subscribe = new Subscribe(subscribers, passThrough, negativeAnswers, channels, order);
     leave = new LeaveChannel(order, push, channels, leaders, discovery, trust, revalidate, outputs);
     join =

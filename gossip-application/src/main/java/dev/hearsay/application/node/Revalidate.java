@@ -3,10 +3,10 @@
 package dev.hearsay.application.node;
 
 import dev.hearsay.domain.connection.Connections;
+import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.identity.IdentityMapper;
-import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
+import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.trust.BlockVerificationQueue;
 import dev.hearsay.domain.trust.MessageVerificationQueue;
@@ -24,18 +24,21 @@ final class Revalidate {
   private final MessageVerificationQueue verifications;
   private final BlockVerificationQueue blockVerifications;
   private final Connections connections;
+  private final Rejections rejections;
 
   Revalidate(
       IdentityMapper identities,
       Revalidations jobs,
       MessageVerificationQueue verifications,
       BlockVerificationQueue blockVerifications,
-      Connections connections) {
+      Connections connections,
+      Rejections rejections) {
     this.identities = identities;
     this.jobs = jobs;
     this.verifications = verifications;
     this.blockVerifications = blockVerifications;
     this.connections = connections;
+    this.rejections = rejections;
   }
 
   void all(Now now) {
@@ -54,8 +57,12 @@ final class Revalidate {
   }
 
   /** Applies the result of a job. An invalid identity is purged, with its member and links. */
-  void completed(ValidatedIdentity identity, IdentityVerdict verdict, Now now) {
-    identities.revalidated(identity, verdict, now);
-    jobs.completed(identity.pkiId());
+  void completed(Input.Revalidated result, Now now) {
+    PkiId peer = result.identity().pkiId();
+    if (!result.advisorFailure().isEmpty()) {
+      rejections.add(Rejection.CRYPTO_ADAPTER_FAILED, peer, result.advisorFailure());
+    }
+    identities.revalidated(result.identity(), result.verdict(), now);
+    jobs.completed(peer);
   }
 }

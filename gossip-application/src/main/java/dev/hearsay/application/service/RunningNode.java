@@ -181,7 +181,7 @@ public final class RunningNode extends NodeApi implements GossipService {
             comm,
             ports.codec(),
             crypto,
-            ports.advisor(),
+            new GuardedAdvisor(ports.advisor(), CLOCK::elapsedNanos),
             ports.channels(),
             ports.tls(),
             ports.metrics());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.ValidatedIdentity;
+import dev.hearsay.domain.trust.AdvisedCrypto;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
 import dev.hearsay.testkit.crypto.KeylessCrypto;
 import java.time.Instant;
@@ -18,9 +19,9 @@ class RevalidationsTest {
   private final ValidatedIdentity peer =
       authority.newIdentity(new OrgId("Org1MSP"), "peer", Instant.MAX);
   private final List<Object> jobs = new ArrayList<>();
+  private final KeylessCrypto crypto = new KeylessCrypto(authority, peer, List.of());
   private final Revalidations revalidations =
-      new Revalidations(
-          new KeylessCrypto(authority, peer, List.of()), (lane, job) -> jobs.add(job));
+      new Revalidations(new AdvisedCrypto(crypto, crypto), (lane, job) -> jobs.add(job));
 
   @Test
   void requestsDuringAJobCauseOneMoreJob() {

@@ -19,7 +19,8 @@ public interface BlockVerifier {
    * Verifies a header-only block, that is, a block without its data. Orderers send such blocks on
    * request. This method checks that the block has the claimed number and is signed as the
    * channel's policy requires. The default implementation rejects every header, which disables
-   * {@link SecurityCheck#BLOCK_WITHHOLDING}.
+   * {@link SecurityCheck#BLOCK_WITHHOLDING}. Gossip does not call this method; the delivery from
+   * orderers does.
    *
    * <p>Not promised: that the block belongs to {@code channel}, if the same orderers serve several
    * channels.

@@ -33,7 +33,7 @@ public interface ChannelAuthorizer {
   /**
    * Returns a channel member with its roles, for use in policy evaluation. The default
    * implementation treats every member as a peer of its organization, which disables {@link
-   * SecurityCheck#MEMBER_ROLES}.
+   * SecurityCheck#MEMBER_ROLES}. Gossip does not call this method; {@code PrivateDataHandler} does.
    *
    * @param member an identity that {@link #verifyByChannel} accepts in this channel
    */

@@ -13,7 +13,8 @@ public interface IdentityValidator {
 
   /**
    * Computes the PKI-ID of an identity without validating the identity. Returns empty if the bytes
-   * are not an identity.
+   * are not an identity. A PKI-ID has 32 bytes. Gossip does not call this method, because {@link
+   * #validate} returns the PKI-ID; {@code hearsay doctor} does.
    */
   Optional<PkiId> pkiIdOf(PeerIdentity identity);
 

@@ -9,6 +9,19 @@ import java.util.Optional;
  * A service that determines which organization an identity belongs to. Implementations are
  * thread-safe.
  *
+ * <p>A node asks about its own identity at startup, and about a peer whenever {@link
+ * IdentityValidator#validate} has accepted that peer's identity:
+ *
+ * <ul>
+ *   <li>If the answer is empty, the node refuses the identity and logs a warning.
+ *   <li>If the organization differs, the node keeps the one from {@code validate} and logs a
+ *       warning.
+ *   <li>If the call throws, the node refuses a new identity, but keeps a stored one.
+ * </ul>
+ *
+ * <p>A node stores the identities that it has accepted. If the answer about a peer changes, call
+ * {@code GossipService.suspectPeers}.
+ *
  * <p>Not promised: a result for untrusted organizations, or that the identity is valid.
  */
 public interface SecurityAdvisor {

@@ -30,6 +30,7 @@ import dev.hearsay.domain.port.ForwardingComm;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.Offload;
 import dev.hearsay.domain.port.Randomness;
+import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.testkit.crypto.KeylessCrypto;
 import dev.hearsay.testkit.memory.ForwardingListener;
@@ -79,6 +80,7 @@ public final class SimulatedNode {
   private Duration stepTime = Duration.ZERO;
   private CpuCost cpuCost = CpuCost.NONE;
   private UnaryOperator<MessageCryptoService> cryptoWrapper = UnaryOperator.identity();
+  private UnaryOperator<SecurityAdvisor> advisorWrapper = UnaryOperator.identity();
   private boolean recording;
   private boolean seesProgress = true;
   private @Nullable Running running;
@@ -234,7 +236,7 @@ public final class SimulatedNode {
             new FilteredComm(transport),
             simulation.codec(),
             cryptoWrapper.apply(keyless),
-            keyless,
+            advisorWrapper.apply(keyless),
             keyless,
             certificates -> {},
             this::emitted);
@@ -467,6 +469,12 @@ public final class SimulatedNode {
   @InternalApi
   public void wrapCrypto(UnaryOperator<MessageCryptoService> wrapper) {
     cryptoWrapper = wrapper;
+  }
+
+  /** Wraps the node's security advisor, effective at the next start. */
+  @InternalApi
+  public void wrapAdvisor(UnaryOperator<SecurityAdvisor> wrapper) {
+    advisorWrapper = wrapper;
   }
 
   /** Hides the progress of large incoming messages from the node, as a custom transport may. */

@@ -22,6 +22,7 @@ import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.TlsFailure;
 import dev.hearsay.domain.provider.TransportAdapter;
+import dev.hearsay.domain.trust.AdvisedCrypto;
 import dev.hearsay.domain.trust.MessageSigner;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -97,7 +98,7 @@ final class GossipProbe implements AutoCloseable {
 
   /** Creates a probe that uses a node's identity, transport adapter and trusted CAs. */
   GossipProbe(NodePreview node, InstantSource clock, Endpoint endpoint) {
-    this.crypto = node.crypto();
+    this.crypto = new AdvisedCrypto(node.crypto(), node.adapters().advisor());
     this.codec = node.codec();
     this.clock = clock;
     this.endpoint = endpoint;

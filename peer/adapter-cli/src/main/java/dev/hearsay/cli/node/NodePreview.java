@@ -10,6 +10,7 @@ import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.OrdererClient;
+import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.provider.TransportAdapter;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +52,9 @@ public record NodePreview(
 
     /** Creates an orderer client, which the caller starts and closes. */
     OrdererClient newOrdererClient();
+
+    /** Returns the node's security advisor. */
+    SecurityAdvisor advisor();
 
     /** Returns the organization that an identity claims, whether or not the node trusts it. */
     Optional<OrgId> claimedOrg(PeerIdentity identity);

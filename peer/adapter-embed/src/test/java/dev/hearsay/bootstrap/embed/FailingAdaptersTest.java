@@ -5,24 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.application.base.Closer;
-import dev.hearsay.application.delivery.OrdererDelivery;
-import dev.hearsay.application.ledger.BlockSink;
 import dev.hearsay.application.ledger.LedgerFollower;
-import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.privatedata.InMemoryTransientStore;
 import dev.hearsay.application.privatedata.PrivateDataHandler;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.crypto.BcCrypto;
-import dev.hearsay.crypto.CryptoSettings;
-import dev.hearsay.crypto.block.BlockMaker;
-import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.connection.PeerAddress;
-import dev.hearsay.domain.delivery.DeliverySettings;
+import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
@@ -30,57 +22,37 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.TagRules;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
-import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.Metric;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.port.TlsTrust;
-import dev.hearsay.fixtures.LogCapture;
-import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.ledger.FabricPrivateDataFormat;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
 import dev.hearsay.testkit.memory.Delivery;
-import dev.hearsay.testkit.memory.MemoryNetwork;
 import dev.hearsay.testkit.memory.MemoryOrderer;
 import dev.hearsay.testkit.memory.MemoryOrderers;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** The table of failing adapters in {@code ports.md}, with one row for each method. */
 @Tag("slow")
-final class FailingAdaptersTest {
-  private static final ChannelId CHANNEL = ChannelId.of("mychannel");
-  private static final Duration TIMEOUT = Duration.ofSeconds(25);
-
+final class FailingAdaptersTest extends FaultyNodeFixture {
   private static final List<Row> TABLE =
       Stream.of(
               rows(
                   FailingAdaptersTest::receivesBlocksOnlyAfterTheOutage,
                   "sign",
                   "validate",
+                  "orgOf",
                   "verify",
                   "verifyBlock",
                   "linkOf",
@@ -94,6 +66,8 @@ final class FailingAdaptersTest {
               rows(FailingAdaptersTest::rejectsAnInvalidBlock, "verifiableFrom"),
               rows(FailingAdaptersTest::findsARestartedPeer, "ping"),
               rows(FailingAdaptersTest::revalidationStopsTheNode, "validate"),
+              rows(FailingAdaptersTest::revalidationKeepsThePeer, "orgOf"),
+              rows(FailingAdaptersTest::failsToStart, "orgOf"),
               rows(FailingAdaptersTest::servesOldBlocksOnlyAfterTheOutage, "isReader"),
               rows(FailingAdaptersTest::backfillsAfterTheOutage, "verifyContent", "verifierOf"),
               rows(FailingAdaptersTest::leavesAWithholdingOrderer, "verifyHeader"),
@@ -109,12 +83,7 @@ final class FailingAdaptersTest {
                   FailingAdaptersTest::catchingUpWithTheJoinBlockStopsTheNode,
                   "verifyPast",
                   "verifyPresent"),
-              rows(
-                  FailingAdaptersTest::isCalledOnlyAtStartup,
-                  "self",
-                  "orgOf",
-                  "start",
-                  "maxMessageBytes"),
+              rows(FailingAdaptersTest::isCalledOnlyAtStartup, "self", "start", "maxMessageBytes"),
               rows(FailingAdaptersTest::nodeStopsAllTheSame, "close"))
           .flatMap(rows -> rows)
           .toList();
@@ -131,36 +100,13 @@ final class FailingAdaptersTest {
     }
   }
 
-  private static SampleChannel network;
-
-  @TempDir private Path folder;
-  private final Closer closer = new Closer();
-  private final LogCapture log = closer.register(new LogCapture("hearsay.node"));
-  private final MemoryNetwork links = new MemoryNetwork(Delivery.immediate());
-  private BlockMaker orderer;
-  private final List<Long> received = new CopyOnWriteArrayList<>();
-  private final Set<String> called = ConcurrentHashMap.newKeySet();
-  private List<String> methods = List.of();
-  private volatile boolean isDown;
-
   private static Stream<Row> rows(Behavior behavior, String... methods) {
     return Stream.of(methods).map(names -> new Row(List.of(names.split("\\+")), behavior));
   }
 
-  @BeforeAll
-  static void generateKeys(@TempDir Path keys) {
-    network = SampleChannel.create(keys);
-  }
-
-  @BeforeEach
-  void openOrderer() {
-    orderer = network.orderer();
-  }
-
-  @AfterEach
-  void stopNodes() {
-    isDown = false;
-    closer.close();
+  @Override
+  Object misbehave(String method) {
+    throw new IllegalStateException("no answer to " + method + ".");
   }
 
   @ParameterizedTest
@@ -340,9 +286,27 @@ final class FailingAdaptersTest {
     assertThat(node.joinChan(config)).succeedsWithin(TIMEOUT);
   }
 
-  private void isCalledOnlyAtStartup() throws IOException {
+  private void revalidationKeepsThePeer() {
+    EmbeddedNode peer = startPeer();
+    EmbeddedNode node = startReceiver();
+    awaitPeers(node, 1);
+    isDown = true;
+
+    var ignored = node.service().suspectPeers(identity -> true);
+    awaitReport();
+
+    peer.publish(nextBlock());
+    awaitBlocks(node, 1L);
+    assertThat(events).noneMatch(GossipEvent.IdentityPurged.class::isInstance);
+  }
+
+  private void failsToStart() {
     isDown = true;
     assertThatThrownBy(this::startReceiver).hasMessageContaining(outage());
+  }
+
+  private void isCalledOnlyAtStartup() throws IOException {
+    failsToStart();
 
     isDown = false;
     EmbeddedNode node = startReceiver();
@@ -435,15 +399,6 @@ final class FailingAdaptersTest {
         .allMatch(line -> line.contains(Rejection.CRYPTO_ADAPTER_FAILED.words()));
   }
 
-  private void awaitBlocks(EmbeddedNode node, Long... numbers) {
-    await().atMost(TIMEOUT).until(() -> received.equals(List.of(numbers)));
-    assertThat(node.termination().toCompletableFuture()).isNotDone();
-  }
-
-  private static void awaitPeers(EmbeddedNode node, int count) {
-    await().atMost(TIMEOUT).until(() -> node.service().peersOfChannel(CHANNEL).size() == count);
-  }
-
   private void assertStopsAndNamesTheAdapter(EmbeddedNode node) {
     assertThat(node.termination())
         .failsWithin(TIMEOUT)
@@ -453,105 +408,5 @@ final class FailingAdaptersTest {
         .atMost(TIMEOUT)
         .until(
             () -> node.service().view().channel(CHANNEL).isEmpty() || node.service().hasFailed());
-  }
-
-  // ---- Nodes and blocks
-
-  private EmbeddedNode startReceiver() {
-    return closer.register(
-        faulty(crypto(1))
-            .channel(network.genesis(), block -> received.add(block.number()))
-            .start());
-  }
-
-  private EmbeddedNode startWithLedger(Path joinBlock) {
-    return closer.register(
-        faulty(crypto(1)).channel(joinBlock, folder.resolve("node.log"), block -> {}).start());
-  }
-
-  private LedgerFollower startLeader(MemoryOrderers orderers, Supplier<OrderingService> listed) {
-    BcCrypto crypto = crypto(1);
-    GossipService node = closer.register(faulty(crypto).start()).service();
-    ChannelConfig config = ChannelFile.read(network.genesis()).config();
-    LedgerFollower ledger =
-        closer.register(
-            LedgerFollower.join(node, config, BlockSink.counting(1)).toCompletableFuture().join());
-    Duration quickly = Duration.ofMillis(300);
-    OrdererDelivery delivery =
-        new OrdererDelivery(
-            node,
-            failing(MessageCryptoService.class, crypto.service()),
-            orderers.newClient(),
-            new DeliverySettings(quickly, quickly, quickly, TIMEOUT, quickly),
-            /* gossipsBlocks= */ false);
-    closer.register(delivery).start(ledger, listed);
-    return ledger;
-  }
-
-  private EmbeddedNode startPeer() {
-    return closer.register(
-        healthy().channel(network.genesis(), folder.resolve("peer.log"), block -> {}).start());
-  }
-
-  private NodeBuilder healthy() {
-    return network
-        .first()
-        .settings(NodeSettings.defaults().faster(20))
-        .endpoint("peer:7051")
-        .transport(links.join("peer", Endpoint.parse("peer:7051")), certificates -> {});
-  }
-
-  private NodeBuilder faulty(BcCrypto crypto) {
-    return EmbeddedNode.crypto(
-            failing(MessageCryptoService.class, crypto.service()),
-            failing(SecurityAdvisor.class, crypto.advisor()),
-            failing(ChannelConfigurations.class, crypto.channels()))
-        .transport(
-            failing(Comm.class, links.join("node", Endpoint.parse("node:7051"))),
-            failing(TlsTrust.class, certificates -> {}))
-        .metrics(failing(GossipMetrics.class, event -> {}))
-        .settings(NodeSettings.defaults().faster(20))
-        .endpoint("node:7051")
-        .bootstrap("peer:7051");
-  }
-
-  private static BcCrypto crypto(int peer) {
-    CryptoSettings settings = CryptoSettings.of(network.peer(peer).resolve("msp"), "Org1MSP");
-    return BcCrypto.open(settings, network.keys().signatures(), Instant.now());
-  }
-
-  private <T> T failing(Class<T> port, T adapter) {
-    InvocationHandler handler =
-        (proxy, method, arguments) -> {
-          if (isDown && methods.contains(method.getName())) {
-            throw new IllegalStateException("no answer to " + method.getName() + ".");
-          }
-          called.add(method.getName());
-          try {
-            return method.invoke(adapter, arguments);
-          } catch (InvocationTargetException thrown) {
-            throw thrown.getCause();
-          }
-        };
-    return port.cast(Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, handler));
-  }
-
-  private Bytes nextBlock() {
-    return orderer.next("payload").serialized();
-  }
-
-  private static Bytes genesis() throws IOException {
-    return Bytes.wrap(Files.readAllBytes(network.genesis()));
-  }
-
-  private Bytes update(Bytes current) {
-    List<SigningIdentity> signers = List.of(network.administrator());
-    return orderer
-        .configuring(NewConfigurations.after(current, NewConfigurations::addPolicy, signers))
-        .serialized();
-  }
-
-  private Path write(Bytes block) throws IOException {
-    return Files.write(folder.resolve("join.block"), block.toArray());
   }
 }

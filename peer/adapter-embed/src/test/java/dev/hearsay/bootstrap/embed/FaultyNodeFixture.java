@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap.embed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.delivery.OrdererDelivery;
+import dev.hearsay.application.ledger.BlockSink;
+import dev.hearsay.application.ledger.LedgerFollower;
+import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.service.GossipService;
+import dev.hearsay.crypto.BcCrypto;
+import dev.hearsay.crypto.CryptoSettings;
+import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.crypto.msp.SigningIdentity;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.config.OrderingService;
+import dev.hearsay.domain.delivery.DeliverySettings;
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.port.ChannelConfigurations;
+import dev.hearsay.domain.port.Comm;
+import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.SecurityAdvisor;
+import dev.hearsay.domain.port.TlsTrust;
+import dev.hearsay.fixtures.LogCapture;
+import dev.hearsay.fixtures.NewConfigurations;
+import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.testkit.memory.Delivery;
+import dev.hearsay.testkit.memory.MemoryNetwork;
+import dev.hearsay.testkit.memory.MemoryOrderers;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A healthy peer, and a node whose adapters misbehave in the selected methods on request. */
+abstract class FaultyNodeFixture {
+  static final ChannelId CHANNEL = ChannelId.of("mychannel");
+  static final Duration TIMEOUT = Duration.ofSeconds(25);
+
+  static SampleChannel network;
+
+  @TempDir Path folder;
+  final Closer closer = new Closer();
+  final LogCapture log = closer.register(new LogCapture("hearsay.node"));
+  final MemoryNetwork links = new MemoryNetwork(Delivery.immediate());
+  BlockMaker orderer;
+  final List<Long> received = new CopyOnWriteArrayList<>();
+  final Queue<GossipEvent> events = new ConcurrentLinkedQueue<>();
+  final Set<String> called = ConcurrentHashMap.newKeySet();
+  List<String> methods = List.of();
+  volatile boolean isDown;
+
+  /** Returns the result of one of the {@link #methods} while the adapters are down, or throws. */
+  abstract Object misbehave(String method);
+
+  @BeforeAll
+  static void generateKeys(@TempDir Path keys) {
+    network = SampleChannel.create(keys);
+  }
+
+  @BeforeEach
+  void openOrderer() {
+    orderer = network.orderer();
+  }
+
+  @AfterEach
+  void stopNodes() {
+    isDown = false;
+    closer.close();
+  }
+
+  void awaitBlocks(EmbeddedNode node, Long... numbers) {
+    await().atMost(TIMEOUT).until(() -> received.equals(List.of(numbers)));
+    assertThat(node.termination().toCompletableFuture()).isNotDone();
+  }
+
+  static void awaitPeers(EmbeddedNode node, int count) {
+    await().atMost(TIMEOUT).until(() -> node.service().peersOfChannel(CHANNEL).size() == count);
+  }
+
+  // ---- Nodes and blocks
+
+  EmbeddedNode startReceiver() {
+    return closer.register(
+        faulty(crypto(1))
+            .channel(network.genesis(), block -> received.add(block.number()))
+            .start());
+  }
+
+  EmbeddedNode startWithLedger(Path joinBlock) {
+    return closer.register(
+        faulty(crypto(1)).channel(joinBlock, folder.resolve("node.log"), block -> {}).start());
+  }
+
+  LedgerFollower startLeader(MemoryOrderers orderers, Supplier<OrderingService> listed) {
+    BcCrypto crypto = crypto(1);
+    GossipService node = closer.register(faulty(crypto).start()).service();
+    ChannelConfig config = ChannelFile.read(network.genesis()).config();
+    LedgerFollower ledger =
+        closer.register(
+            LedgerFollower.join(node, config, BlockSink.counting(1)).toCompletableFuture().join());
+    Duration quickly = Duration.ofMillis(300);
+    OrdererDelivery delivery =
+        new OrdererDelivery(
+            node,
+            failing(MessageCryptoService.class, crypto.service()),
+            orderers.newClient(),
+            new DeliverySettings(quickly, quickly, quickly, TIMEOUT, quickly),
+            /* gossipsBlocks= */ false);
+    closer.register(delivery).start(ledger, listed);
+    return ledger;
+  }
+
+  EmbeddedNode startPeer() {
+    return closer.register(
+        healthy().channel(network.genesis(), folder.resolve("peer.log"), block -> {}).start());
+  }
+
+  NodeBuilder healthy() {
+    return network
+        .first()
+        .settings(NodeSettings.defaults().faster(20))
+        .endpoint("peer:7051")
+        .transport(links.join("peer", Endpoint.parse("peer:7051")), certificates -> {});
+  }
+
+  NodeBuilder faulty(BcCrypto crypto) {
+    return EmbeddedNode.crypto(
+            failing(MessageCryptoService.class, crypto.service()),
+            failing(SecurityAdvisor.class, crypto.advisor()),
+            failing(ChannelConfigurations.class, crypto.channels()))
+        .transport(
+            failing(Comm.class, links.join("node", Endpoint.parse("node:7051"))),
+            failing(TlsTrust.class, certificates -> {}))
+        .metrics(failing(GossipMetrics.class, events::add))
+        .settings(NodeSettings.defaults().faster(20))
+        .endpoint("node:7051")
+        .bootstrap("peer:7051");
+  }
+
+  static BcCrypto crypto(int peer) {
+    CryptoSettings settings = CryptoSettings.of(network.peer(peer).resolve("msp"), "Org1MSP");
+    return BcCrypto.open(settings, network.keys().signatures(), Instant.now());
+  }
+
+  <T> T failing(Class<T> port, T adapter) {
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          if (isDown && methods.contains(method.getName())) {
+            return misbehave(method.getName());
+          }
+          called.add(method.getName());
+          try {
+            return method.invoke(adapter, arguments);
+          } catch (InvocationTargetException thrown) {
+            throw thrown.getCause();
+          }
+        };
+    return port.cast(Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, handler));
+  }
+
+  Bytes nextBlock() {
+    return orderer.next("payload").serialized();
+  }
+
+  static Bytes genesis() throws IOException {
+    return Bytes.wrap(Files.readAllBytes(network.genesis()));
+  }
+
+  Bytes update(Bytes current) {
+    List<SigningIdentity> signers = List.of(network.administrator());
+    return orderer
+        .configuring(NewConfigurations.after(current, NewConfigurations::addPolicy, signers))
+        .serialized();
+  }
+
+  Path write(Bytes block) throws IOException {
+    return Files.write(folder.resolve("join.block"), block.toArray());
+  }
+}
