@@ -69,6 +69,10 @@ final class CommandHandler {
       }
       case Command.OfPeer ofPeer -> peer.handle(ticket, ofPeer, now);
       case Command.SubscriberRead read -> subscribe.read(read, now);
+      case Command.ListInServiceDiscovery(boolean listed) -> {
+        channels.listInServiceDiscovery(listed, now);
+        channels.whenAllSigned(() -> outputs.done(ticket), now);
+      }
       case Command.CountQueued ignored ->
           outputs.reply(ticket, new Reply.Queued(connections.queuedMessages()));
     }
@@ -94,8 +98,13 @@ final class CommandHandler {
       case Command.UpdateLedgerHeight(var channel, long height, var hash, long advertised) ->
           doneIf(
               channels.updateLedgerHeight(channel, height, hash, advertised, now), ticket, channel);
-      case Command.UpdateChaincodes(var channel, var chaincodes) ->
-          doneIf(channels.updateChaincodes(channel, chaincodes, now), ticket, channel);
+      case Command.UpdateChaincodes(var channel, var chaincodes) -> {
+        if (channels.updateChaincodes(channel, chaincodes, now)) {
+          channels.whenSigned(channel, () -> outputs.done(ticket), now);
+        } else {
+          outputs.unknownChannel(ticket, channel);
+        }
+      }
     }
   }
 
@@ -116,8 +125,6 @@ final class CommandHandler {
       case Command.LimitStoredBlocks(long maxBytes) -> channels.limitStoredBlocks(maxBytes, now);
       case Command.RequireEveryBlock(var channel, boolean required) ->
           channels.requireEveryBlock(channel, required);
-      case Command.ListInServiceDiscovery(boolean listed) ->
-          channels.listInServiceDiscovery(listed, now);
     }
   }
 

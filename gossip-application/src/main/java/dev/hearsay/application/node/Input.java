@@ -293,7 +293,7 @@ public sealed interface Input {
         implements Immediate {}
 
     /** Sets whether Fabric's service discovery lists this node. */
-    record ListInServiceDiscovery(boolean listed) implements Immediate {}
+    record ListInServiceDiscovery(boolean listed) implements Command {}
 
     /** Sets whether a channel waits for missing blocks indefinitely instead of skipping them. */
     record RequireEveryBlock(ChannelId channel, boolean required) implements Immediate {}

@@ -40,7 +40,9 @@ public final class CommandSender {
   private final Consumer<Input.Commanded> inputs;
   private final BooleanSupplier ended;
   private final AtomicLong lastId = new AtomicLong();
-  private final Map<Long, CompletableFuture<Reply>> waiting = new ConcurrentHashMap<>();
+  private final Map<Long, Pending> waiting = new ConcurrentHashMap<>();
+
+  private record Pending(CompletableFuture<Reply> stage, Runnable onEnd) {}
 
   CommandSender(Consumer<Input.Commanded> inputs, BooleanSupplier ended) {
     this.inputs = inputs;
@@ -54,12 +56,24 @@ public final class CommandSender {
 
   /** Sends a command and returns its stage, which fails if the node rejects the command. */
   CompletionStage<Reply> request(Command command) {
+    return request(command, () -> {});
+  }
+
+  /**
+   * Like {@link #request(Command)}, and runs an action as soon as the command has ended. Stages
+   * complete on several threads and in any order, but these actions run in the order of the
+   * replies.
+   *
+   * @param onEnd an action that must not block, because it runs on the node's thread
+   */
+  CompletionStage<Reply> request(Command command, Runnable onEnd) {
     if (hasEnded()) {
+      onEnd.run();
       return CompletableFuture.failedStage(stopped());
     }
     long ticket = nextId();
     CompletableFuture<Reply> stage = new CompletableFuture<>();
-    waiting.put(ticket, stage);
+    waiting.put(ticket, new Pending(stage, onEnd));
     inputs.accept(new Input.Commanded(ticket, command));
     // The node may have stopped in the meantime without replying to this command.
     if (hasEnded()) {
@@ -81,7 +95,7 @@ public final class CommandSender {
   /** Executes a command that may answer a second ticket before it completes. */
   CompletionStage<Void> execute(LongFunction<Command> command, CompletableFuture<Reply> interim) {
     long ticket = nextId();
-    waiting.put(ticket, interim);
+    waiting.put(ticket, new Pending(interim, () -> {}));
     return execute(command.apply(ticket)).whenComplete((done, failure) -> waiting.remove(ticket));
   }
 
@@ -97,9 +111,10 @@ public final class CommandSender {
    * thread.
    */
   void replied(long ticket, Reply reply) {
-    CompletableFuture<Reply> stage = waiting.remove(ticket);
-    if (stage != null) {
-      var ignored = stage.completeAsync(() -> orThrow(reply), dependents);
+    Pending pending = waiting.remove(ticket);
+    if (pending != null) {
+      pending.onEnd().run();
+      var ignored = pending.stage().completeAsync(() -> orThrow(reply), dependents);
     }
   }
 
@@ -143,9 +158,10 @@ public final class CommandSender {
 
   /** Fails a command because the node has stopped. */
   private void fail(long ticket) {
-    CompletableFuture<Reply> stage = waiting.remove(ticket);
-    if (stage != null) {
-      stage.completeExceptionally(stopped());
+    Pending pending = waiting.remove(ticket);
+    if (pending != null) {
+      pending.onEnd().run();
+      pending.stage().completeExceptionally(stopped());
     }
   }
 

@@ -37,8 +37,8 @@ public interface FabricGossipApi extends AutoCloseable {
 
   /**
    * Returns this node's latest signed StateInfo for a channel. The result is empty if the node is
-   * not in the channel or has only just joined it. The StateInfo may not yet reflect the last call
-   * to {@link #updateLedgerHeight}.
+   * not in the channel or has only just joined it. The StateInfo can take one publish interval to
+   * reflect a call to {@link #updateLedgerHeight}.
    */
   Optional<SignedMessage> selfChannelInfo(ChannelId channel);
 
@@ -101,6 +101,9 @@ public interface FabricGossipApi extends AutoCloseable {
    * Replaces the chaincodes in this node's StateInfo for a channel, and publishes the StateInfo
    * immediately.
    *
+   * @return a stage that completes when {@link #selfChannelInfo} shows the chaincodes. If signing
+   *     fails or takes longer than five seconds, the stage completes anyway, and the node publishes
+   *     the chaincodes as soon as it can sign again
    * @throws IllegalArgumentException if the chaincodes do not fit in a StateInfo
    */
   CompletionStage<Void> updateChaincodes(List<Content.Chaincode> chaincodes, ChannelId channel);

@@ -225,10 +225,12 @@ abstract class NodeApi implements GossipService, CommitService {
     }
     joining.merge(config.channel(), 1, Integer::sum);
     return commands
-        .execute(new Command.JoinChannel(config))
-        .whenComplete((done, failure) ->
-            joining.computeIfPresent(
-                config.channel(), (name, joins) -> joins > 1 ? joins - 1 : null));
+        .request(new Command.JoinChannel(config), () -> joinEnded(config.channel()))
+        .thenAccept(reply -> {});
+  }
+
+  private void joinEnded(ChannelId channel) {
+    joining.computeIfPresent(channel, (name, joins) -> joins > 1 ? joins - 1 : null);
   }
 
   @Override

@@ -33,6 +33,17 @@ class CommandSenderTest {
   }
 
   @Test
+  void actionRunsBeforeTheNextReplyIsHandled() {
+    AtomicBoolean hasRun = new AtomicBoolean();
+    var ignored = commands.request(COMMAND, () -> hasRun.set(true));
+    assertThat(hasRun).isFalse();
+
+    commands.replied(((Input.Commanded) inbox.getFirst()).ticket(), new Reply.Done());
+
+    assertThat(hasRun).isTrue();
+  }
+
+  @Test
   void commandsFailAfterTheNodeHasStopped() {
     ended.set(true);
 

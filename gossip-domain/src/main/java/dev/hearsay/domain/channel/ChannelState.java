@@ -27,6 +27,7 @@ import dev.hearsay.domain.routing.ChannelAudience;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.trust.VerifiedMessage;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -210,6 +211,33 @@ public final class ChannelState implements ChannelAudience.Lookup {
     Optional<GossipChannel> joined = joined(channel);
     joined.ifPresent(found -> found.chaincodes(chaincodes, now));
     return joined.isPresent();
+  }
+
+  /**
+   * Runs an action once a channel's view shows the current StateInfo. The action also runs if
+   * signing fails or takes too long, or if this node is no longer in the channel.
+   */
+  public void whenSigned(ChannelId channel, Runnable action, Now now) {
+    joined(channel).ifPresentOrElse(found -> found.whenSigned(action, now), action);
+  }
+
+  /** Like {@link #whenSigned}, for all channels. */
+  public void whenAllSigned(Runnable action, Now now) {
+    Set<ChannelId> unsigned = new HashSet<>();
+    directory.all().forEach(channel -> unsigned.add(channel.id()));
+    if (unsigned.isEmpty()) {
+      action.run();
+    }
+    for (GossipChannel channel : directory.all()) {
+      Runnable onSigned =
+          () -> {
+            unsigned.remove(channel.id());
+            if (unsigned.isEmpty()) {
+              action.run();
+            }
+          };
+      whenSigned(channel.id(), onSigned, now);
+    }
   }
 
   /**

@@ -17,6 +17,8 @@ public sealed interface ChannelTimer {
     PUBLISH_FIRST_STATE_INFO,
     /** Publishes the local ledger height if it has been unchanged for long enough. */
     PUBLISH_HEIGHT,
+    /** Completes the commands that have waited too long for the StateInfo to be signed. */
+    END_WAIT_FOR_SIGNATURE,
     /** Starts the next regular round of StateInfo requests. */
     REQUEST_STATE_INFOS,
     /** Starts an extra round of StateInfo requests, because there may be new members. */

@@ -153,6 +153,7 @@ final class GossipChannel implements ChannelAudience {
     changes++;
     blocks.stop();
     own.leave(now);
+    publisher.onLeft();
     publisher.publish(now);
     timers.schedule(node.settings().farewellTime(), ChannelTimer.Kind.RELEASE);
   }
@@ -196,6 +197,10 @@ final class GossipChannel implements ChannelAudience {
   void chaincodes(List<Content.Chaincode> chaincodes, Now now) {
     own.chaincodes(chaincodes, now);
     publisher.publish(now);
+  }
+
+  void whenSigned(Runnable action, Now now) {
+    publisher.whenSigned(action, now);
   }
 
   void hide(boolean hidden, Now now) {
@@ -305,6 +310,7 @@ final class GossipChannel implements ChannelAudience {
       }
       case PUBLISH_FIRST_STATE_INFO -> publisher.firstPublishingDue(now);
       case PUBLISH_HEIGHT -> publisher.heightDue(now);
+      case END_WAIT_FOR_SIGNATURE -> publisher.waitForSignatureDue(now);
       case REQUEST_STATE_INFOS -> requests.roundDue(now);
       case REQUEST_STATE_INFOS_EARLY -> requests.earlyRoundDue(now);
       case SWEEP_STATE_INFOS -> {

@@ -27,7 +27,8 @@ import java.util.Set;
  * peers count.
  *
  * <p>A change stays unpublished while there are no live members or while the signing key is
- * unusable.
+ * unusable. Even without members, the change is signed by the end of the interval, so that the
+ * application can see it.
  */
 final class StateInfoPublisher {
 
@@ -39,6 +40,7 @@ final class StateInfoPublisher {
   private final GossipMetrics metrics;
   private final LocalStateInfo own;
   private final StateInfoStore store;
+  private final SignatureWaiters waiters;
 
   /** The change to publish as soon as it is signed, or 0 if there is none. */
   private long requestedChange;
@@ -64,6 +66,7 @@ final class StateInfoPublisher {
     this.metrics = services.metrics();
     this.own = own;
     this.store = store;
+    this.waiters = new SignatureWaiters(timers);
   }
 
   // ---- publishing
@@ -78,7 +81,7 @@ final class StateInfoPublisher {
   /** Called at the end of each publish interval. */
   void intervalDue(Now now) {
     schedulePublishing();
-    if (own.latest().isEmpty()) {
+    if (own.latest().isEmpty() || isAlone()) {
       sign();
     }
     publish(now);
@@ -111,17 +114,22 @@ final class StateInfoPublisher {
   }
 
   private void onSigned(Now now) {
-    if (requestedChange == 0 || isAlone()) {
-      return;
+    waiters.signed(own.signedChange());
+    if (isPublishing()) {
+      sendLatest(now);
     }
-    sendLatest(now);
-    if (requestedChange != 0) {
+    if (isPublishing() || !waiters.isEmpty()) {
       sign(); // The state changed again while it was being signed.
     }
   }
 
+  private boolean isPublishing() {
+    return requestedChange != 0 && !isAlone();
+  }
+
   private void onSigningFailed(String detail) {
     requestedChange = 0;
+    waiters.releaseAll();
     metrics.on(new GossipEvent.SigningFailed(detail));
   }
 
@@ -142,6 +150,27 @@ final class StateInfoPublisher {
       publishedNanos = now.elapsedNanos();
     }
     messenger.gossip(latest, PkiId.NONE, now);
+  }
+
+  // ---- commands that wait for a signature
+
+  /** See {@link ChannelState#whenSigned}. */
+  void whenSigned(Runnable action, Now now) {
+    if (own.signedChange() == own.change()) {
+      action.run();
+    } else {
+      waiters.add(own.change(), action, now);
+      sign();
+    }
+  }
+
+  void waitForSignatureDue(Now now) {
+    waiters.timerDue(now);
+  }
+
+  /** Called when this node leaves the channel, whose StateInfo the application then cannot see. */
+  void onLeft() {
+    waiters.releaseAll();
   }
 
   // ---- the first member
