@@ -9,15 +9,18 @@ import dev.hearsay.domain.message.Rejection;
  * delivered, or a connection was not established.
  */
 final class RejectionText {
+  private static final String REJECTED = "rejected data from";
+
   private RejectionText() {}
 
   static String of(Rejection reason, String peer, String detail) {
-    return effect(reason) + " " + peer + ": " + reason.explained(detail);
+    return effect(reason, detail) + " " + peer + ": " + reason.explained(detail);
   }
 
-  private static String effect(Rejection reason) {
+  private static String effect(Rejection reason, String detail) {
     return switch (reason) {
-      case SUBSCRIBER_FULL -> "not delivered to";
+      // The source of a rejected block is its sender, not the subscription that is full.
+      case SUBSCRIBER_FULL -> detail.startsWith("block ") ? REJECTED : "not delivered to";
       case LANE_FULL, NO_ROUTE, UNREACHABLE, TOO_MANY_PENDING_ACKS -> "not sent to";
       case HANDSHAKE_EXPECTED,
           HANDSHAKE_TIMEOUT,
@@ -30,7 +33,7 @@ final class RejectionText {
           WRONG_ORGANIZATION,
           NOT_DISCLOSABLE ->
           "no connection with";
-      default -> "rejected data from";
+      default -> REJECTED;
     };
   }
 }

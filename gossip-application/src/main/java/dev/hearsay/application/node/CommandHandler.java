@@ -112,7 +112,7 @@ final class CommandHandler {
     switch (command) {
       case Command.Respond response -> send.response(response, now);
       case Command.Acknowledge acknowledgment -> send.acknowledgment(acknowledgment, now);
-      case Command.Subscribe(long id, var interest) -> subscribe.toChannel(id, interest, now);
+      case Command.Subscribe subscription -> subscribe.toChannel(subscription, now);
       case Command.SubscribePassThrough(long id, var interest) -> subscribe.toPeers(id, interest);
       case Command.Decline(var message) -> subscribe.declined(message, now);
       case Command.Unsubscribe(long id) -> subscribe.end(id, now);

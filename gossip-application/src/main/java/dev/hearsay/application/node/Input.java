@@ -412,8 +412,14 @@ public sealed interface Input {
      * Subscribes to verified channel messages.
      *
      * @param subscription a unique number chosen by the application
+     * @param needsDone whether a block stays unread until the application calls {@code done()}
      */
-    record Subscribe(long subscription, Interest interest) implements Immediate {}
+    record Subscribe(long subscription, Interest interest, boolean needsDone) implements Immediate {
+      /** Creates the command for a subscriber whose blocks need no call from the application. */
+      public Subscribe(long subscription, Interest interest) {
+        this(subscription, interest, false);
+      }
+    }
 
     /**
      * Subscribes to messages as they arrive, before they are checked.

@@ -37,9 +37,13 @@ final class Subscribe {
    * Registers a subscriber immediately, so that it misses no message during a configuration update.
    * If its channel is still being joined, the past blocks depend on the commands that are waiting.
    */
-  void toChannel(long subscription, Interest interest, Now now) {
-    ChannelId channel = interest.channel();
-    subscribers.add(subscription, interest, now);
+  void toChannel(Command.Subscribe command, Now now) {
+    long subscription = command.subscription();
+    ChannelId channel = command.interest().channel();
+    subscribers.add(subscription, command.interest(), now);
+    if (command.needsDone()) {
+      subscribers.requireDone(subscription);
+    }
     Consumer<Now> reportPast =
         ignored -> subscribers.skip(subscription, channels.pastBlocks(channel));
     if (channels.isJoined(channel)) {
@@ -72,6 +76,7 @@ final class Subscribe {
 
   /** Tells a channel which blocks its subscribers have room for. */
   void applyBackpressure(ChannelId channel, Now now) {
+    channels.awaitDone(channel, subscribers.isAwaitingDone(channel));
     channels.blockAdmission(channel, subscribers.admission(channel), now);
   }
 

@@ -66,6 +66,9 @@ final class Subscribers {
   /** The number of subscribers that restrict the blocks of a channel, or of all channels. */
   private final Map<Restriction, Integer> restrictions = new HashMap<>();
 
+  /** The number of those subscribers that wait for the application to call {@code done()}. */
+  private final Map<ChannelId, Integer> awaitingDone = new HashMap<>();
+
   private long heldBlockBytes;
   private long heldOtherBytes;
   private long maxTotalBytes = Long.MAX_VALUE;
@@ -111,6 +114,16 @@ final class Subscribers {
     subscribers.add(subscriber);
     byHolding.put(subscriber.holding(), subscriber);
     reportIf(subscriber.updateAdmission(), now);
+  }
+
+  /** Records that a new subscriber's blocks stay unread until the application has handled them. */
+  void requireDone(long id) {
+    subscribers.find(id).ifPresent(Subscriber::requireDone);
+  }
+
+  /** Returns whether a subscriber that restricts a channel's blocks needs {@code done()} calls. */
+  boolean isAwaitingDone(ChannelId channel) {
+    return awaitingDone.containsKey(channel);
   }
 
   /** Tells a subscriber, if it is still registered, which blocks came before its subscription. */
@@ -317,6 +330,7 @@ final class Subscribers {
 
     private BlockAdmission admission = BlockAdmission.ALL;
     private boolean watched;
+    private boolean needsDone;
 
     Subscriber(long id, Interest interest) {
       this.id = id;
@@ -331,6 +345,12 @@ final class Subscribers {
     @Override
     public Interest interest() {
       return interest;
+    }
+
+    private void requireDone() {
+      countRestriction(-1);
+      needsDone = true;
+      countRestriction(1);
     }
 
     private Holding holding() {
@@ -377,6 +397,8 @@ final class Subscribers {
         Restriction restriction = new Restriction(interest.channel(), admission);
         restrictions.merge(restriction, change, Integer::sum);
         restrictions.remove(restriction, 0);
+        awaitingDone.merge(interest.channel(), needsDone ? change : 0, Integer::sum);
+        awaitingDone.remove(interest.channel(), 0);
       }
     }
 

@@ -31,6 +31,9 @@ public final class CommandSender {
 
   private static final Duration FAILURE_TIMEOUT = Duration.ofSeconds(1);
 
+  private static final String CAUSES_OF_FORKS =
+      "; another publisher may be active, or a block was gossiped with the wrong number";
+
   /** Runs the dependent stages, which may block. */
   private final ThreadPool dependents = Threads.applicationPool("reply");
 
@@ -137,7 +140,7 @@ public final class CommandSender {
               "the configuration of channel '" + channel + "' cannot be used: " + detail,
               new AdapterException(detail));
       case Reply.ForkedBlock(var channel, long number, String detail) ->
-          throw new ForkedBlockException(channel, number, detail);
+          throw new ForkedBlockException(channel, number, detail + CAUSES_OF_FORKS);
       case Reply.Disconnected(var peer) ->
           throw new IllegalStateException("no link to peer " + peer);
       case Reply.TooManyWaiting(int waiting) ->

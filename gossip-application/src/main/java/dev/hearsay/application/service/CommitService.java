@@ -31,6 +31,13 @@ public interface CommitService {
       ChannelId channel, long number, Bytes block, CompletableFuture<Reply> accepted);
 
   /**
+   * Subscribes like {@link GossipService#acceptChain} for the node's own ledger, whose backlog is
+   * never caused by a forgotten {@link BlockDelivery#done}.
+   */
+  @InternalApi
+  Subscription<? extends ChainNews> acceptForLedger(ChannelId channel);
+
+  /**
    * Sets whether a channel waits for missing blocks indefinitely instead of skipping them. The node
    * does not need to have joined the channel yet.
    */
@@ -75,6 +82,11 @@ public interface CommitService {
     public CompletionStage<Void> gossipBlock(
         ChannelId channel, long number, Bytes block, CompletableFuture<Reply> accepted) {
       return service.gossipBlock(channel, number, block);
+    }
+
+    @Override
+    public Subscription<? extends ChainNews> acceptForLedger(ChannelId channel) {
+      return service.acceptChain(channel);
     }
 
     @Override

@@ -44,8 +44,11 @@ public interface FabricGossipApi extends AutoCloseable {
 
   /**
    * Sends an unsigned message to peers on a best-effort basis. Messages that cannot be delivered
-   * are dropped and counted. By default, at most 200 messages are queued for a peer, so use {@link
-   * #sendByCriteria} for a burst. The tag is not checked.
+   * are dropped and counted. The tag is not checked.
+   *
+   * <p>By default, at most 200 messages or 8 MiB are queued for a peer. The same limit applies to
+   * {@link #sendByCriteria}, which reports the messages that exceed it. To send a burst, wait for
+   * each stage of that method, or keep the outstanding messages below the limit.
    *
    * @param peers the recipients, whose PKI-IDs must be known
    * @return a stage that completes when the message is queued for sending, which does not guarantee
@@ -56,7 +59,9 @@ public interface FabricGossipApi extends AutoCloseable {
   CompletionStage<Void> send(GossipMessage message, PeerAddress... peers);
 
   /**
-   * Sends a message to the peers selected by the criteria and collects their acknowledgments.
+   * Sends a message to the peers selected by the criteria and collects their acknowledgments. The
+   * call does not wait for room in a peer's {@linkplain #send queue}: if that queue is full, the
+   * peer's acknowledgment fails immediately with {@code LANE_FULL}.
    *
    * @param message the message, which is sent unsigned and with a new nonce
    * @return a stage that completes with the acknowledgments received; it fails with {@link
@@ -94,6 +99,10 @@ public interface FabricGossipApi extends AutoCloseable {
    * which is unsigned. These blocks are no longer delivered, and the next StateInfo advertises the
    * height to other peers. Blocks arrive in any order, so report the lowest missing number, not the
    * number after the latest block.
+   *
+   * <p>A channel starts at height 1, so a height of 0 counts as 1. A lower height than before is
+   * advertised, but does not bring back the blocks below the earlier height. To receive those
+   * blocks again, leave the channel and rejoin it.
    */
   CompletionStage<Void> updateLedgerHeight(long height, ChannelId channel);
 
@@ -167,7 +176,8 @@ public interface FabricGossipApi extends AutoCloseable {
    * the current one is rejected: the stage fails, and the current one stays in effect. This rule
    * does not apply when the node rejoins a channel that it has left, because that channel no longer
    * has a current configuration. The node trusts the given configuration. A newly joined channel
-   * has no ledger height until {@link #updateLedgerHeight} is called.
+   * has the ledger height 1, because block 0 is the join block in Fabric. Block 0 is therefore
+   * never delivered, and gossiping it causes a warning.
    *
    * @return a stage that completes when the configuration is in effect; it fails with {@link
    *     IllegalArgumentException} if the configuration cannot be used, for example because of a

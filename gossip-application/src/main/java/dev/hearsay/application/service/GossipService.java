@@ -96,7 +96,8 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
    * its own subscribers. To append it to the ledger as well, a hand-assembled node uses {@code
    * LedgerFollower.publish}.
    *
-   * @param number the block number, unsigned
+   * @param number the block's own number, unsigned. The node does not check it. With a wrong
+   *     number, peers reject the block, and later calls can fail with {@link ForkedBlockException}
    * @param block the serialized block
    */
   default CompletionStage<Void> gossipBlock(ChannelId channel, long number, Bytes block) {

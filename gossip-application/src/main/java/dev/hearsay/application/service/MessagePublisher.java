@@ -6,6 +6,7 @@ import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
@@ -18,13 +19,17 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.time.SlowLink;
 import dev.hearsay.domain.trust.MessageSigner;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Publishes the application's messages. Each message is checked, encoded and signed on the caller's
@@ -36,6 +41,10 @@ final class MessagePublisher {
   /** The limit on bytes in flight, as a multiple of the maximum push backlog. */
   private static final int OPEN_BYTES_FACTOR = 4;
 
+  private static final int MAX_WARNED_CHANNELS = 10_000;
+
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+
   private final MessageCodec codec;
   private final MessageCryptoService crypto;
   private final MessageSigner signer;
@@ -44,6 +53,9 @@ final class MessagePublisher {
 
   /** The bytes in flight for each channel that has any. Guarded by this object. */
   private final Map<ChannelId, Long> inFlight = new HashMap<>();
+
+  private final Set<ChannelId> warnedOfBlockZero =
+      Collections.synchronizedSet(BoundedCollections.set(MAX_WARNED_CHANNELS));
 
   MessagePublisher(NodePorts ports, CommandSender commands, long maxUnpushedBytes) {
     this.codec = ports.codec();
@@ -71,7 +83,26 @@ final class MessagePublisher {
         accepted == null
             ? commands.execute(new Command.Gossip(encoded, link))
             : commands.execute(ticket -> new Command.Gossip(encoded, link, ticket), accepted);
-    return sent.whenComplete((done, failure) -> release(message.channel(), bytes));
+    return sent.whenComplete((done, failure) -> {
+      release(message.channel(), bytes);
+      if (failure == null && isBlockZero(message)) {
+        warnOfBlockZero(message.channel());
+      }
+    });
+  }
+
+  private static boolean isBlockZero(GossipMessage message) {
+    return message.content() instanceof Content.DataMessage(Content.Payload block)
+        && block.number() == 0;
+  }
+
+  private void warnOfBlockZero(ChannelId channel) {
+    if (warnedOfBlockZero.add(channel)) {
+      LOG.warn(
+          "channel {}: no peer will deliver block 0, because block 0 is the join block and a"
+              + " channel starts at height 1; number your blocks from 1",
+          channel);
+    }
   }
 
   /** A channel with little in flight is never rejected because of the backlog of other channels. */

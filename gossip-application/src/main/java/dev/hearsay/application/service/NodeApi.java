@@ -357,6 +357,12 @@ abstract class NodeApi implements GossipService, CommitService {
     return subscriptions.acceptBlocks(channel, ChainNews.class);
   }
 
+  @InternalApi
+  @Override
+  public Subscription<ChainNews> acceptForLedger(ChannelId channel) {
+    return subscriptions.acceptForLedger(channel);
+  }
+
   @Override
   public void serveBlocks(ChannelId channel, BlockReader ledger) {
     Arguments.requireComplete("channel", channel);

@@ -77,9 +77,19 @@ final class SubscriptionQueues {
    *     dropped
    */
   <N extends ChainNews> Subscription<N> acceptBlocks(ChannelId channel, Class<N> kind) {
+    return acceptBlocks(channel, kind, /* needsDone= */ true);
+  }
+
+  /** See {@link CommitService#acceptForLedger}. */
+  Subscription<ChainNews> acceptForLedger(ChannelId channel) {
+    return acceptBlocks(channel, ChainNews.class, /* needsDone= */ false);
+  }
+
+  private <N extends ChainNews> Subscription<N> acceptBlocks(
+      ChannelId channel, Class<N> kind, boolean needsDone) {
     return subscribe(
         new MessageFilter<N>(MessageFilter.blocksOf(channel).interest(), news -> true),
-        Command.Subscribe::new,
+        (id, interest) -> new Command.Subscribe(id, interest, needsDone),
         (output, queue, receipts) -> {
           ChainNews news = news(output, receipts);
           if (kind.isInstance(news)) {

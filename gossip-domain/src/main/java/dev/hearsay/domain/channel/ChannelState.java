@@ -295,6 +295,11 @@ public final class ChannelState implements ChannelAudience.Lookup {
     blocksOf(channel).ifPresent(blocks -> blocks.setAdmission(allowed, now));
   }
 
+  /** Sets whether a channel's full subscriber waits for the application to call {@code done()}. */
+  public void awaitDone(ChannelId channel, boolean isAwaiting) {
+    blocksOf(channel).ifPresent(blocks -> blocks.awaitDone(isAwaiting));
+  }
+
   /**
    * Returns the ranges of blocks that were delivered, are in the ledger, or were skipped, in
    * ascending order. The list is empty if this node has not joined the channel or has left it.

@@ -153,7 +153,7 @@ public final class ChannelBlocks {
     this.pending = new PendingBlocks(settings.checks());
     this.store = new BlockStore(settings, services.randomness(), memory.stored());
     OversizedBlocks oversized = new OversizedBlocks(channel, settings.checks().maxBlockBytes());
-    this.gate = new BlockGate(oversized, delivered, pending, store, memory);
+    this.gate = new BlockGate(channel, oversized, delivered, pending, store, memory);
     BlockContext context =
         new BlockContext(
             channel, settings, services, peers, delivered, pending, store, gate, this::extension);
@@ -376,6 +376,11 @@ public final class ChannelBlocks {
     if (gate.setAdmission(allowed) && !stopped) {
       fetcher.resume(now);
     }
+  }
+
+  /** See {@link BlockGate#awaitDone}. */
+  public void awaitDone(boolean isAwaiting) {
+    gate.awaitDone(isAwaiting);
   }
 
   // ---- missing blocks

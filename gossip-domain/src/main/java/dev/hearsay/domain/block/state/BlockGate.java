@@ -3,6 +3,7 @@ package dev.hearsay.domain.block.state;
 
 import dev.hearsay.domain.block.BlockAdmission;
 import dev.hearsay.domain.block.BlockMemory;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.time.Now;
@@ -15,6 +16,7 @@ import java.util.Optional;
  */
 public final class BlockGate {
 
+  private final ChannelId channel;
   private final OversizedBlocks oversized;
   private final DeliveredBlocks delivered;
   private final PendingBlocks pending;
@@ -22,13 +24,16 @@ public final class BlockGate {
   private final LookAhead lookAhead;
   private final UnverifiedSenders unverified;
   private BlockAdmission admission = BlockAdmission.ALL;
+  private boolean isAwaitingDone;
 
   public BlockGate(
+      ChannelId channel,
       OversizedBlocks oversized,
       DeliveredBlocks delivered,
       PendingBlocks pending,
       BlockStore store,
       BlockMemory memory) {
+    this.channel = channel;
     this.oversized = oversized;
     this.delivered = delivered;
     this.pending = pending;
@@ -43,6 +48,11 @@ public final class BlockGate {
     admission = allowed;
     lookAhead.restrictToOneBlock(allowed == BlockAdmission.NEXT);
     return wider;
+  }
+
+  /** Sets whether a full subscriber is waiting for the application to call {@code done()}. */
+  public void awaitDone(boolean isAwaiting) {
+    isAwaitingDone = isAwaiting;
   }
 
   /**
@@ -74,9 +84,16 @@ public final class BlockGate {
 
   /** Returns the detail with which to report a peer's copy that was not admitted. */
   public String detailOf(Rejection reason, PkiId from, long number) {
-    return reason == Rejection.OVERSIZED_MESSAGE
-        ? oversized.explain(from, number)
-        : Long.toUnsignedString(number);
+    return switch (reason) {
+      case OVERSIZED_MESSAGE -> oversized.explain(from, number);
+      case SUBSCRIBER_FULL ->
+          "block %s: channel %s has too many unread blocks%s"
+              .formatted(
+                  Long.toUnsignedString(number),
+                  channel,
+                  isAwaitingDone ? "; call done() on each BlockDelivery" : "");
+      default -> Long.toUnsignedString(number);
+    };
   }
 
   /** Returns whether a block with this number would currently be accepted. */

@@ -122,7 +122,7 @@ public record ServiceGossip(GossipService service, ChannelId channel) implements
   @Override
   public void subscribe(Follower follower) {
     feed(
-        service.acceptChain(channel),
+        CommitService.of(service).acceptForLedger(channel),
         follower.scope(),
         Runnable::run,
         event -> follower.receive(() -> apply(event, follower)),

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap.embed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
+import static org.awaitility.Awaitility.await;
+
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.node.Load;
+import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.node.ServiceSettings;
+import dev.hearsay.application.service.CommitService;
+import dev.hearsay.application.service.ForkedBlockException;
+import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.MessageFilter;
+import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.fixtures.LogCapture;
+import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.testkit.memory.Delivery;
+import dev.hearsay.testkit.memory.MemoryNetwork;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A call that cannot have the effect that its caller expects says why. */
+@Tag("slow")
+final class MisuseWarningsTest {
+  private static final ChannelId CHANNEL = ChannelId.of("mychannel");
+  private static final Duration TIMEOUT = Duration.ofSeconds(25);
+  private static final NodeSettings SETTINGS =
+      NodeSettings.defaults()
+          .faster(20)
+          .with(ServiceSettings.defaults().withUnread(new Load(4, 1 << 20)));
+
+  /** The ways to subscribe to blocks. */
+  enum Reader {
+    BLOCKS,
+    CHAIN,
+    MESSAGES,
+    LEDGER
+  }
+
+  private static SampleChannel network;
+
+  private final Closer closer = new Closer();
+  private final LogCapture log = closer.register(new LogCapture("hearsay.node"));
+  private final MemoryNetwork links = new MemoryNetwork(Delivery.immediate());
+  private final BlockMaker orderer = network.orderer();
+
+  @BeforeAll
+  static void generateKeys(@TempDir Path keys) {
+    network = SampleChannel.create(keys);
+  }
+
+  @AfterEach
+  void stopNodes() {
+    closer.close();
+  }
+
+  @Test
+  void publisherOfBlockZeroIsWarnedOnce() {
+    GossipService publisher = join(network.first(), "publisher");
+    gossip(publisher, 1, next());
+    assertThat(warnings("block 0")).isEmpty();
+
+    Bytes genesis = ChannelFile.load(network.genesis()).block();
+    gossip(publisher, 0, genesis);
+    gossip(publisher, 0, genesis);
+
+    assertThat(warnings("block 0")).singleElement(STRING).contains("mychannel", "from 1");
+  }
+
+  @Test
+  void forkNamesAWrongNumberAsAPossibleCause() {
+    GossipService publisher = join(network.first(), "publisher");
+    Bytes first = next();
+    Bytes second = next();
+    gossip(publisher, 1, second);
+
+    assertThatThrownBy(() -> gossip(publisher, 1, first))
+        .cause()
+        .isInstanceOf(ForkedBlockException.class)
+        .hasMessageContaining("wrong number");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void fullSubscriberNamesItsChannelAndDoneIfItNeedsThatCall(Reader reader) {
+    GossipService publisher = join(network.first(), "publisher");
+    GossipService node =
+        join(EmbeddedNode.member("Org1MSP", network.peer(1)).bootstrap("publisher:7051"), "node");
+    closer.register(
+        switch (reader) {
+          case BLOCKS -> node.acceptBlocks(CHANNEL);
+          case CHAIN -> node.acceptChain(CHANNEL);
+          case MESSAGES -> node.accept(MessageFilter.blocksOf(CHANNEL));
+          case LEDGER -> CommitService.of(node).acceptForLedger(CHANNEL);
+        });
+    await().atMost(TIMEOUT).until(() -> !publisher.peersOfChannel(CHANNEL).isEmpty());
+
+    await()
+        .atMost(TIMEOUT)
+        .pollInterval(Duration.ofMillis(10))
+        .until(() -> {
+          var block = orderer.next("payload");
+          gossip(publisher, block.number(), block.serialized());
+          return !warnings("subscriber full").isEmpty();
+        });
+
+    String warning = warnings("subscriber full").getFirst();
+    assertThat(warning).contains("channel mychannel").doesNotContain("not delivered to");
+    assertThat(warning.contains("done()"))
+        .isEqualTo(reader == Reader.BLOCKS || reader == Reader.CHAIN);
+  }
+
+  private GossipService join(NodeBuilder builder, String name) {
+    String endpoint = name + ":7051";
+    builder
+        .settings(SETTINGS)
+        .endpoint(endpoint)
+        .transport(links.join(name, Endpoint.parse(endpoint)), certificates -> {});
+    GossipService node = closer.register(builder.start()).service();
+    node.joinChan(ChannelFile.read(network.genesis()).config()).toCompletableFuture().join();
+    return node;
+  }
+
+  private Bytes next() {
+    return orderer.next("payload").serialized();
+  }
+
+  private static void gossip(GossipService node, long number, Bytes block) {
+    node.gossipBlock(CHANNEL, number, block).toCompletableFuture().join();
+  }
+
+  private List<String> warnings(String text) {
+    return log.lines().stream()
+        .filter(line -> line.startsWith("WARN") && line.contains(text))
+        .toList();
+  }
+}
