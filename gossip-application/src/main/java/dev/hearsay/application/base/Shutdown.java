@@ -59,6 +59,11 @@ public final class Shutdown {
     }
   }
 
+  /** Returns whether the caller is in the middle of releasing the resources. */
+  public boolean isCurrentThread() {
+    return Thread.currentThread().equals(releasing) && !released.isDone();
+  }
+
   private void release() {
     releasing = Thread.currentThread();
     try {

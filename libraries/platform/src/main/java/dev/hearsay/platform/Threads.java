@@ -84,6 +84,12 @@ public final class Threads {
     return Thread.currentThread().getName().startsWith(nameOf(role));
   }
 
+  /** Returns whether this class created the calling thread. */
+  public static boolean ownsCurrentThread() {
+    Thread caller = Thread.currentThread();
+    return caller instanceof NodeThread || (caller.isVirtual() && hasRole(""));
+  }
+
   /** The threads of a pool get the class loader of its creator, whichever thread starts them. */
   private static ThreadFactory factory(String role) {
     ClassLoader classLoader = Thread.currentThread().getContextClassLoader();

@@ -7,6 +7,7 @@ import dev.hearsay.application.base.Shutdown;
 import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.LedgerPublisher;
+import dev.hearsay.application.service.Await;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.UnknownChannelException;
@@ -28,10 +29,12 @@ import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.platform.Threads;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,12 +42,17 @@ import org.jspecify.annotations.Nullable;
  * the channels' blocks to your code:
  *
  * <pre>{@code
- * EmbeddedNode.member("Org1MSP", Path.of("keys/peerOrganizations/org1/peers/peer0.org1"))
- *     .endpoint("localhost:7051")
- *     .bootstrap("localhost:7061")
- *     .channel(Path.of("mychannel.block"), block -> System.out.println(block.number()))
- *     .start()
+ * try (EmbeddedNode node =
+ *     EmbeddedNode.member("Org1MSP", Path.of("keys/peerOrganizations/org1/peers/peer0.org1"))
+ *         .endpoint("localhost:7051")
+ *         .bootstrap("localhost:7061")
+ *         .channel(Path.of("mychannel.block"), block -> System.out.println(block.number()))
+ *         .start()) {
+ *   node.awaitTermination();
+ * }
  * }</pre>
+ *
+ * <p>The node's threads are daemon threads, so they do not keep the JVM running.
  *
  * <p>The node uses SLF4J to log events that matter to operators, such as unreachable peers. This
  * class is thread-safe.
@@ -255,6 +263,29 @@ public final class EmbeddedNode implements AutoCloseable {
    */
   public CompletionStage<Void> termination() {
     return termination;
+  }
+
+  /**
+   * Waits until the node is closed or has failed, which keeps a {@code main} method from returning.
+   * If {@link #termination} completes exceptionally, this method throws that exception, and the
+   * node must still be closed. Only a checked exception is wrapped, in an {@link
+   * IllegalStateException}.
+   *
+   * @throws IllegalStateException if called from a callback, such as a block consumer, listener or
+   *     ledger, or on any other thread of a node, because a node waits for its callbacks to return
+   * @throws InterruptedException if the caller is interrupted while waiting; the node keeps running
+   */
+  public void awaitTermination() throws InterruptedException {
+    if (Threads.ownsCurrentThread() || shutdown.isCurrentThread()) {
+      throw new IllegalStateException(
+          "a callback cannot wait for the node to stop: do it on another thread, or add a stage to"
+              + " termination()");
+    }
+    try {
+      Await.result(ended, ChronoUnit.FOREVER.getDuration());
+    } catch (TimeoutException impossible) {
+      throw new AssertionError(impossible);
+    }
   }
 
   /**
