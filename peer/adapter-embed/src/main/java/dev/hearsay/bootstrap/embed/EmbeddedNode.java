@@ -79,7 +79,7 @@ public final class EmbeddedNode implements AutoCloseable {
       ChannelManager channels,
       Callbacks callbacks,
       Closer resources) {
-    this.service = node.service();
+    this.service = LedgerBypassWarning.around(node.service(), channels);
     this.endpoint = endpoint;
     this.publisher = node.publisher();
     this.channels = channels;
@@ -250,7 +250,13 @@ public final class EmbeddedNode implements AutoCloseable {
         : joined.orElseThrow(() -> new UnknownChannelException(channel)).obstacle();
   }
 
-  /** Returns the node's full gossip API, for example to send messages to individual peers. */
+  /**
+   * Returns the node's full gossip API, for example to send messages to individual peers.
+   *
+   * <p>In the channels that the node was started with, use {@link #publish} instead of gossiping a
+   * block or reporting a ledger height. Those calls bypass the node's ledger and can stall it, so
+   * the first one logs a warning.
+   */
   public GossipService service() {
     return service;
   }
