@@ -370,6 +370,7 @@ final class GossipChannel implements ChannelAudience {
   BlockSupply supplyOf(long number, boolean exists, Now now) {
     return new BlockSupply(
         blocks.arrivalOf(number, exists, now),
+        blocks.hadWrongPreviousHash(number),
         peers.ofOwnOrg().stream()
             .map(Reachable::pkiId)
             .filter(peer -> node.signals(peer, HeartbeatFlags.STANDS_BY))

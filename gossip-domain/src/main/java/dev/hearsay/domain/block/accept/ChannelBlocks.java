@@ -121,6 +121,12 @@ public final class ChannelBlocks {
   private long seenHeight;
 
   /**
+   * The number of the last block that was next in order but had a wrong previous hash, or 0. A
+   * block above a gap does not count, because its predecessor may be the one that is wrong.
+   */
+  private long wrongPreviousHashAt;
+
+  /**
    * Creates an instance with no known blocks.
    *
    * @param peers the peers from which blocks may be fetched
@@ -264,6 +270,7 @@ public final class ChannelBlocks {
     }
     Optional<String> problem = accepted.problemWith(number, block.link());
     if (problem.isPresent()) {
+      wrongPreviousHashAt = number == delivered.height() ? number : wrongPreviousHashAt;
       failed(copy, Rejection.WRONG_PREVIOUS_HASH, problem.get(), now);
       return;
     }
@@ -504,6 +511,11 @@ public final class ChannelBlocks {
   /** See {@link BlockFetcher#arrivalOf}. */
   public Arrival arrivalOf(long number, boolean expectsPush, Now now) {
     return fetcher.arrivalOf(number, expectsPush, now);
+  }
+
+  /** Returns whether a copy of the lowest missing block was rejected for its previous hash. */
+  public boolean hadWrongPreviousHash(long number) {
+    return number != 0 && number == wrongPreviousHashAt;
   }
 
   /** Returns the peers that need no push of a block, because the extension sends it to them. */

@@ -8,9 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.node.Input.Command;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.testkit.commit.OrderedChain.Kind;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,6 +57,22 @@ final class TrustTest {
 
     network.order(1, 10);
     assertThat(network.awaitWholeChain(follower)).isLessThan(Duration.ofSeconds(1));
+  }
+
+  @Test
+  void gossipedBlockOfAnotherChainIsReportedUntilTheRightOneArrives() {
+    Bytes forgery = network.chain.forge(11, false);
+    network.serve(leader, number -> number == 11 ? Optional.of(forgery) : Optional.empty());
+    leader.node().command(new Command.UpdateLedgerHeight(network.chain.channel(), 12));
+
+    network.await(() -> !channelOf(follower).waiting().isEmpty());
+    assertThat(channelOf(follower).waiting())
+        .startsWith("block 11 was rejected because its previous hash")
+        .doesNotContain("has not arrived", "heap");
+
+    network.order(1, 10);
+    network.awaitWholeChain(follower);
+    network.await(() -> channelOf(follower).waiting().isEmpty());
   }
 
   @Test

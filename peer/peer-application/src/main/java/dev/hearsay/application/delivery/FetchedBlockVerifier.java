@@ -47,6 +47,11 @@ public final class FetchedBlockVerifier {
     return Optional.empty();
   }
 
+  /** Returns whether a block's previous hash does not match the ledger. */
+  public boolean hasWrongPreviousHash(long number, Bytes block) {
+    return !continuesLedger(number, crypto.linkOf(block));
+  }
+
   /**
    * Returns whether the header is signed by the orderers and extends the ledger's hash chain. An
    * orderer may send the whole block instead, which a crypto adapter need not accept as a header.

@@ -107,6 +107,9 @@ public final class CatchUp implements FetchTarget {
   /** Whether the last check found a block at which a new ledger could start. */
   private boolean hasLateStart;
 
+  /** The number of the last block that was rejected for its previous hash, or 0. */
+  private long wrongPreviousHashAt;
+
   private boolean hasFetched;
   private volatile String problem = "";
 
@@ -155,8 +158,9 @@ public final class CatchUp implements FetchTarget {
 
   private void checkStalled(Now now) {
     ChannelGossip node = ports.gossip();
-    Command inspect = new Command.InspectSupply(node.channel(), height, /* exists= */ true);
-    ports.loop().when(node.request(inspect), this::inspected, failure -> {});
+    long number = height;
+    Command inspect = new Command.InspectSupply(node.channel(), number, /* exists= */ true);
+    ports.loop().when(node.request(inspect), reply -> inspected(number, reply), failure -> {});
     Optional<Item> lateStart = lateStart();
     hasLateStart = lateStart.isPresent();
     if (maySkip()) {
@@ -173,9 +177,7 @@ public final class CatchUp implements FetchTarget {
       skipTo(lateStart.get().number(), lateStart.get().block());
     } else if (state() == State.WAITING) {
       boolean isNew = problem.isEmpty();
-      problem =
-          "block %s has not arrived, although later blocks exist; %s"
-              .formatted(Long.toUnsignedString(height), advice());
+      problem = "block %s %s; %s".formatted(Long.toUnsignedString(height), cause(), advice());
       if (isNew) {
         LOG.warn("channel '{}' is waiting: {}", ports.gossip().channel(), problem);
       }
@@ -220,8 +222,22 @@ public final class CatchUp implements FetchTarget {
     return Optional.empty();
   }
 
+  private boolean isNextForked() {
+    return height != 0 && height == wrongPreviousHashAt;
+  }
+
+  private String cause() {
+    return isNextForked()
+        ? "was rejected because its previous hash does not match the ledger's last block"
+        : "has not arrived, although later blocks exist";
+  }
+
   private String advice() {
     if (!isBeforeJoinBlock() && !hasLateStart) {
+      if (isNextForked()) {
+        return "its source has a different chain, so check whether the channel was restored or"
+            + " re-created, or has two publishers";
+      }
       return "if no peer or orderer has it, or this node cannot verify it, pass a newer"
           + " configuration block to 'hearsay channel join' or, in an application, to"
           + " NodeBuilder.channel; if the log reports an oversized message, increase the heap";
@@ -239,9 +255,14 @@ public final class CatchUp implements FetchTarget {
             : "; to start at the join block instead, stop the node and move the block log aside");
   }
 
-  private void inspected(Reply reply) {
-    if (reply instanceof Reply.Supply(var supply) && supply.arrival() == Arrival.ARRIVING) {
-      arriving();
+  private void inspected(long number, Reply reply) {
+    if (reply instanceof Reply.Supply(var supply)) {
+      if (supply.hasWrongPreviousHash()) {
+        wrongPreviousHashAt = number;
+      }
+      if (supply.arrival() == Arrival.ARRIVING) {
+        arriving();
+      }
     }
   }
 
@@ -355,6 +376,9 @@ public final class CatchUp implements FetchTarget {
   public Verdict accept(long number, Bytes block, String source) {
     Optional<String> rejection = verifier.problemWith(number, block);
     if (rejection.isPresent()) {
+      if (verifier.hasWrongPreviousHash(number, block)) {
+        wrongPreviousHashAt = number;
+      }
       return new Verdict.Rejected(Rejection.BAD_BLOCK, rejection.get());
     }
     hasFetched = true;

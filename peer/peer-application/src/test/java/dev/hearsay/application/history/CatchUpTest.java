@@ -145,6 +145,22 @@ class CatchUpTest extends ChannelFixture {
   }
 
   @Test
+  void fetchedBlockOfAnotherChainIsReportedOnlyWhileTheLedgerLacksThatNumber() {
+    ChannelLifecycle channel = join(CHAIN, 2);
+    deliver(CHAIN, 5);
+    gossip.peer("forked", 0, 4, new Chain("other", CHAIN.kinds())::block);
+
+    loop.advance(60);
+    assertThat(channel.waiting())
+        .startsWith("block 3 was rejected because its previous hash")
+        .doesNotContain("has not arrived", "heap");
+
+    deliver(CHAIN, 3);
+    loop.advance(60);
+    assertThat(channel.waiting()).startsWith("block 4 has not arrived");
+  }
+
+  @Test
   void blockDoesNotResetTheBackoffOfASilentPeer() {
     gossip.peer("peer", 0, 7, CHAIN::block);
     gossip.isSilent = true;

@@ -267,7 +267,9 @@ public final class FakeGossip implements ChannelGossip {
         command instanceof Command.InspectSupply
             ? new Reply.Supply(
                 new BlockSupply(
-                    responding.isEmpty() ? Arrival.MISSING : Arrival.ARRIVING, List.of()))
+                    responding.isEmpty() ? Arrival.MISSING : Arrival.ARRIVING,
+                    /* hasWrongPreviousHash= */ false,
+                    List.of()))
             : new Reply.Done());
   }
 
