@@ -35,8 +35,8 @@ import java.util.stream.Stream;
  * no ordering service. Each block contains one transaction, whose payload is random unless you
  * supply one.
  *
- * <p>The first block has number 1 unless {@link #after} is called, because block 0 is the genesis
- * block, which is not gossiped. Not thread-safe.
+ * <p>The first block has number 1 unless {@link #after(Bytes) after} is called, because block 0 is
+ * the genesis block, which is not gossiped. Not thread-safe.
  */
 public final class BlockMaker {
 
@@ -131,7 +131,29 @@ public final class BlockMaker {
   }
 
   /**
-   * Makes the next block follow an existing block.
+   * Makes the next block follow an existing block. The block's signatures are not verified.
+   *
+   * @param block the channel's latest block, serialized (for a new channel, the genesis block)
+   * @return this block maker
+   * @throws IllegalArgumentException if the block is damaged, uses another hash function, or
+   *     belongs to another channel
+   */
+  public BlockMaker after(Bytes block) {
+    BlockHeadline last =
+        BlockHeadline.of(block, hash)
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "not a block, a damaged one, or one that uses another hash function"));
+    if (!toByteString(last.channel().name()).equals(channel)) {
+      throw new IllegalArgumentException(
+          "the block belongs to channel %s, not to %s"
+              .formatted(last.channel(), channel.toStringUtf8()));
+    }
+    return after(last.number(), last.hash(), last.lastConfiguration());
+  }
+
+  /**
+   * Works like {@link #after(Bytes)}, but needs only a summary of the existing block.
    *
    * @param number the number of the existing block (unsigned)
    * @param hash the hash of its header

@@ -136,6 +136,32 @@ final class BlockMakerTest {
   }
 
   @Test
+  void newMakerContinuesTheChainAfterASerializedBlock() {
+    Bytes last = maker.after(6, Bytes.EMPTY, 3).next(10).serialized();
+    BlockMaker restarted = new BlockMaker(CHANNEL, orderer, new SplittableRandom(8));
+
+    MadeBlock next = restarted.after(last).next("more");
+
+    assertThat(next.number()).isEqualTo(8);
+    assertThat(BlockHashes.linkOf(next.serialized(), HashFunction.SHA256).previousHash())
+        .isEqualTo(BlockHashes.linkOf(last, HashFunction.SHA256).hash());
+    assertThat(BlockHeadline.of(next.serialized()).orElseThrow().lastConfiguration()).isEqualTo(3);
+  }
+
+  @Test
+  void makerDoesNotContinueAfterADamagedBlockOrOneOfAnotherChannel() {
+    BlockMaker other = new BlockMaker(ChannelId.of("other"), orderer, new SplittableRandom(8));
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> maker.after(Bytes.utf8("no block")))
+        .withMessageContaining("not a block");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> maker.after(other.next(10).serialized()))
+        .withMessage("the block belongs to channel other, not to mychannel");
+    assertThat(maker.next(10).number()).isEqualTo(1);
+  }
+
+  @Test
   void openedMakerContinuesTheBlockInAFile(@TempDir Path folder) throws IOException {
     new CryptoGenerator(Clock.systemUTC())
         .generate(
