@@ -101,18 +101,7 @@ public final class Replica {
 
   /** Waits until this many other nodes report this node's height. It compares no blocks. */
   public void awaitCopies(int count) throws InterruptedException, TimeoutException {
-    long wanted = blocks.isEmpty() ? height : blocks.lastKey() + 1;
-    for (long waited = 0; copies(wanted) < count; waited += 100) {
-      if (waited > TIMEOUT.toMillis()) {
-        throw new TimeoutException("too few peers have reached height " + wanted);
-      }
-      TimeUnit.MILLISECONDS.sleep(100);
-    }
-  }
-
-  private long copies(long wanted) {
-    return node.peersOfChannel(channel).stream()
-        .filter(peer -> peer.properties().ledgerHeight() >= wanted)
-        .count();
+    long last = blocks.isEmpty() ? height - 1 : blocks.lastKey();
+    Await.peersWithBlock(node, channel, last, count, TIMEOUT);
   }
 }

@@ -29,13 +29,18 @@ public record Deadline(long nanos) {
     return new Deadline(System.nanoTime() + timeout.toNanos());
   }
 
+  /** Returns the time until this deadline, which is negative once the deadline has passed. */
+  public long remainingNanos() {
+    return nanos - System.nanoTime();
+  }
+
   /** Returns whether the wait has succeeded by this deadline. */
   public boolean await(TimedWait wait) {
     boolean wasInterrupted = false;
     try {
       while (true) {
         try {
-          return wait.await(nanos - System.nanoTime());
+          return wait.await(remainingNanos());
         } catch (InterruptedException interrupted) {
           wasInterrupted = true;
         }
