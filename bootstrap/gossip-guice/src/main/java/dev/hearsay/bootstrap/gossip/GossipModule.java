@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * Module module = new GossipModule("Org1MSP", directory, "localhost:7051").bootstrap("localhost:7052");
  * try (GossipService node = Guice.createInjector(module).getInstance(GossipService.class)) {
- *   node.joinChan(channel);
+ *   Await.result(node.joinChan(channel), Duration.ofMinutes(1));
  * }
  * }</pre>
  *

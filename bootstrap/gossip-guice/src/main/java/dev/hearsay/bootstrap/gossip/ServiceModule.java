@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * };
  * Injector injector = Guice.createInjector(new ServiceModule("peer0:7051"), adapters);
  * try (GossipService node = injector.getInstance(GossipService.class)) {
- *   node.joinChan(channel);
+ *   Await.result(node.joinChan(channel), Duration.ofMinutes(1));
  * }
  * }</pre>
  *
