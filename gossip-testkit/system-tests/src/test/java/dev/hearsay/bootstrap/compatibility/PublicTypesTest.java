@@ -107,7 +107,7 @@ class PublicTypesTest {
   }
 
   /** The types that the file names, and those that others of it are nested in. */
-  private static List<Class<?>> topLevelTypes(Promises promises) {
+  static List<Class<?>> topLevelTypes(Promises promises) {
     return promises.recorded().keySet().stream()
         .filter(name -> name.matches("[a-z0-9.]+[A-Z]\\w*"))
         .<Class<?>>flatMap(name -> find("dev.hearsay." + name).stream())
