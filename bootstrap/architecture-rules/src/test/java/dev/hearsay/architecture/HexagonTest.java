@@ -321,9 +321,6 @@ final class HexagonTest {
           .that(APPLICATION)
           // Exception: SystemTime supplies the current time to a running node.
           .and(not(named("application.loop.SystemTime")))
-          // Exception: a Deadline limits how long a real thread blocks, which no other clock can
-          // do.
-          .and(not(named("application.base.Deadline")))
           .should()
           .accessTargetWhere(NondeterministicCalls.clocks())
           .because("time is passed in, so tests and the simulator can supply it");

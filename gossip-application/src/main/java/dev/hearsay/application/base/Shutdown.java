@@ -2,6 +2,7 @@
 package dev.hearsay.application.base;
 
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.platform.Deadline;
 import dev.hearsay.platform.Threads;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
-import dev.hearsay.application.base.Deadline;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
+import dev.hearsay.platform.Deadline;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
-import dev.hearsay.application.base.Deadline;
+import dev.hearsay.platform.Deadline;
 import dev.hearsay.platform.ThreadPool;
 import dev.hearsay.platform.Threads;
 import java.util.List;

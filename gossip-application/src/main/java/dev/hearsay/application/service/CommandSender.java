@@ -2,12 +2,12 @@
 
 package dev.hearsay.application.service;
 
-import dev.hearsay.application.base.Deadline;
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.AdapterException;
+import dev.hearsay.platform.Deadline;
 import dev.hearsay.platform.ThreadPool;
 import dev.hearsay.platform.Threads;
 import java.time.Duration;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
-import dev.hearsay.application.base.Deadline;
 import dev.hearsay.application.log.EventLog;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.domain.InternalApi;
@@ -13,6 +12,7 @@ import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.InlineListener;
 import dev.hearsay.domain.port.ListenerGroup;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.platform.Deadline;
 import dev.hearsay.platform.Threads;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,6 @@
 package dev.hearsay.application.service;
 
 import dev.hearsay.application.base.Closer;
-import dev.hearsay.application.base.Deadline;
 import dev.hearsay.application.base.Shutdown;
 import dev.hearsay.application.log.ExpiryReminder;
 import dev.hearsay.application.loop.InputQueue;
@@ -27,6 +26,7 @@ import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.port.SecurityCheck;
 import dev.hearsay.domain.time.Now;
+import dev.hearsay.platform.Deadline;
 import dev.hearsay.platform.TaskLimit;
 import dev.hearsay.platform.Threads;
 import java.time.Duration;

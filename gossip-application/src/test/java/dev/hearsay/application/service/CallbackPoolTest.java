@@ -3,7 +3,7 @@ package dev.hearsay.application.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.base.Deadline;
+import dev.hearsay.platform.Deadline;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.embed;
 
-import dev.hearsay.application.base.Deadline;
 import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.eventloop.ThreadLoop;
 import dev.hearsay.application.ledger.ClosingException;
@@ -10,6 +9,7 @@ import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.platform.Deadline;
 import dev.hearsay.platform.ThreadPool;
 import dev.hearsay.platform.Threads;
 import java.time.Duration;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.application.base;
+package dev.hearsay.platform;
 
-import dev.hearsay.domain.InternalApi;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -14,7 +13,6 @@ import java.util.concurrent.TimeoutException;
  *
  * @param nanos a value of {@link System#nanoTime}
  */
-@InternalApi
 public record Deadline(long nanos) {
 
   /** A wait that an interrupt can end. */
