@@ -82,6 +82,7 @@ final class GrpcServer {
     try {
       return new GrpcServer(server.start(), connections, transports);
     } catch (IOException e) {
+      server.shutdownNow(); // Otherwise, gRPC's global list of servers keeps the whole transport.
       throw cannotListen(listen, e);
     }
   }
