@@ -5,6 +5,7 @@ import dev.hearsay.domain.port.CommException;
 import dev.hearsay.net.BindAddress;
 import dev.hearsay.net.ConnectionLimiter;
 import dev.hearsay.net.RejectionListener;
+import dev.hearsay.platform.Deadline;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** A node's own gRPC server, used when the application does not provide one. */
 final class GrpcServer {
 
-  private static final long SHUTDOWN_SECONDS = 5;
+  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
   /**
    * The number of streams that a client may reset within {@code RESET_WINDOW_SECONDS}. If the
@@ -150,12 +152,9 @@ final class GrpcServer {
   /** Closes all connections and releases the port, waiting at most five seconds. */
   void stop() {
     server.shutdownNow();
-    try {
-      server.awaitTermination(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
-      transports.awaitNextSelect();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Deadline.after(SHUTDOWN_TIMEOUT)
+        .await(nanos -> server.awaitTermination(nanos, TimeUnit.NANOSECONDS));
+    transports.awaitNextSelect();
   }
 
   /** Counts a connection for as long as it is open, or returns false if it exceeds a limit. */

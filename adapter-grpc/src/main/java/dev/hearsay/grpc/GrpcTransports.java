@@ -4,6 +4,7 @@ package dev.hearsay.grpc;
 import dev.hearsay.domain.limit.Require;
 import dev.hearsay.net.NameLookups;
 import dev.hearsay.net.SilentAddresses;
+import dev.hearsay.platform.Deadline;
 import dev.hearsay.platform.Threads;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
@@ -161,11 +162,11 @@ public final class GrpcTransports implements AutoCloseable {
    * Waits up to a second for each event loop to call its selector again. The JDK does not release a
    * closed server's port until then.
    */
-  void awaitNextSelect() throws InterruptedException {
+  void awaitNextSelect() {
     for (EventExecutor loop : eventLoops) {
       if (!loop.isShuttingDown()) {
         // A delayed task runs after the next select, whereas other tasks may run before it.
-        loop.schedule(() -> {}, 1, TimeUnit.MILLISECONDS).await(1, TimeUnit.SECONDS);
+        loop.schedule(() -> {}, 1, TimeUnit.MILLISECONDS).awaitUninterruptibly(1, TimeUnit.SECONDS);
       }
     }
   }
@@ -196,11 +197,7 @@ public final class GrpcTransports implements AutoCloseable {
     // A blocking task may be opening a call, which needs the event loops.
     lookups.close();
     blocking.shutdownNow();
-    try {
-      blocking.awaitTermination(1, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Deadline.after(Duration.ofSeconds(1)).awaitTermination(blocking);
     eventLoops
         .shutdownGracefully(QUIET_MILLIS, SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS)
         .awaitUninterruptibly(SHUTDOWN_MILLIS);

@@ -7,7 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.CommException;
 import dev.hearsay.testkit.contracts.CommStation;
+import io.grpc.InternalChannelz;
 import io.grpc.netty.shaded.io.netty.util.internal.InternalThreadLocalMap;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +55,46 @@ class BindTest {
     assertThatThrownBy(TestNodes.grpc(node)::bind)
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("closed");
+  }
+
+  @Test
+  void serverThatCannotBindIsNotRetained() {
+    int port = TestNodes.grpc(nodes.node(on(0))).bind();
+    GrpcComm second = TestNodes.grpc(nodes.node(on(port)));
+    List<Long> before = serversKnownToGrpc();
+
+    assertThatThrownBy(second::bind).isInstanceOf(CommException.class);
+
+    assertThat(serversKnownToGrpc()).isSubsetOf(before);
+  }
+
+  private static List<Long> serversKnownToGrpc() {
+    return InternalChannelz.instance().getServers(0, 10_000).servers.stream()
+        .map(server -> server.getLogId().getId())
+        .toList();
+  }
+
+  @Test
+  void portIsFreeAgainIfTheClosingThreadIsInterrupted() {
+    int port = 0;
+    for (int round = 0; round < 20; round++) {
+      GrpcComm comm = TestNodes.grpc(nodes.node(on(port)));
+      port = comm.bind();
+
+      Thread.currentThread().interrupt();
+      comm.close();
+
+      assertThat(Thread.interrupted()).isTrue();
+      assertThat(canBind(port)).isTrue();
+    }
+  }
+
+  private static boolean canBind(int port) {
+    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getByName(TestNodes.HOST))) {
+      return socket.isBound();
+    } catch (IOException taken) {
+      return false;
+    }
   }
 
   /** As in a servlet container, where threads live longer than the classes of a program. */

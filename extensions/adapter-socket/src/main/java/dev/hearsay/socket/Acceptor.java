@@ -7,6 +7,7 @@ import dev.hearsay.domain.port.CommException;
 import dev.hearsay.domain.port.LinkInfo;
 import dev.hearsay.net.ConnectionLimiter;
 import dev.hearsay.net.RejectionListener;
+import dev.hearsay.platform.Deadline;
 import dev.hearsay.socket.StreamTransport.Connection;
 import dev.hearsay.socket.StreamTransport.Server;
 import dev.hearsay.wire.tls.FailureText;
@@ -213,11 +214,7 @@ final class Acceptor {
     closed = true;
     closeServer();
     thread.interrupt();
-    try {
-      // The JDK does not free the port until the thread that is blocked in accept has returned.
-      thread.join(settings.closeTimeout);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    // The JDK does not free the port until the thread that is blocked in accept has returned.
+    Deadline.after(settings.closeTimeout).awaitEnd(thread);
   }
 }

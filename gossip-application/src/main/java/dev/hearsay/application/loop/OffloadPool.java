@@ -2,13 +2,14 @@
 package dev.hearsay.application.loop;
 
 import dev.hearsay.domain.port.Offload;
+import dev.hearsay.platform.Deadline;
 import dev.hearsay.platform.ThreadPool;
 import dev.hearsay.platform.Threads;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -94,12 +95,8 @@ public final class OffloadPool implements AutoCloseable {
   public void close() {
     blocking.shutdownNow();
     threads.shutdownNow();
-    try {
-      blocking.awaitTermination(1, TimeUnit.SECONDS);
-      threads.awaitTermination(1, TimeUnit.SECONDS);
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Deadline.after(Duration.ofSeconds(1)).awaitTermination(blocking);
+    Deadline.after(Duration.ofSeconds(1)).awaitTermination(threads);
   }
 
   /** Runs jobs sequentially on the pool's threads. */

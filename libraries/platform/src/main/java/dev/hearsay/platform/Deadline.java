@@ -3,6 +3,7 @@ package dev.hearsay.platform;
 
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -60,6 +61,11 @@ public record Deadline(long nanos) {
         return future.isDone();
       }
     });
+  }
+
+  /** Returns whether an executor that was shut down has terminated by this deadline. */
+  public boolean awaitTermination(ExecutorService executor) {
+    return await(timeoutNanos -> executor.awaitTermination(timeoutNanos, TimeUnit.NANOSECONDS));
   }
 
   /** Returns whether a thread has ended by this deadline, or was never started. */

@@ -11,6 +11,8 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.platform.Deadline;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ChannelManager implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
-  private static final long LAST_BLOCK_SECONDS = 10;
+  private static final Duration LAST_BLOCK_TIMEOUT = Duration.ofSeconds(10);
 
   private final LoopThreads threads = new LoopThreads();
   private final List<JoinBlock> joinBlocks;
@@ -273,13 +273,12 @@ public final class ChannelManager implements AutoCloseable {
   }
 
   private static void awaitLastBlock(CompletionStage<Void> stopped) {
-    try {
-      stopped.toCompletableFuture().get(LAST_BLOCK_SECONDS, TimeUnit.SECONDS);
-    } catch (ExecutionException | TimeoutException e) {
-      throw new IllegalStateException("a ledger did not store its last block in time", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while a ledger was storing its last block", e);
+    CompletableFuture<Void> result = stopped.toCompletableFuture();
+    boolean isDone = Deadline.after(LAST_BLOCK_TIMEOUT).awaitDone(result);
+    if (!isDone || result.isCompletedExceptionally()) {
+      throw new IllegalStateException(
+          "a ledger did not store its last block in time",
+          isDone ? result.exceptionNow() : new TimeoutException());
     }
   }
 
