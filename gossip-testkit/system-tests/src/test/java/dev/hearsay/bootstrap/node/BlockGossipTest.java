@@ -12,6 +12,7 @@ import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.grpc.TestOrderer;
 import dev.hearsay.testkit.lab.TestTimers;
 import dev.hearsay.testkit.memory.RecordingMetrics;
@@ -56,6 +57,31 @@ class BlockGossipTest {
 
     assertThat(routes(ofPeer)).containsOnly(BlockRoute.PULLED);
     assertThat(routes(ofLeader)).doesNotContain(BlockRoute.PUBLISHED);
+  }
+
+  @Test
+  @Tag("slow")
+  void closingALeaderLogsNoWarning() throws IOException {
+    NodeFolder keys = new NodeFolder(folder);
+    try (TestOrderer orderer = SampleOrderer.sending(keys)) {
+      Bytes first = genesis(keys, orderer.orderer().endpoint());
+      orderer.append(first);
+      Path genesis = Files.write(folder.resolve("genesis"), first.toArray());
+      BlockMaker maker =
+          BlockMaker.open(
+              "OrdererMSP", keys.orderer().resolveSibling(""), genesis, keys.signatures());
+      for (int blocks = 1; blocks <= BLOCKS; blocks++) {
+        int expected = blocks;
+        orderer.append(maker.next("payment").serialized());
+        try (LogCapture log = new LogCapture("hearsay")) {
+          try (var ignored = node(keys, 0, genesis).fetchFromOrderers().metrics(ofLeader).start()) {
+            await().atMost(TIMEOUT).until(() -> routes(ofLeader).size() == expected);
+          }
+
+          assertThat(log.lines()).allMatch(line -> line.startsWith("INFO"));
+        }
+      }
+    }
   }
 
   /** Orders blocks once the leader knows its peer, and waits until the peer has them all. */

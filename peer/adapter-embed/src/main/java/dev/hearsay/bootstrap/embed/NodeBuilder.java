@@ -546,6 +546,8 @@ public final class NodeBuilder {
             callbacks.listeners());
     ChannelManager joined = closer.register(new ChannelManager(files));
 
+    // The orderer client starts later than the node, but its transports must outlive the node.
+    Closer afterNode = closer.register(new Closer());
     LedgerStore store =
         channel -> Objects.requireNonNull(ledgers.get(channel.channel())).open(channel);
     NodeStartup startup =
@@ -553,7 +555,7 @@ public final class NodeBuilder {
             new StartupPlan(bootstrap, joined, delivery()),
             nodes -> callbacks.listenTo(RunningNode.start(settings, self, ports, runtime, nodes)),
             new CommitPorts(own.service(), FORMAT, backfills ? store : store.withoutBackfill()),
-            service -> ordererClient(own.service(), service.metrics()),
+            service -> ordererClient(own.service(), service.metrics(), afterNode),
             (service, resources) -> List.of(callbacks));
     FullNode node = closer.register(startup.serve(BuiltInMaker.of(strategies, internal)));
     closer.register(callbacks);
@@ -567,10 +569,11 @@ public final class NodeBuilder {
         leadership, election, DeliverySettings.defaults(), List.of(), gossipsBlocks);
   }
 
-  private OrdererClient ordererClient(MessageCryptoService crypto, GossipMetrics metrics) {
+  private OrdererClient ordererClient(
+      MessageCryptoService crypto, GossipMetrics metrics, Closer owner) {
     return new GrpcOrdererClient(
         GrpcOrdererSettings.defaults(security()),
-        closer.register(new GrpcTransports()),
+        owner.register(new GrpcTransports()),
         crypto.self().identity(),
         new RequestSigner(crypto, metrics),
         InstantSource.system(),
