@@ -129,6 +129,7 @@ public final class ChannelLifecycle {
   private final CompletableFuture<Throwable> refusal = new CompletableFuture<>();
 
   private volatile State state = new Detached();
+  private volatile boolean isLeaving;
 
   /** The attached node. A certificate renewal can replace the node in any state. */
   private @Nullable Node node;
@@ -185,6 +186,7 @@ public final class ChannelLifecycle {
 
   /** Detaches like {@link #detach}, and has the node leave the channel for good. */
   public CompletionStage<Void> leave() {
+    isLeaving = true;
     return onLoop(() -> {
       // Stop committing before leaving, because a configuration block would rejoin the channel.
       CompletionStage<Void> stopped = stopRun();
@@ -497,6 +499,11 @@ public final class ChannelLifecycle {
     return current == null
         ? CompletableFuture.failedStage(new UnknownChannelException(start.channel()))
         : current.follower.publish(number, block);
+  }
+
+  /** Returns whether {@link #leave} has been called. */
+  public boolean isLeaving() {
+    return isLeaving;
   }
 
   /** Returns the block with which the channel was joined. */

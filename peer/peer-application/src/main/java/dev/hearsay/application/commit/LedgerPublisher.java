@@ -82,13 +82,17 @@ public final class LedgerPublisher {
     } catch (CompletionException failed) {
       return switch (failed.getCause()) {
         case RefusedBlockException refused -> Optional.ofNullable(refused.getMessage());
-        case IllegalStateException stopped when channels.find(channel).isEmpty() ->
+        case IllegalStateException stopped when isLeftOrLeaving(channel) ->
             throw new UnknownChannelException(channel);
         case LedgerWriteException unstored -> Optional.ofNullable(unstored.getMessage());
         case RuntimeException reason -> throw reason;
         case null, default -> throw failed;
       };
     }
+  }
+
+  private boolean isLeftOrLeaving(ChannelId channel) {
+    return channels.find(channel).map(ChannelLifecycle::isLeaving).orElse(true);
   }
 
   /**

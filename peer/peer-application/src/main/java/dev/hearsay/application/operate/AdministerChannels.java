@@ -10,6 +10,7 @@ import dev.hearsay.application.participation.ChannelParticipation;
 import dev.hearsay.application.participation.JoinOutcome;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.UnknownChannelException;
+import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -39,20 +40,22 @@ public record AdministerChannels(
   }
 
   private Optional<LedgerInfo> ledger(GossipService service, ChannelId channel) {
+    // The node may leave the channel at any moment, so its view is read only once.
+    Optional<ChannelView> view = service.view().channel(channel);
     return channels
         .find(channel)
-        .filter(ignored -> service.view().channel(channel).isPresent())
+        .filter(ignored -> view.isPresent())
         .map(joined -> joined.committer().position())
         .map(position ->
             new LedgerInfo(
                 position.height(),
                 position.lastHash(),
                 position.lastConfig(),
-                peersHeight(service, channel)));
+                peersHeight(service, view.orElseThrow())));
   }
 
-  private static long peersHeight(GossipService service, ChannelId channel) {
-    return service.peersOfChannel(channel).stream()
+  private static long peersHeight(GossipService service, ChannelView channel) {
+    return channel.peers().stream()
         .filter(peer -> service.isInMyOrg(peer.member().pkiId()))
         .mapToLong(peer -> peer.properties().ledgerHeight())
         .reduce(0, BlockNumbers::higher);

@@ -19,6 +19,8 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.TagRules;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,36 @@ final class AdministerChannelsTest {
     assertThat(peer.admin.publish(CHANNEL, Bytes.utf8("garbage"))).isPresent();
     assertThat(peer.admin.publish(CHANNEL, peer.firstBlock())).isEmpty();
     assertThat(peer.admin.ledger(CHANNEL).map(LedgerInfo::height)).contains(2L);
+  }
+
+  @Test
+  void blockThatIsPublishedDuringALeaveIsRefusedWithTheReason() {
+    peer.admin.join(CHANNEL, peer.genesis);
+    CompletableFuture<Void> isCommitting = new CompletableFuture<>();
+    CompletableFuture<Void> mayCommit = new CompletableFuture<>();
+    peer.duringCommit =
+        () -> {
+          isCommitting.complete(null);
+          mayCommit.join();
+        };
+    var first = peer.channel().publish(1, peer.firstBlock());
+    assertThat(isCommitting).succeedsWithin(TIMEOUT);
+
+    // The node accepts the second block, but the ledger handles the leave before that block.
+    var left = peer.channel().leave();
+    var second =
+        CompletableFuture.supplyAsync(
+            () -> peer.admin.publish(CHANNEL, peer.secondBlock()),
+            task -> new Thread(task).start());
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> peer.service().view().channel(CHANNEL).orElseThrow().provenHeight() == 3);
+    mayCommit.complete(null);
+
+    assertThat(second)
+        .succeedsWithin(TIMEOUT)
+        .isEqualTo(Optional.of("the node has left channel 'trade'"));
+    assertThat(first.handle((done, failure) -> left)).succeedsWithin(TIMEOUT);
   }
 
   @Test

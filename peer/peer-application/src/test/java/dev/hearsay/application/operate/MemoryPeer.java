@@ -4,7 +4,9 @@ package dev.hearsay.application.operate;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.commit.ChannelManager;
+import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.commit.CommitPorts;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.LedgerStore;
@@ -69,6 +71,7 @@ final class MemoryPeer implements NodeFactory, AutoCloseable {
   final ReplaceNode nodes;
   final PeerAdministration admin;
   final Bytes genesis;
+  volatile Runnable duringCommit = () -> {};
   Runnable beforeServing = () -> {};
   Leadership leadership = Leadership.NONE;
   Supplier<OrdererClient> orderers =
@@ -145,6 +148,14 @@ final class MemoryPeer implements NodeFactory, AutoCloseable {
     return current.get().service();
   }
 
+  ChannelLifecycle channel() {
+    return channels.find(CHANNEL).orElseThrow();
+  }
+
+  Bytes secondBlock() {
+    return authority.newOrderedBlock(CHANNEL, 2, firstBlock(), ORDERERS, 0, Bytes.utf8("data"));
+  }
+
   Bytes firstBlock() {
     return authority.newOrderedBlock(CHANNEL, 1, genesis, ORDERERS, 0, Bytes.utf8("data"));
   }
@@ -190,7 +201,14 @@ final class MemoryPeer implements NodeFactory, AutoCloseable {
         maker -> RunningNode.start(NodeSettings.defaults().faster(10), self, ports, runtime, maker),
         new CommitPorts(crypto.service(), FORMAT, LedgerStore.none()),
         service -> orderers.get(),
-        (service, resources) -> List.of());
+        (service, resources) -> List.of(new CommitHook()));
+  }
+
+  private final class CommitHook implements CommitListener {
+    @Override
+    public void committing(ChannelId channel, long number, Bytes block) {
+      duringCommit.run();
+    }
   }
 
   @Override
