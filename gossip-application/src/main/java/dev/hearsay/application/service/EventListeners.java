@@ -16,12 +16,11 @@ import dev.hearsay.platform.Deadline;
 import dev.hearsay.platform.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -44,7 +43,44 @@ public final class EventListeners extends ForwardingMetrics {
   /** The length of the longest DNS name, so that no host name is cut in a logger's name. */
   private static final int MAX_NAME_LENGTH = 253;
 
-  private record Delivery(ListenerQueue queue, Thread thread) {}
+  /** A listener's queue and thread. An embedded node and its service may both be closing them. */
+  private static final class Delivery {
+    private final ListenerQueue queue;
+    private final Thread thread;
+    private final AtomicBoolean isDroppingBacklog = new AtomicBoolean();
+    private final AtomicBoolean isAbandoned = new AtomicBoolean();
+
+    /** Completes when the backlog has been handled or dropped. */
+    private final CompletableFuture<Void> backlogGone = new CompletableFuture<>();
+
+    /** Completes when, in addition, the listener has returned from its backlog. */
+    private final CompletableFuture<Void> returned = new CompletableFuture<>();
+
+    Delivery(ListenerQueue queue, Thread thread) {
+      this.queue = queue;
+      this.thread = thread;
+    }
+
+    /** Drops the backlog once. A later caller waits for the first, which takes only a moment. */
+    void dropBacklog() {
+      if (isDroppingBacklog.compareAndSet(false, true)) {
+        try {
+          var ignored = queue.dropBacklog().thenRun(() -> returned.complete(null));
+        } finally {
+          backlogGone.complete(null);
+        }
+      }
+      backlogGone.join();
+    }
+
+    void abandon(Duration timeout) {
+      if (isAbandoned.compareAndSet(false, true)) {
+        queue.close();
+        thread.interrupt();
+        warnOfAbandonedCallback(timeout);
+      }
+    }
+  }
 
   private final List<GossipMetrics> targets = new ArrayList<>();
   private final List<ListenerQueue> queues = new ArrayList<>();
@@ -53,9 +89,6 @@ public final class EventListeners extends ForwardingMetrics {
 
   private final FinalEvents finalEvents = new FinalEvents();
   private volatile boolean hasSuccessor;
-
-  /** For each listener, completes when it has returned from its backlog. Used only for closing. */
-  private final Map<Delivery, CompletableFuture<?>> closing = new LinkedHashMap<>();
 
   /** Returns the listeners in {@code ports}, and the node's log unless one of them replaces it. */
   static EventListeners of(NodePorts ports, PkiId self, LongSupplier nanoTime) {
@@ -135,7 +168,7 @@ public final class EventListeners extends ForwardingMetrics {
 
   /** Returns whether the caller is a listener. */
   public boolean isCurrentThread() {
-    return deliveries.stream().anyMatch(each -> each.thread().equals(Thread.currentThread()));
+    return deliveries.stream().anyMatch(each -> each.thread.equals(Thread.currentThread()));
   }
 
   /**
@@ -152,21 +185,21 @@ public final class EventListeners extends ForwardingMetrics {
   }
 
   /**
-   * Gives each listener a moment for its backlog, and drops the rest. Called by the closing thread.
-   * Only the first call has an effect, so that the events which closing causes are never dropped.
+   * Gives each listener a moment for its backlog, and drops the rest. Only the first call has an
+   * effect, so that the events which closing causes are never dropped.
    */
   void dropBacklogs() {
-    deliveries.forEach(each -> closing.computeIfAbsent(each, first -> each.queue().dropBacklog()));
+    deliveries.forEach(Delivery::dropBacklog);
   }
 
   /** Drops the backlogs, and abandons each listener that has not returned by the deadline. */
   public void awaitRunning(Deadline deadline) {
     dropBacklogs();
-    closing.forEach((delivery, returned) -> {
-      if (!delivery.queue().isClosed() && !deadline.awaitDone(returned)) {
-        abandon(delivery, CALLBACK_TIMEOUT);
+    for (Delivery delivery : deliveries) {
+      if (!delivery.queue.isClosed() && !deadline.awaitDone(delivery.returned)) {
+        delivery.abandon(CALLBACK_TIMEOUT);
       }
-    });
+    }
   }
 
   /** Records that another node will use the same listeners, which need the {@link FinalEvents}. */
@@ -179,20 +212,14 @@ public final class EventListeners extends ForwardingMetrics {
     if (hasSuccessor) {
       finalEvents.toList().forEach(this::on);
     }
-    List<Delivery> open = deliveries.stream().filter(each -> !each.queue().isClosed()).toList();
+    List<Delivery> open = deliveries.stream().filter(each -> !each.queue.isClosed()).toList();
     queues.forEach(ListenerQueue::closeWhenDelivered);
     Deadline deadline = Deadline.after(LAST_EVENTS_TIMEOUT);
     for (Delivery delivery : open) {
-      if (!deadline.awaitEnd(delivery.thread())) {
-        abandon(delivery, LAST_EVENTS_TIMEOUT);
+      if (!deadline.awaitEnd(delivery.thread)) {
+        delivery.abandon(LAST_EVENTS_TIMEOUT);
       }
     }
-  }
-
-  private static void abandon(Delivery delivery, Duration timeout) {
-    warnOfAbandonedCallback(timeout);
-    delivery.queue().close();
-    delivery.thread().interrupt();
   }
 
   /** Logs that a node is being closed although a listener or consumer is still running. */

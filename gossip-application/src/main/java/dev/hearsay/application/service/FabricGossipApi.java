@@ -222,7 +222,8 @@ public interface FabricGossipApi extends AutoCloseable {
    * has half a second for its backlog, and five seconds for the events that closing causes. A
    * listener that does not return is interrupted after 20 seconds. If a listener calls this method,
    * it returns immediately, and all of this holds for the completion of {@link
-   * GossipService#termination} instead.
+   * GossipService#termination} instead. If a failure has already completed that stage, call this
+   * method again from another thread to wait.
    *
    * @throws IllegalStateException if the transport could not be closed; everything else has been
    *     released

@@ -31,6 +31,7 @@ import dev.hearsay.platform.TaskLimit;
 import dev.hearsay.platform.Threads;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -79,10 +80,14 @@ public final class RunningNode extends NodeApi implements GossipService {
   private final Thread thread;
   private final AtomicBoolean isTransportClosed = new AtomicBoolean();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+  /** Completes when the node's thread has run its last step and cleaned up. */
+  private final CompletableFuture<Void> loopEnded = new CompletableFuture<>();
+
   private final CompletionStage<Void> termination = ended.minimalCompletionStage();
   private final EventListeners listeners;
   private final List<ExpiryReminder> reminders;
-  private final Shutdown shutdown = new Shutdown(closingSteps(), ended);
+  private final Shutdown shutdown = newShutdown();
   private volatile Runnable lastStep = () -> {};
   private volatile boolean closed;
   private volatile boolean failed;
@@ -92,6 +97,9 @@ public final class RunningNode extends NodeApi implements GossipService {
 
   /** The first failure on another thread, such as an offload thread. */
   private volatile @Nullable Throwable externalFailure;
+
+  /** The failure with which the node's thread has ended. */
+  private volatile @Nullable Throwable loopFailure;
 
   /**
    * Starts a node. The node is accepting connections when this method returns.
@@ -258,9 +266,22 @@ public final class RunningNode extends NodeApi implements GossipService {
         onBug(bug);
       }
     } finally {
+      endLoop(bug);
+    }
+  }
+
+  /** Reports a failure last, because a dependent stage may close the node on this thread. */
+  private void endLoop(@Nullable Throwable bug) {
+    try {
       batch.complete(null);
       queue.close();
       backlog.close();
+    } finally {
+      loopFailure = bug;
+      loopEnded.complete(null);
+      if (bug != null) {
+        ended.completeExceptionally(bug);
+      }
     }
   }
 
@@ -416,8 +437,6 @@ public final class RunningNode extends NodeApi implements GossipService {
       if (!secondary.equals(bug)) {
         bug.addSuppressed(secondary);
       }
-    } finally {
-      ended.completeExceptionally(bug);
     }
   }
 
@@ -426,7 +445,8 @@ public final class RunningNode extends NodeApi implements GossipService {
       closed = true;
       closeTransport();
     } finally {
-      failWaiting();
+      subscriptions.endAll();
+      commands.failAll();
     }
   }
 
@@ -434,11 +454,6 @@ public final class RunningNode extends NodeApi implements GossipService {
     if (isTransportClosed.compareAndSet(false, true)) {
       ports.comm().close();
     }
-  }
-
-  private void failWaiting() {
-    subscriptions.endAll();
-    commands.failAll();
   }
 
   @Override
@@ -487,7 +502,8 @@ public final class RunningNode extends NodeApi implements GossipService {
 
   @Override
   public void close() {
-    if (isNodeThread() || listeners.isCurrentThread()) {
+    boolean isInStep = isNodeThread() && !loopEnded.isDone();
+    if (isInStep || listeners.isCurrentThread()) {
       shutdown.runInBackground();
     } else {
       stopWaitingForCaller();
@@ -495,30 +511,57 @@ public final class RunningNode extends NodeApi implements GossipService {
     }
   }
 
+  private Shutdown newShutdown() {
+    CompletableFuture<Void> closing = new CompletableFuture<>();
+    var ignored =
+        closing.whenComplete((done, failure) ->
+            Optional.ofNullable(loopFailure)
+                .or(() -> Optional.ofNullable(failure))
+                .ifPresentOrElse(ended::completeExceptionally, () -> ended.complete(null)));
+    return new Shutdown(closingSteps(), closing);
+  }
+
   private Closer closingSteps() {
     Closer steps = new Closer();
     List<AutoCloseable> inOrder =
         List.of(
+            this::endConsumers,
+            () -> listeners.dropBacklogs(),
             this::stopLoop,
             this::closeTransport,
-            this::failWaiting,
+            subscriptions::endAll,
+            commands::failAll,
             this::awaitCallbacks,
+            () -> listeners.close(),
             () -> lastStep.run());
     inOrder.reversed().forEach(steps::register); // The last one registered runs first.
     return steps;
   }
 
-  private void stopLoop() {
-    // Callbacks get their last moment while they can still use the node.
+  /** Consumers get their last moment while they can still use the node. */
+  private void endConsumers() {
     subscriptions.endConsumers();
     consumers.awaitTasks(Deadline.after(CONSUMER_GRACE));
-    listeners.dropBacklogs();
+  }
+
+  private void stopLoop() {
     closed = true;
     // Queue the stop command directly, because the command sender now rejects all commands.
     put(new Input.Commanded(0, new Command.Stop(SEND_TIMEOUT)));
-    if (!Deadline.after(STOP_TIMEOUT).awaitEnd(thread)) {
+    if (!awaitLoop(Deadline.after(STOP_TIMEOUT))) {
       batch.complete(null); // An adapter hangs, and the listeners must not wait for the view.
     }
+  }
+
+  /**
+   * Waits until the node's thread has ended or has reported a failure. In the latter case, the
+   * thread may be running a dependent stage that waits for the caller.
+   */
+  private boolean awaitLoop(Deadline deadline) {
+    if (thread.isAlive() && !deadline.awaitDone(loopEnded)) {
+      return false;
+    }
+    return loopFailure != null || deadline.awaitEnd(thread);
   }
 
   private void awaitCallbacks() {
@@ -527,6 +570,5 @@ public final class RunningNode extends NodeApi implements GossipService {
       EventListeners.warnOfAbandonedCallback(CONSUMER_GRACE.plus(CONSUMER_TIMEOUT));
     }
     listeners.awaitRunning(deadline);
-    listeners.close();
   }
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ final class SubscriptionQueue<T> implements Subscription<T> {
   private final Executor consumers;
   private final Consumer<Throwable> onFailure;
   private final Runnable onClose;
+  private final BooleanSupplier isNodeClosing;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final Queue<Entry<T>> entries = new ArrayDeque<>();
@@ -51,16 +53,20 @@ final class SubscriptionQueue<T> implements Subscription<T> {
    * @param consumers runs the consumers, which may block
    * @param onFailure receives an exception that was thrown by the consumer or that ended reading
    * @param onClose called when the reader closes the subscription
+   * @param isNodeClosing whether consumers may no longer be called. The node cannot tell this
+   *     queue, because it forgets a subscription that it has cut off
    */
   SubscriptionQueue(
       Predicate<? super T> predicate,
       Executor consumers,
       Consumer<Throwable> onFailure,
-      Runnable onClose) {
+      Runnable onClose,
+      BooleanSupplier isNodeClosing) {
     this.consumers = consumers;
     this.predicate = predicate;
     this.onFailure = onFailure;
     this.onClose = onClose;
+    this.isNodeClosing = isNodeClosing;
   }
 
   /**
@@ -220,6 +226,10 @@ final class SubscriptionQueue<T> implements Subscription<T> {
 
   /** A block on which the consumer fails must not stay unread, or its channel would stall. */
   private void pass(T message, Consumer<? super T> consumer) {
+    if (isNodeClosing.getAsBoolean()) {
+      close();
+      return;
+    }
     try {
       consumer.accept(message);
     } catch (Throwable thrown) {

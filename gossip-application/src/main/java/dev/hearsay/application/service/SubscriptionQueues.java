@@ -31,6 +31,7 @@ final class SubscriptionQueues {
   private final CommandSender commands;
   private final DirectMessages answers;
   private final Map<Long, Route<?>> routes = new ConcurrentHashMap<>();
+  private volatile boolean areConsumersEnded;
 
   /** Converts an output of the node into a subscription's message type, and queues it. */
   @FunctionalInterface
@@ -162,7 +163,8 @@ final class SubscriptionQueues {
             thrown ->
                 metrics.on(
                     new GossipEvent.SubscriberFailed(CallbackFailure.printable(thrown).toString())),
-            () -> unsubscribe(id));
+            () -> unsubscribe(id),
+            () -> areConsumersEnded);
     routes.put(id, new Route<>(feed, queue, receiptsOf(id)));
     commands.send(command.apply(id, filter.interest()));
     if (commands.hasEnded()) {
@@ -207,6 +209,7 @@ final class SubscriptionQueues {
 
   /** Ends the subscriptions that have a consumer, so that no further callback starts. */
   void endConsumers() {
+    areConsumersEnded = true;
     routes.values().stream()
         .map(Route::queue)
         .filter(SubscriptionQueue::hasConsumer)
@@ -215,6 +218,7 @@ final class SubscriptionQueues {
 
   /** Ends all subscriptions because the node has stopped. */
   void endAll() {
+    areConsumersEnded = true;
     routes.values().forEach(route -> route.queue().end());
     consumers.release();
   }

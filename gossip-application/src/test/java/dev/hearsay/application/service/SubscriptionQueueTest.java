@@ -37,7 +37,8 @@ class SubscriptionQueueTest {
             failures.add(thrown);
             failed.complete(thrown);
           },
-          closings::incrementAndGet);
+          closings::incrementAndGet,
+          () -> false);
 
   @Test
   void messagesAreReadInOrder() throws InterruptedException {

@@ -97,7 +97,8 @@ final class Callbacks implements CommitListener, AutoCloseable {
   private void consume(LedgerBlock block, CompletableFuture<Void> result) {
     consuming.put(Thread.currentThread(), result);
     try {
-      if (isClosing()) {
+      // The application may have closed the gossip service instead of the embedded node.
+      if (isClosing() || hasServiceStopped()) {
         throw new ClosingException();
       }
       Objects.requireNonNull(consumers.get(block.channel())).accept(block);
@@ -108,6 +109,11 @@ final class Callbacks implements CommitListener, AutoCloseable {
       consuming.remove(Thread.currentThread());
       Thread.interrupted();
     }
+  }
+
+  private boolean hasServiceStopped() {
+    RunningNode started = node;
+    return started != null && started.view().stopped();
   }
 
   /** Returns whether the caller is a block consumer. */

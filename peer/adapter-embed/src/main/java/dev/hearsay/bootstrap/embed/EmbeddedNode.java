@@ -303,7 +303,8 @@ public final class EmbeddedNode implements AutoCloseable {
    * the gossip service as {@link GossipService#close} describes, so the listeners also receive the
    * events that closing causes, such as the end of the node's leadership. If a block consumer,
    * listener or ledger calls this method, it returns immediately, and all of this holds for the
-   * completion of {@link #termination} instead.
+   * completion of {@link #termination} instead. If a failure has already completed that stage, call
+   * this method again from another thread to wait.
    *
    * <p>A ledger write is never interrupted, and a ledger stays open until its thread returns.
    *
