@@ -220,6 +220,21 @@ class VerifierOutageTest {
     assertThat(network.node.height()).isEqualTo(10);
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {4, 5, 6, 7, 8})
+  void blocksBelowAHoleInALedgerAreNotSkipped(long hole) {
+    Network network = behindAGap(/* isInRange= */ true);
+    network.peers.getFirst().store.remove(new BlockRange(0, 10));
+    network.peers.getFirst().ledger.remove(hole);
+    network.node.checkDuration = Duration.ofMillis(100);
+    network.fixture.advance(Duration.ofSeconds(20));
+
+    network.node.adapterFailsFor = sender -> false;
+    network.fixture.advance(LIFETIME.multipliedBy(2));
+
+    assertThat(network.node.givenUp).containsExactly(hole + " to " + hole);
+  }
+
   @Test
   void damagedBlockDoesNotHoldUpTheLaterOnesAfterTheRecovery() {
     Network network = behindAGap(/* isInRange= */ true);
