@@ -111,7 +111,10 @@ final class PeerDiagnosis {
    */
   private Contact identified(Handshake handshake, Function<String, @Nullable Finding> problem) {
     PeerIdentity identity = handshake.claim().identity();
-    Optional<OrgId> org = node.adapters().claimedOrg(identity);
+    Optional<OrgId> org =
+        handshake.verdict() instanceof HandshakeResult.Accepted accepted
+            ? Optional.of(accepted.peer().org())
+            : node.adapters().claimedOrg(identity);
     return new Contact(
         org.orElse(null),
         node.crypto().pkiIdOf(identity).equals(Optional.of(node.crypto().self().pkiId())),
