@@ -52,10 +52,17 @@ final class InboundLink extends GrpcLink {
   /** Accepts the stream and reports the link as up. */
   ServerCall.Listener<StreamMessage> accept(LinkInfo info) {
     call.setOnReadyThreshold(WRITABLE_BELOW_BYTES);
-    sends().execute(() -> call.sendHeaders(new Metadata()));
+    sends().execute(this::sendHeaders);
     tracer.reportProgressTo(events()::receiving);
     events().up(info);
     return new CallListener();
+  }
+
+  /** A node that is stopping may already have closed the stream. */
+  private void sendHeaders() {
+    if (!closed) {
+      call.sendHeaders(new Metadata());
+    }
   }
 
   @Override

@@ -73,7 +73,7 @@ class BlockGossipTest {
       for (int blocks = 1; blocks <= BLOCKS; blocks++) {
         int expected = blocks;
         orderer.append(maker.next("payment").serialized());
-        try (LogCapture log = new LogCapture("hearsay")) {
+        try (LogCapture log = new LogCapture("dev.hearsay")) {
           try (var ignored = node(keys, 0, genesis).fetchFromOrderers().metrics(ofLeader).start()) {
             await().atMost(TIMEOUT).until(() -> routes(ofLeader).size() == expected);
           }

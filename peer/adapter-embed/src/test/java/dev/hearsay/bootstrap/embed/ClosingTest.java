@@ -64,6 +64,7 @@ final class ClosingTest {
   private static SampleChannel network;
 
   @AutoClose private final LogCapture log = new LogCapture("hearsay");
+  @AutoClose private final LogCapture libraryLog = new LogCapture("dev.hearsay");
 
   @BeforeAll
   static void generateKeys(@TempDir Path keys) {
@@ -181,7 +182,7 @@ final class ClosingTest {
   }
 
   private List<String> problems() {
-    return log.lines().stream()
+    return Stream.concat(log.lines().stream(), libraryLog.lines().stream())
         .filter(line -> line.startsWith("WARN") || line.startsWith("ERROR"))
         .toList();
   }
