@@ -256,6 +256,9 @@ public final class EmbeddedNode implements AutoCloseable {
    * <p>In the channels that the node was started with, use {@link #publish} instead of gossiping a
    * block or reporting a ledger height. Those calls bypass the node's ledger and can stall it, so
    * the first one logs a warning.
+   *
+   * <p>Closing the service also closes this node, but in the background. Only {@link #close} waits
+   * for a running block consumer.
    */
   public GossipService service() {
     return service;
