@@ -76,7 +76,7 @@ final class JoinChannel {
 
   /** Applies a configuration that the adapters have accepted. It may have revoked identities. */
   void accepted(long ticket, ChannelConfig config, Now now) {
-    revalidate.all(now);
+    revalidate.afterConfiguring(config.channel(), now);
     // Validate again, because the node has handled other inputs since the join began.
     Optional<String> error = channels.validate(config);
     if (error.isEmpty()) {

@@ -4,6 +4,7 @@ package dev.hearsay.application.node;
 
 import dev.hearsay.domain.connection.Connections;
 import dev.hearsay.domain.connection.Rejections;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.identity.IdentityMapper;
 import dev.hearsay.domain.message.Rejection;
@@ -49,6 +50,17 @@ final class Revalidate {
   void allExcept(List<PkiId> cleared, Now now) {
     verifications.invalidatePending();
     blockVerifications.invalidatePending();
+    revalidateIdentities(cleared, now);
+  }
+
+  /** Like {@link #all}, but keeps the running verifications that a channel cannot affect. */
+  void afterConfiguring(ChannelId channel, Now now) {
+    verifications.invalidatePending(channel);
+    blockVerifications.invalidatePending(channel);
+    revalidateIdentities(List.of(), now);
+  }
+
+  private void revalidateIdentities(List<PkiId> cleared, Now now) {
     connections.invalidatePendingHandshakes();
     Set<PkiId> skipped = new HashSet<>(cleared);
     identities

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.trust;
 
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.msgstore.FairShares;
@@ -97,6 +98,11 @@ public class BlockVerificationQueue extends VerificationQueue<BlockCheck, Verifi
   @Override
   boolean isValidAfterTrustChange(VerificationResult<VerifiedBlock> result) {
     return false;
+  }
+
+  @Override
+  boolean dependsOn(BlockCheck check, ChannelId channel) {
+    return check.channel().equals(channel);
   }
 
   @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.trust;
 
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Rejection;
@@ -107,6 +108,17 @@ public class MessageVerificationQueue extends VerificationQueue<MessageCheck, Ve
   @Override
   boolean isValidAfterTrustChange(VerificationResult<VerifiedMessage> result) {
     return result instanceof Failed;
+  }
+
+  /**
+   * A carried identity may owe its validity to any channel. The remaining checks have a stored
+   * author, which the node revalidates separately, and {@linkplain #forget forgets} if it fails.
+   */
+  @Override
+  boolean dependsOn(MessageCheck check, ChannelId channel) {
+    return check.signer() instanceof Signer.Carried
+        || check.policyOf().equals(channel)
+        || check.message().message().channel().equals(channel);
   }
 
   @Override

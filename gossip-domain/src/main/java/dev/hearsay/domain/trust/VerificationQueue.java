@@ -133,6 +133,9 @@ public abstract class VerificationQueue<C extends Check, V> {
    */
   abstract boolean isValidAfterTrustChange(VerificationResult<V> result);
 
+  /** Returns whether a check must be repeated if a channel's configuration changes. */
+  abstract boolean dependsOn(C check, ChannelId channel);
+
   /** Returns the check to run when a result is no longer valid. */
   abstract C recheckFor(C check);
 
@@ -235,10 +238,18 @@ public abstract class VerificationQueue<C extends Check, V> {
 
   /**
    * Marks all running verifications as outdated, which causes them to be repeated. Called when the
-   * trusted identities or channel configurations change.
+   * trusted identities change.
    */
   public void invalidatePending() {
     outdated.addAll(running.keySet());
+  }
+
+  /**
+   * Marks the running verifications that depend on a channel's configuration as outdated, which
+   * causes them to be repeated.
+   */
+  public void invalidatePending(ChannelId channel) {
+    invalidate(check -> dependsOn(check, channel));
   }
 
   /**
