@@ -4,6 +4,7 @@ package dev.hearsay.application.node;
 
 import dev.hearsay.domain.channel.ChannelState;
 import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.connection.Connections;
 import dev.hearsay.domain.discovery.Discovery;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.event.GossipEvent;
@@ -30,6 +31,7 @@ final class JoinChannel {
   private final ChannelOrder order;
   private final TrustUpdates trust;
   private final Discovery discovery;
+  private final Connections connections;
   private final Revalidate revalidate;
   private final Subscribe subscribe;
   private final LeaveChannel leave;
@@ -44,6 +46,7 @@ final class JoinChannel {
       ChannelOrder order,
       TrustUpdates trust,
       Discovery discovery,
+      Connections connections,
       Revalidate revalidate,
       Subscribe subscribe,
       LeaveChannel leave,
@@ -53,6 +56,7 @@ final class JoinChannel {
     this.order = order;
     this.trust = trust;
     this.discovery = discovery;
+    this.connections = connections;
     this.revalidate = revalidate;
     this.subscribe = subscribe;
     this.leave = leave;
@@ -81,6 +85,7 @@ final class JoinChannel {
     Optional<String> error = channels.validate(config);
     if (error.isEmpty()) {
       channels.configure(config, now);
+      connections.makeRoomFor(channels.views().size());
       discovery.replaceAnchors(config.channel(), anchorPeersOf(config), now);
       subscribe.applyBackpressure(config.channel(), now);
       outputs.done(ticket);

@@ -266,6 +266,7 @@ final class NodeComponents {
             order,
             trust,
             discovery,
+            connections,
             revalidate,
             subscribe,
             leave,

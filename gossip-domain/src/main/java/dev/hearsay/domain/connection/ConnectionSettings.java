@@ -151,7 +151,8 @@ public record ConnectionSettings(
    * The limits on a peer's send queues. There is one queue per lane. An empty queue accepts a
    * message of any size.
    *
-   * @param messages the maximum number of messages queued in a lane ({@code sendBuffSize})
+   * @param messages the maximum number of messages queued in a lane ({@code sendBuffSize}). The
+   *     lane for StateInfos holds three more for each additional channel
    * @param lightBytes the maximum number of bytes queued in each lane other than the block lane
    * @param blockBytes the maximum number of bytes queued in the block lane
    */

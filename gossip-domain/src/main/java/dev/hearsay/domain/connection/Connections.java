@@ -245,6 +245,11 @@ public final class Connections {
     context.links().queued().limit(maxBytes);
   }
 
+  /** Lengthens the queues of StateInfos, if they are too short for this many channels. */
+  public void makeRoomFor(int channels) {
+    context.links().queued().makeRoomFor(channels);
+  }
+
   /** Returns the number of bytes queued in a lane across all peers. Runs in constant time. */
   public long backlog(Lane lane) {
     return context.links().queued().bytes(lane);
@@ -304,7 +309,9 @@ public final class Connections {
         new ResourceUsage(
             "pending handshakes", links.pendingHandshakes(), settings.links().pendingHandshakes()),
         new ResourceUsage(
-            "messages in a send queue", links.longestQueue(), settings.lanes().messages()),
+            "messages in a send queue",
+            links.longestQueue(),
+            links.queued().maxMessages(Lane.STATE_INFO, settings.lanes())),
         acks.usage());
   }
 

@@ -44,6 +44,9 @@ final class SendQueues {
 
   private static final int MAX_FULL_QUEUES = 8;
 
+  /** A channel's StateInfo, its request for StateInfos, and its answer to such a request. */
+  private static final int STATE_INFO_MESSAGES_PER_CHANNEL = 3;
+
   /**
    * A message and its lane.
    *
@@ -98,11 +101,11 @@ final class SendQueues {
     Envelope envelope = message.envelope();
     Queue queue = queues.computeIfAbsent(Slot.of(lane, isResponse), slot -> new Queue());
     if (lane == Lane.BLOCKS
-        && !(fits(queue, envelope, limits.blockBytes()) && isWithinTotal(queue, envelope))) {
+        && !(fits(queue, message, limits.blockBytes()) && isWithinTotal(queue, envelope))) {
       countDrop(metrics, peer, lane, Rejection.LANE_FULL, DATA_DROPPED);
       return false;
     }
-    while (lane != Lane.BLOCKS && !fits(queue, envelope, limits.lightBytes())) {
+    while (lane != Lane.BLOCKS && !fits(queue, message, limits.lightBytes())) {
       remove(queue);
       countDrop(metrics, peer, lane, Rejection.LANE_FULL, "the lane is " + lane);
     }
@@ -112,10 +115,10 @@ final class SendQueues {
     return true;
   }
 
-  private boolean fits(Queue queue, Envelope envelope, int maxBytes) {
+  private boolean fits(Queue queue, QueuedMessage message, int maxBytes) {
     return queue.messages.isEmpty()
-        || (queue.messages.size() < limits.messages()
-            && queue.bytes + envelope.weight() <= maxBytes);
+        || (queue.messages.size() < totals.maxMessages(message.lane(), limits)
+            && queue.bytes + message.envelope().weight() <= maxBytes);
   }
 
   /**
@@ -240,6 +243,21 @@ final class SendQueues {
 
     private long heldBytes;
     private long maxHeldBytes = Long.MAX_VALUE;
+    private int furtherChannels;
+
+    /** Makes room for the given number of channels in each queue of StateInfos. */
+    void makeRoomFor(int channels) {
+      furtherChannels = Math.max(furtherChannels, channels - 1);
+    }
+
+    /**
+     * Returns how many messages a queue holds. Channels that were joined together also send
+     * together, so a queue of a fixed length would drop the same channels' StateInfos each time.
+     */
+    long maxMessages(Lane lane, ConnectionSettings.Lanes limits) {
+      long further = (long) STATE_INFO_MESSAGES_PER_CHANNEL * furtherChannels;
+      return limits.messages() + (lane == Lane.STATE_INFO ? further : 0);
+    }
 
     void limit(long maxBytes) {
       maxHeldBytes = maxBytes;
