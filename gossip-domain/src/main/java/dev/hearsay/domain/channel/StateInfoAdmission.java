@@ -150,8 +150,9 @@ final class StateInfoAdmission {
 
   /**
    * Rejects a StateInfo if its author is unknown, is not in the channel, or belongs to an
-   * organization that has used up its share of the store. Called both before and after
-   * verification, because the identities, the organizations, and the store may change in between.
+   * organization that has used up its share of the store, or if it would be evicted immediately.
+   * Called both before and after verification, because the identities, the organizations, and the
+   * store may change in between.
    *
    * @param author the author's identity, or empty if it is unknown
    * @return whether the StateInfo was rejected
@@ -164,6 +165,8 @@ final class StateInfoAdmission {
       rejections.add(Rejection.NOT_IN_CHANNEL, from, "state info of " + author.get().org());
     } else if (!store.hasRoomFor(info.pkiId(), author.get().org(), message.weight())) {
       rejections.add(Rejection.CHANNEL_FULL, from, "too many entries for " + author.get().org());
+    } else if (!store.hasMemoryFor(info.pkiId(), message.weight())) {
+      store.rejectForMemory(info.pkiId()); // Snapshots offer it again, in case room appears.
     } else {
       return false;
     }

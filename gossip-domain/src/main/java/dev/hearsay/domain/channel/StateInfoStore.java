@@ -103,6 +103,23 @@ final class StateInfoStore implements MemoryBudget.Holder {
         || shares.permits(org, former.isPresent() ? 0 : 1, weight - formerWeight);
   }
 
+  /**
+   * Returns whether the budget would keep a StateInfo of {@code weight} bytes from {@code author}.
+   * A replacement is always let in, because the stored StateInfo is outdated either way.
+   */
+  boolean hasMemoryFor(PkiId author, int weight) {
+    return contains(author) || budget.wouldKeep(author, weight);
+  }
+
+  /** Reports that a StateInfo does not fit in the budget, which is not its sender's fault. */
+  void rejectForMemory(PkiId author) {
+    rejections.add(
+        Rejection.CHANNEL_FULL,
+        "channel peers",
+        "the StateInfos exceed their share of the heap, so peer %s is not listed; increase the heap"
+            .formatted(author));
+  }
+
   /** Returns whether a StateInfo with exactly these bytes is stored. */
   boolean containsBytes(Envelope.Key bytes) {
     return byBytes.containsKey(bytes);
@@ -141,7 +158,7 @@ final class StateInfoStore implements MemoryBudget.Holder {
   @Override
   public void evict(PkiId author, Now now) {
     remove(author);
-    rejections.add(Rejection.CHANNEL_FULL, author, "its state infos use too much memory");
+    rejectForMemory(author);
   }
 
   /** Replaces this node's StateInfo. */
