@@ -34,6 +34,11 @@ public record NodeView(
 
   /** Returns a channel, or empty if the node has not joined it or has left it. */
   public Optional<ChannelView> channel(ChannelId name) {
+    // A node sorts its channels by name, but a view that is built by hand need not.
+    int index = ChannelView.indexIn(channels, name);
+    if (index >= 0 && !channels.get(index).left()) {
+      return Optional.of(channels.get(index));
+    }
     return channels.stream()
         .filter(view -> view.channel().equals(name) && !view.left())
         .findFirst();

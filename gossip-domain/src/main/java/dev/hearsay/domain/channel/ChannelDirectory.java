@@ -4,14 +4,19 @@ package dev.hearsay.domain.channel;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's channels, indexed by name and by MAC.
@@ -35,11 +40,11 @@ final class ChannelDirectory {
 
   private final BiFunction<PkiId, ChannelId, Bytes> macs;
 
-  /**
-   * The sum of the versions of removed channels. It is kept so that {@link #version} never
-   * decreases.
-   */
-  private long replaced;
+  /** The views of all channels, or null if a channel has been added or removed since. */
+  private @Nullable List<ChannelView> views;
+
+  /** The channels whose entry in {@link #views} may be outdated. */
+  private final Set<ChannelId> changed = new LinkedHashSet<>();
 
   /**
    * Creates an empty directory.
@@ -52,8 +57,8 @@ final class ChannelDirectory {
 
   /** Adds a channel, replacing any earlier instance with the same name. */
   void put(GossipChannel channel) {
-    GossipChannel earlier = byName.put(channel.id(), channel);
-    replaced += earlier == null ? 0 : earlier.version();
+    byName.put(channel.id(), channel);
+    views = null;
     computed.clear();
   }
 
@@ -62,13 +67,28 @@ final class ChannelDirectory {
     return byName.values();
   }
 
-  /** Returns a version number that changes whenever the view of any channel changes. */
-  long version() {
-    long version = replaced;
-    for (GossipChannel channel : byName.values()) {
-      version += channel.version();
+  /** Records that a channel's view may have changed. */
+  void changed(ChannelId channel) {
+    changed.add(channel);
+  }
+
+  /**
+   * Returns the views of all channels, ordered by name. The node calls this method after every few
+   * steps, so it visits only the channels that have changed.
+   */
+  List<ChannelView> views() {
+    if (views == null) {
+      views = byName.values().stream().map(GossipChannel::view).toList();
+    } else if (!changed.isEmpty()) {
+      List<ChannelView> updated = new ArrayList<>(views);
+      for (ChannelId name : changed) {
+        find(name)
+            .ifPresent(channel -> updated.set(ChannelView.indexIn(updated, name), channel.view()));
+      }
+      views = Collections.unmodifiableList(updated);
     }
-    return version;
+    changed.clear();
+    return views;
   }
 
   /** Returns the number of channels that have not been released. */
@@ -82,7 +102,7 @@ final class ChannelDirectory {
       for (GossipChannel channel : List.copyOf(byName.values())) {
         if (channel.isReleased()) {
           byName.remove(channel.id());
-          replaced += channel.version() + 1;
+          views = null;
         }
       }
       computed.clear();

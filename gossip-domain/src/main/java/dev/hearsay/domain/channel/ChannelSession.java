@@ -40,14 +40,18 @@ public final class ChannelSession {
   private final long number;
   private final NodeServices<ChannelTimer> services;
   private final Rejections rejections;
+  private final Runnable onChange;
+  private long version;
   private Phase phase = Phase.JOINED;
 
   /**
    * Creates the session for a channel that was just joined.
    *
    * @param number the session number, which is used to recognize timers from earlier sessions
+   * @param onChange called whenever the channel's view may have changed
    */
-  ChannelSession(ChannelContext node, ChannelId channel, long number) {
+  ChannelSession(ChannelContext node, ChannelId channel, long number, Runnable onChange) {
+    this.onChange = onChange;
     this.node = node;
     this.channel = channel;
     this.number = number;
@@ -66,6 +70,17 @@ public final class ChannelSession {
 
   long number() {
     return number;
+  }
+
+  /** Records a change to something that the channel's view shows. */
+  void changed() {
+    version++;
+    onChange.run();
+  }
+
+  /** Returns a number that grows with each call to {@link #changed}. */
+  long version() {
+    return version;
   }
 
   // ---- services

@@ -62,9 +62,6 @@ public final class ChannelState implements ChannelAudience.Lookup {
   /** The channels that never skip blocks, whether or not this node has joined them. */
   private final Set<ChannelId> gapless = new LinkedHashSet<>();
 
-  private List<ChannelView> views = List.of();
-  private long viewsOf;
-
   /** Creates an instance with no channels. */
   public ChannelState(ChannelContext node) {
     this.node = node;
@@ -166,7 +163,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
     ChannelId name = config.channel();
     GossipChannel channel =
         new GossipChannel(
-            new ChannelSession(node, name, sessionCount),
+            new ChannelSession(node, name, sessionCount, () -> directory.changed(name)),
             config,
             earlier.map(GossipChannel::incarnation).orElse(0L),
             directory.macListenerFor(name),
@@ -249,7 +246,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
    */
   public Optional<String> publishBlock(
       ChannelId channel, SignedMessage block, BlockLink link, Now now) {
-    return blocksOf(channel).flatMap(blocks -> blocks.publish(block, link, now));
+    return joined(channel).flatMap(found -> found.publish(block, link, now));
   }
 
   /**
@@ -448,12 +445,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
    * changes.
    */
   public List<ChannelView> views() {
-    long version = sessionCount + directory.version();
-    if (viewsOf != version) {
-      views = directory.all().stream().map(GossipChannel::view).toList();
-      viewsOf = version;
-    }
-    return views;
+    return directory.views();
   }
 
   /**

@@ -91,4 +91,23 @@ public final class ChannelView {
   public List<ChannelPeer> peers() {
     return peers;
   }
+
+  /** Returns the position of a channel in views that are sorted by name, or -1 if it is absent. */
+  @InternalApi
+  public static int indexIn(List<ChannelView> sorted, ChannelId name) {
+    int low = 0;
+    int high = sorted.size() - 1;
+    while (low <= high) {
+      int middle = (low + high) >>> 1;
+      int order = sorted.get(middle).channel().compareTo(name);
+      if (order == 0) {
+        return middle;
+      } else if (order < 0) {
+        low = middle + 1;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return -1;
+  }
 }

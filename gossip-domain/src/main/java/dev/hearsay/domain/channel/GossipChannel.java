@@ -3,6 +3,7 @@ package dev.hearsay.domain.channel;
 
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 
+import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.block.BlockMemory;
 import dev.hearsay.domain.block.accept.ChannelBlocks;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -24,11 +25,13 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.routing.ChannelAudience;
 import dev.hearsay.domain.time.Now;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +67,6 @@ final class GossipChannel implements ChannelAudience {
   private final LeadershipMessages leadership;
 
   private ChannelConfig config;
-  private long changes;
 
   /** The height in the last reported event, or 0 until the application has reported a height. */
   private long reportedHeight;
@@ -97,7 +99,12 @@ final class GossipChannel implements ChannelAudience {
     orgs = new ChannelOrgs(node.identities());
     store =
         new StateInfoStore(
-            node.limits(), node.self().org(), macListener, stateInfoMemory, rejections);
+            node.limits(),
+            node.self().org(),
+            macListener,
+            stateInfoMemory,
+            rejections,
+            session::changed);
     own = new LocalStateInfo(session, earlier, now);
     peers = new ChannelPeers(node, store);
     tracker = new MembershipTracker(id(), metrics);
@@ -120,7 +127,12 @@ final class GossipChannel implements ChannelAudience {
         node.transferResponder(),
         memory,
         host -> node.extensions().attachTo(host, session),
-        (event, now) -> node.listener().onBlocks(id(), event, now));
+        this::onBlocks);
+  }
+
+  private void onBlocks(BlockEvent event, Now now) {
+    session.changed();
+    node.listener().onBlocks(id(), event, now);
   }
 
   // ---- joining and leaving
@@ -140,7 +152,7 @@ final class GossipChannel implements ChannelAudience {
   /** Applies a new channel configuration. */
   void reconfigure(ChannelConfig changed, Now now) {
     config = changed;
-    changes++;
+    session.changed();
     orgs.set(changed);
     store.removeIf(entry -> !orgs.contains(entry.org()));
     revalidation.begin(now);
@@ -150,7 +162,7 @@ final class GossipChannel implements ChannelAudience {
   /** Leaves the channel and publishes a StateInfo that says so. */
   void leave(Now now) {
     session.leave();
-    changes++;
+    session.changed();
     blocks.stop();
     own.leave(now);
     publisher.onLeft();
@@ -189,9 +201,15 @@ final class GossipChannel implements ChannelAudience {
     }
     if (height != reportedHeight) {
       reportedHeight = height;
-      changes++;
+      session.changed();
       metrics.on(new GossipEvent.LedgerHeight(id(), height));
     }
+  }
+
+  Optional<String> publish(SignedMessage block, BlockLink link, Now now) {
+    Optional<String> problem = blocks.publish(block, link, now);
+    session.changed();
+    return problem;
   }
 
   void chaincodes(List<Content.Chaincode> chaincodes, Now now) {
@@ -339,7 +357,7 @@ final class GossipChannel implements ChannelAudience {
 
   private void trackMembership(Now now) {
     scheduleTracking();
-    changes++;
+    session.changed();
     peers.refresh();
     tracker.report(peers());
     leadership.expire(now);
@@ -352,7 +370,7 @@ final class GossipChannel implements ChannelAudience {
   }
 
   void membersChanged(Now now) {
-    changes++;
+    session.changed();
     requests.requestSoon(now);
     publisher.onMembersChanged();
   }
@@ -423,14 +441,9 @@ final class GossipChannel implements ChannelAudience {
     return hasLeft() ? List.of() : peers.peers();
   }
 
-  /** Returns a version number that changes whenever the view changes. */
-  long version() {
-    return changes + store.version() + own.version() + blocks.status().delivered();
-  }
-
   /** Returns the current state. The same instance is returned until something changes. */
   ChannelView view() {
-    if (view == null || viewVersion != version()) {
+    if (view == null || viewVersion != session.version()) {
       view =
           new ChannelView(
               config,
@@ -440,7 +453,7 @@ final class GossipChannel implements ChannelAudience {
               blocks.status().pushed(),
               own.latest().orElse(null),
               peers());
-      viewVersion = version();
+      viewVersion = session.version();
     }
     return view;
   }

@@ -128,6 +128,7 @@ final class LocalStateInfo {
   private void recordChange(Now now) {
     time = new PeerTime(time.incarnation(), later(now.wallNanos(), time.sequence()));
     change++;
+    session.changed();
   }
 
   /**
@@ -155,11 +156,6 @@ final class LocalStateInfo {
     return true;
   }
 
-  /** Returns a version number that changes whenever externally visible state changes. */
-  long version() {
-    return change + signedChange;
-  }
-
   // ---- signing
 
   /**
@@ -183,6 +179,7 @@ final class LocalStateInfo {
           signing = false;
           signedChange = drafted;
           signed = message;
+          session.changed();
           onSigned.accept(now);
         },
         (detail, now) -> {

@@ -49,6 +49,7 @@ final class StateInfoStore implements MemoryBudget.Holder {
   private final MacListener macListener;
   private final MemoryBudget budget;
   private final Rejections rejections;
+  private final Runnable onChange;
   private final OrgId ownOrg;
   private final int maxEntries;
   private final FairShares<OrgId> shares;
@@ -63,7 +64,9 @@ final class StateInfoStore implements MemoryBudget.Holder {
       OrgId ownOrg,
       MacListener macListener,
       MemoryBudget budget,
-      Rejections rejections) {
+      Rejections rejections,
+      Runnable onChange) {
+    this.onChange = onChange;
     this.budget = budget;
     this.rejections = rejections;
     this.macListener = macListener;
@@ -147,7 +150,7 @@ final class StateInfoStore implements MemoryBudget.Holder {
       former.ifPresentOrElse(
           this::releaseEntry, () -> macListener.added(entry.author(), entry.mac()));
       byBytes.put(entry.envelope().key(), entry.author());
-      version++;
+      changed();
       participation += former.filter(entry::participatesLike).isPresent() ? 0 : 1;
       budget.charge(this, entry.author(), entry.message().weight());
       budget.enforce(now);
@@ -168,7 +171,7 @@ final class StateInfoStore implements MemoryBudget.Holder {
     }
     own = entry;
     byBytes.put(entry.envelope().key(), entry.author());
-    version++;
+    changed();
   }
 
   /** Removes another peer's StateInfo. */
@@ -177,9 +180,14 @@ final class StateInfoStore implements MemoryBudget.Holder {
     removed.ifPresent(entry -> {
       releaseEntry(entry);
       macListener.removed(entry.author(), entry.mac());
-      version++;
+      changed();
       participation++;
     });
+  }
+
+  private void changed() {
+    version++;
+    onChange.run();
   }
 
   private void releaseEntry(StateInfoEntry entry) {

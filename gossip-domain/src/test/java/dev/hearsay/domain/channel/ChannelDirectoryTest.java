@@ -10,6 +10,8 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.testing.TestIdentities;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class ChannelDirectoryTest {
@@ -44,12 +46,27 @@ final class ChannelDirectoryTest {
   }
 
   @Test
-  void versionGrowsWhenAChannelIsReplaced() {
-    long before = directory.version();
+  void viewChangesWhenAChannelIsReplaced() {
+    List<ChannelView> before = directory.views();
+    assertThat(directory.views()).isSameAs(before);
 
     add(channel(0));
 
-    assertThat(directory.version()).isPositive().isGreaterThan(before);
+    assertThat(directory.views().getFirst()).isNotSameAs(before.getFirst());
+  }
+
+  @Test
+  void onlyTheViewOfAChangedChannelIsReplaced() {
+    for (int index = 0; index < CHANNELS; index++) {
+      List<ChannelView> expected = new ArrayList<>(directory.views());
+      GossipChannel changed = directory.find(expected.get(index).channel()).orElseThrow();
+
+      changed.ledgerHeight(7, Bytes.EMPTY, 7, fixture.time.now());
+
+      expected.set(index, changed.view());
+      assertThat(directory.views()).isEqualTo(expected);
+      assertThat(directory.views().get(index).ledgerHeight()).isEqualTo(7);
+    }
   }
 
   @Test
@@ -92,7 +109,7 @@ final class ChannelDirectoryTest {
   private void add(ChannelId name) {
     directory.put(
         new GossipChannel(
-            new ChannelSession(fixture.node, name, 1),
+            new ChannelSession(fixture.node, name, 1, () -> directory.changed(name)),
             ChannelMessages.config(name, 1, TestIdentities.ORG1),
             0,
             directory.macListenerFor(name),

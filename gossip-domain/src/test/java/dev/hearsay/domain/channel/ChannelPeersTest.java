@@ -29,10 +29,12 @@ final class ChannelPeersTest {
           TestIdentities.ORG1,
           new IgnoredMacs(),
           new MemoryBudget(Long.MAX_VALUE),
-          new Rejections(fixture.events));
+          new Rejections(fixture.events),
+          () -> {});
   private final ChannelPeers list = new ChannelPeers(fixture.node, store);
   private final ChannelPartPeers parts =
-      new ChannelPartPeers(new ChannelSession(fixture.node, ChannelFixture.CHANNEL, 1), list);
+      new ChannelPartPeers(
+          new ChannelSession(fixture.node, ChannelFixture.CHANNEL, 1, () -> {}), list);
 
   ChannelPeersTest() {
     state(peer0, 1, 5);

@@ -23,6 +23,8 @@ final class LocalStateInfoTest {
       new Content.Chaincode("asset", "1.0", Bytes.EMPTY);
 
   private final ChannelFixture fixture = new ChannelFixture();
+  private final ChannelSession session =
+      new ChannelSession(fixture.node, ChannelFixture.CHANNEL, 1, () -> {});
 
   @Test
   void onlyANewValueCountsAsAChange() {
@@ -33,7 +35,7 @@ final class LocalStateInfoTest {
     assertThat(local.chaincodes(List.of(), now)).isFalse();
     assertThat(local.hide(false, now)).isFalse();
     assertThat(local.raiseIncarnation(new PeerTime(0, 0), now)).isFalse();
-    assertThat(local.version()).isOne();
+    assertThat(session.version()).isZero();
     assertThat(local.chaincodes(List.of(CHAINCODE), now)).isTrue();
   }
 
@@ -45,7 +47,7 @@ final class LocalStateInfoTest {
     local.sign(now -> {}, detail -> {});
     fixture.settle();
 
-    assertThat(local.version()).isEqualTo(2);
+    assertThat(session.version()).isOne();
     assertThat(local.wasPublished()).isFalse();
   }
 
@@ -222,7 +224,6 @@ final class LocalStateInfoTest {
   }
 
   private LocalStateInfo local() {
-    ChannelSession session = new ChannelSession(fixture.node, ChannelFixture.CHANNEL, 1);
     return new LocalStateInfo(session, 0, fixture.time.now());
   }
 

@@ -81,7 +81,8 @@ final class StateInfoStorePropertyTest {
               }
             },
             new MemoryBudget(Long.MAX_VALUE),
-            new Rejections(event -> {}));
+            new Rejections(event -> {}),
+            () -> {});
     Set<Envelope> all = new LinkedHashSet<>();
     for (int i = 0; i < MESSAGES; i++) {
       ValidatedIdentity author =
