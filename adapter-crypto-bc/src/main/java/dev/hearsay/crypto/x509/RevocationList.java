@@ -8,10 +8,10 @@ import dev.hearsay.wire.der.PemBlock;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.LongStream;
 import org.bouncycastle.asn1.BERTags;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
@@ -29,7 +29,7 @@ public final class RevocationList {
   private static final int MIN_TIME_BYTES = 13;
 
   private final @Nullable Bytes authorityKeyId;
-  private final Set<BigInteger> serials;
+  private final Serials serials;
   private final Bytes signed;
   private final AlgorithmIdentifier algorithm;
   private final Bytes signature;
@@ -55,12 +55,12 @@ public final class RevocationList {
    * for them. Bouncy Castle parses everything else.
    */
   private RevocationList(Bytes signed, Bytes algorithm, Bytes signature) throws IOException {
-    Set<BigInteger> serials = Set.of();
+    Serials serials = new Serials(Bytes.EMPTY, new long[0]);
     List<byte[]> otherFields = new ArrayList<>();
     boolean followsTime = false;
     for (Bytes field : Der.fields(signed, Der.SEQUENCE)) {
       if (followsTime && field.at(0) == Der.SEQUENCE) {
-        serials = serials(field);
+        serials = Serials.parse(field);
       } else {
         otherFields.add(field.toArray());
       }
@@ -89,24 +89,58 @@ public final class RevocationList {
   }
 
   /**
-   * Extracts the serial numbers. Each entry has a serial number, a revocation date and optional
-   * extensions.
+   * The revoked serial numbers. The encoded CRL is kept anyway to verify its signature, so they are
+   * looked up there, through an index of eight bytes per entry.
    */
-  private static Set<BigInteger> serials(Bytes entries) throws IOException {
-    Set<BigInteger> serials = new HashSet<>();
-    Der.Reader reader = new Der.Reader(entries, Der.SEQUENCE);
-    while (reader.hasNext()) {
-      List<Bytes> entry = Der.fields(reader.next(), Der.SEQUENCE);
-      if (entry.size() < 2 || entry.size() > 3 || !isTime(entry.get(1))) {
+  private static final class Serials {
+    private final Bytes encoded;
+
+    /** For each entry, its serial number's hash code followed by its offset, in ascending order. */
+    private final long[] index;
+
+    Serials(Bytes encoded, long[] index) {
+      this.encoded = encoded;
+      this.index = index;
+    }
+
+    /** Each entry has a serial number, a revocation date and optional extensions. */
+    static Serials parse(Bytes entries) throws IOException {
+      LongStream.Builder index = LongStream.builder();
+      Der.Reader reader = new Der.Reader(entries, Der.SEQUENCE);
+      while (reader.hasNext()) {
+        int offset = reader.offset();
+        List<Bytes> entry = Der.fields(reader.next(), Der.SEQUENCE);
+        if (entry.size() < 2 || entry.size() > 3 || !isTime(entry.get(1))) {
+          throw new IOException("malformed entry");
+        }
+        index.add(key(serialOf(entry), offset));
+      }
+      if (!reader.isComplete()) {
         throw new IOException("malformed entry");
       }
-      serials.add(
-          new BigInteger(Der.content(entry.getFirst().toArray(), Der.INTEGER).orElseThrow()));
+      return new Serials(entries, index.build().sorted().toArray());
     }
-    if (!reader.isComplete()) {
-      throw new IOException("malformed entry");
+
+    private static long key(BigInteger serial, int offset) {
+      return ((long) serial.hashCode() << Integer.SIZE) | offset;
     }
-    return serials;
+
+    private static BigInteger serialOf(List<Bytes> entry) {
+      return new BigInteger(Der.content(entry.getFirst().toArray(), Der.INTEGER).orElseThrow());
+    }
+
+    boolean contains(BigInteger serial) {
+      // No entry is at offset 0, so the search ends before the first entry with this hash code.
+      int first = -Arrays.binarySearch(index, key(serial, 0)) - 1;
+      long last = key(serial, Integer.MAX_VALUE);
+      for (int at = first; at < index.length && index[at] <= last; at++) {
+        Bytes entry = Der.elementAt(encoded, (int) index[at]);
+        if (serialOf(Der.fields(entry, Der.SEQUENCE)).equals(serial)) {
+          return true;
+        }
+      }
+      return false;
+    }
   }
 
   private static boolean isTime(Bytes value) {

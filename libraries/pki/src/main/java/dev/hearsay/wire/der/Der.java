@@ -90,6 +90,16 @@ public final class Der {
     public boolean isComplete() {
       return at == encoded.length();
     }
+
+    /** Returns the offset of the next element, for {@link Der#elementAt}. */
+    public int offset() {
+      return at;
+    }
+  }
+
+  /** Returns the element that a {@link Reader} of {@code encoded} has found at an offset. */
+  public static Bytes elementAt(Bytes encoded, int offset) {
+    return encoded.slice(offset, endOfElement(encoded, offset, encoded.length()) - offset);
   }
 
   /**
