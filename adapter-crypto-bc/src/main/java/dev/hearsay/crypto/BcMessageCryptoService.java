@@ -244,7 +244,7 @@ public final class BcMessageCryptoService implements StrictCryptoService, Certif
    */
   public static BlockVerdict verifyBlock(
       ChannelConfig config, long claimedNumber, Bytes block, SignatureProvider provider) {
-    return ChannelMspManager.of(config, provider, MAX_CACHED_SIGNERS)
+    return ChannelMspManager.of(config, new MspPool(provider), MAX_CACHED_SIGNERS)
         .blocks()
         .verify(claimedNumber, block);
   }

@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto;
 
+import dev.hearsay.crypto.MspPool.SharedMsp;
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.block.FabricBlockVerifier;
 import dev.hearsay.crypto.msp.Member;
 import dev.hearsay.crypto.msp.Msp;
-import dev.hearsay.crypto.msp.MspConfigCodec;
-import dev.hearsay.crypto.msp.MspConfiguration;
 import dev.hearsay.crypto.msp.MspValidation;
 import dev.hearsay.crypto.msp.ParsedIdentity;
 import dev.hearsay.crypto.msp.Role;
-import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.config.ChannelLevel;
@@ -48,32 +46,30 @@ final class ChannelMspManager {
   }
 
   /**
-   * Creates the MSPs of a configuration. Organizations with a non-X.509 MSP have no peers and are
-   * skipped.
+   * Takes the MSPs of a configuration from a pool. Organizations with a non-X.509 MSP have no peers
+   * and are skipped.
    *
    * @throws IllegalArgumentException if an MSP is invalid
    */
-  static ChannelMspManager of(
-      ChannelConfig config, SignatureProvider provider, int maxCachedMembers) {
-    MspManager msps = new MspManager(mspsOf(config, provider), maxCachedMembers);
-    return new ChannelMspManager(config, msps, provider.hash());
+  static ChannelMspManager of(ChannelConfig config, MspPool pool, int maxCachedMembers) {
+    MspManager msps = new MspManager(mspsOf(config, pool), maxCachedMembers, Msp::validateSigner);
+    return new ChannelMspManager(config, msps, pool.hash());
   }
 
   /** Works like {@link #of}, but validates signers with {@link Msp#validatePastSigner}. */
-  static ChannelMspManager ofHistory(
-      ChannelConfig config, SignatureProvider provider, int maxCachedMembers) {
+  static ChannelMspManager ofHistory(ChannelConfig config, MspPool pool, int maxCachedMembers) {
     MspManager msps =
-        new MspManager(mspsOf(config, provider), maxCachedMembers, Msp::validatePastSigner);
-    return new ChannelMspManager(config, msps, provider.hash());
+        new MspManager(mspsOf(config, pool), maxCachedMembers, Msp::validatePastSigner);
+    return new ChannelMspManager(config, msps, pool.hash());
   }
 
-  private static List<Msp> mspsOf(ChannelConfig config, SignatureProvider provider) {
+  private static List<SharedMsp> mspsOf(ChannelConfig config, MspPool pool) {
     Map<OrgId, Bytes> seen = new TreeMap<>();
-    List<Msp> msps = new ArrayList<>();
+    List<SharedMsp> msps = new ArrayList<>();
     try {
       Stream.concat(config.applicationOrgs().stream(), config.ordererOrgs().stream())
           .filter(organization -> isNew(organization, seen))
-          .forEach(organization -> msp(config, organization, provider).ifPresent(msps::add));
+          .forEach(organization -> pool.get(config, organization).ifPresent(msps::add));
     } catch (CryptoConfigurationException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
@@ -90,19 +86,6 @@ final class ChannelMspManager {
       throw new IllegalArgumentException(organization.org() + " has two different MSPs");
     }
     return previous == null;
-  }
-
-  private static Optional<Msp> msp(
-      ChannelConfig config, Organization organization, SignatureProvider provider) {
-    String where = "channel " + config.channel() + ", MSP " + organization.org();
-    Optional<MspConfiguration> decoded = MspConfigCodec.decode(where, organization.msp());
-    if (decoded.isPresent() && !decoded.get().mspId().equals(organization.org().mspId())) {
-      throw new CryptoConfigurationException(
-          where,
-          "its MSP is called '" + decoded.get().mspId() + "'",
-          "give the organization the same name as its MSP");
-    }
-    return decoded.map(msp -> Msp.of(msp, config.rules().level(), provider));
   }
 
   MspManager msps() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto;
 
+import dev.hearsay.crypto.MspPool.SharedMsp;
 import dev.hearsay.crypto.msp.Member;
 import dev.hearsay.crypto.msp.Msp;
 import dev.hearsay.crypto.msp.MspValidation;
@@ -20,7 +21,8 @@ import java.util.function.BiFunction;
  * signers, such as clients and orderers.
  *
  * <p>MSPs are immutable, so a cached result becomes stale only if it relied on the current time.
- * Only valid identities are cached, so invalid ones cannot evict them. Thread-safe.
+ * Only valid identities are cached, so invalid ones cannot evict them. Managers that share an MSP
+ * also share its cached peers, but never its signers, because history has other rules. Thread-safe.
  */
 final class MspManager {
 
@@ -30,21 +32,21 @@ final class MspManager {
    */
   private static final int BYTES_PER_MEMBER = 4 << 10;
 
-  private final Map<OrgId, Msp> msps = new TreeMap<>();
+  private final Map<OrgId, SharedMsp> msps = new TreeMap<>();
   private final BoundedCache<Bytes, Member> members;
   private final BoundedCache<Bytes, Member> signers;
   private final BiFunction<Msp, ParsedIdentity, MspValidation> signerRules;
 
   MspManager(Collection<Msp> msps, int maxCachedMembers) {
-    this(msps, maxCachedMembers, Msp::validateSigner);
+    this(msps.stream().map(SharedMsp::new).toList(), maxCachedMembers, Msp::validateSigner);
   }
 
   MspManager(
-      Collection<Msp> msps,
+      Collection<SharedMsp> msps,
       int maxCachedMembers,
       BiFunction<Msp, ParsedIdentity, MspValidation> signerRules) {
     this.signerRules = signerRules;
-    msps.forEach(msp -> this.msps.put(msp.org(), msp));
+    msps.forEach(shared -> this.msps.put(shared.msp().org(), shared));
     this.members = cache(maxCachedMembers);
     this.signers = cache(maxCachedMembers);
   }
@@ -65,7 +67,7 @@ final class MspManager {
 
   /** Validates an identity against the MSP of the organization that it claims to belong to. */
   MspValidation validate(ParsedIdentity identity) {
-    return validate(identity, members, Msp::validate);
+    return validate(identity, members, SharedMsp::validate);
   }
 
   /** Returns the member with this identity, or empty if the identity is invalid. */
@@ -88,15 +90,15 @@ final class MspManager {
 
   /** Validates an identity as {@link #signer} does. */
   MspValidation validateSigner(ParsedIdentity identity) {
-    return validate(identity, signers, signerRules);
+    return validate(identity, signers, (shared, signer) -> signerRules.apply(shared.msp(), signer));
   }
 
   private MspValidation validate(
       ParsedIdentity identity,
       BoundedCache<Bytes, Member> cache,
-      BiFunction<Msp, ParsedIdentity, MspValidation> validator) {
-    Msp msp = msps.get(identity.org());
-    if (msp == null) {
+      BiFunction<SharedMsp, ParsedIdentity, MspValidation> validator) {
+    SharedMsp shared = msps.get(identity.org());
+    if (shared == null) {
       return new MspValidation.Rejected(
           MspValidation.Step.DESERIALIZATION,
           Rejection.FOREIGN_IDENTITY,
@@ -104,10 +106,10 @@ final class MspManager {
     }
     Bytes serialized = identity.identity().serialized();
     Optional<Member> cached = cache.get(serialized);
-    if (cached.isPresent() && !msp.isOutdated(cached.get())) {
+    if (cached.isPresent() && !shared.msp().isOutdated(cached.get())) {
       return new MspValidation.Valid(cached.get());
     }
-    MspValidation validation = validator.apply(msp, identity);
+    MspValidation validation = validator.apply(shared, identity);
     if (validation instanceof MspValidation.Valid(Member member)) {
       cache.put(serialized, member);
     }
@@ -116,13 +118,10 @@ final class MspManager {
 
   /** Returns whether the identity's MSP is known and can deserialize the identity. */
   boolean canDeserialize(ParsedIdentity identity) {
-    Msp msp = msps.get(identity.org());
-    return msp != null
-        && (members
-                .get(identity.identity().serialized())
-                .filter(member -> !msp.isOutdated(member))
-                .isPresent()
-            || msp.canDeserialize(identity));
+    SharedMsp shared = msps.get(identity.org());
+    return shared != null
+        && (shared.known(identity.identity().serialized()).isPresent()
+            || shared.msp().canDeserialize(identity));
   }
 
   /** Returns whether one of the MSPs belongs to this organization. */

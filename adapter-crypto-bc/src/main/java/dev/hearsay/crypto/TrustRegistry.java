@@ -57,7 +57,7 @@ public final class TrustRegistry implements ChannelConfigurations {
   private final MspManager direct;
   private final AtomicReference<SortedMap<ChannelId, ChannelMspManager>> channels =
       new AtomicReference<>(Collections.emptySortedMap());
-  private final SignatureProvider provider;
+  private final MspPool pool;
   private final int maxCachedMembers;
 
   /**
@@ -88,13 +88,13 @@ public final class TrustRegistry implements ChannelConfigurations {
     this.localOrg = localMsps.org();
     this.localMsps = new MspManager(List.of(localMsps), maxCachedMembers);
     this.direct = new MspManager(direct, maxCachedMembers);
-    this.provider = provider;
+    this.pool = new MspPool(provider);
     this.maxCachedMembers = maxCachedMembers;
   }
 
   /** Returns the hash function used for PKI-IDs and blocks. */
   HashFunction hash() {
-    return provider.hash();
+    return pool.hash();
   }
 
   /** {@inheritDoc} Each organization's MSP must be a serialized {@code MSPConfig}. */
@@ -114,12 +114,12 @@ public final class TrustRegistry implements ChannelConfigurations {
 
   /** Returns the MSPs and policies of a configuration, which does not have to be in effect. */
   ChannelMspManager managerOf(ChannelConfig config) {
-    return ChannelMspManager.of(config, provider, maxCachedMembers);
+    return ChannelMspManager.of(config, pool, maxCachedMembers);
   }
 
   /** Returns the MSPs and policies that verify the history of a ledger. */
   ChannelMspManager historyOf(ChannelConfig config) {
-    return ChannelMspManager.ofHistory(config, provider, maxCachedMembers);
+    return ChannelMspManager.ofHistory(config, pool, maxCachedMembers);
   }
 
   @Override

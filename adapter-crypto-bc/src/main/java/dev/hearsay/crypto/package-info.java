@@ -11,6 +11,8 @@
  * <td>{@link dev.hearsay.crypto.TrustRegistry}</td></tr>
  * <tr><td>Identity validation within an organization</td>
  * <td>{@link dev.hearsay.crypto.msp.Msp}</td></tr>
+ * <tr><td>Sharing of MSPs between channels</td>
+ * <td>{@code MspPool}</td></tr>
  * <tr><td>Certificate chains</td>
  * <td>{@link dev.hearsay.crypto.x509.ChainVerifier}</td></tr>
  * <tr><td>Message and block signatures</td>

@@ -28,7 +28,7 @@ final class BftBlocksTest {
 
   private final ChannelMspManager channel =
       ChannelMspManager.of(
-          ConfigBlocks.read(resource("genesis")).orElseThrow(), Providers.AUTO, 100);
+          ConfigBlocks.read(resource("genesis")).orElseThrow(), new MspPool(Providers.AUTO), 100);
   private final Bytes block = resource("1");
 
   private static Bytes resource(String name) {

@@ -238,7 +238,7 @@ final class SubjectConstraintsTest {
         new ChannelConfig.Organization(
             SHOP, MspConfigCodec.encode(configuration), List.of(), List.of());
     var config = new ChannelConfig(ChannelId.of("ch"), 1, List.of(organization), List.of());
-    MspManager channel = ChannelMspManager.of(config, Providers.AUTO, 1).msps();
+    MspManager channel = ChannelMspManager.of(config, new MspPool(Providers.AUTO), 1).msps();
 
     assertThat(bundle(cas.subList(0, 1), cas.subList(1, cas.size())).verify(leaf.certificate()))
         .as("CA bundle")
