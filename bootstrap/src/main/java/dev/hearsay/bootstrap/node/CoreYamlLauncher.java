@@ -6,6 +6,7 @@ import dev.hearsay.application.admin.HttpAddress;
 import dev.hearsay.application.admin.HttpSecurity;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.commit.ChannelManager;
+import dev.hearsay.application.commit.ConfigurationPool;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.participation.ChannelParticipation;
@@ -39,6 +40,7 @@ import java.util.function.BiFunction;
 /** Reads {@code core.yaml} files for the CLI, and checks the nodes that they describe. */
 public final class CoreYamlLauncher implements NodeLauncher {
   private final BiFunction<PeerSettings, NodeOptions, NodeProcess> starter;
+  private final ConfigurationPool pool = new ConfigurationPool();
 
   /**
    * Creates a launcher.
@@ -56,7 +58,7 @@ public final class CoreYamlLauncher implements NodeLauncher {
 
   @Override
   public JoinBlock readChannel(String option, String argument) {
-    return ChannelFile.named(option, argument);
+    return ChannelFile.named(option, argument).sharing(pool);
   }
 
   @Override

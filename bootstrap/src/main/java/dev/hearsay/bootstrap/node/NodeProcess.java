@@ -11,7 +11,7 @@ import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.CommitListener;
-import dev.hearsay.application.commit.LoadedJoinBlock;
+import dev.hearsay.application.commit.ConfigurationPool;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.operate.AdministerChannels;
 import dev.hearsay.application.operate.ChannelStatuses;
@@ -164,7 +164,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
         closer.register(
             new ChannelManager(
                 participation.atStartup(options.channels()).stream()
-                    .map(LoadedJoinBlock::of)
+                    .map(new ConfigurationPool()::load)
                     .toList()));
     SuperviseChannels supervisor =
         new SuperviseChannels(

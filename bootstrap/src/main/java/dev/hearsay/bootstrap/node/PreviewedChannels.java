@@ -5,6 +5,7 @@ package dev.hearsay.bootstrap.node;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.ChannelManager.ChannelInfo;
 import dev.hearsay.application.commit.ChannelMemory;
+import dev.hearsay.application.commit.ConfigurationPool;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.participation.ChannelHost;
 import dev.hearsay.application.startup.NodeStartup;
@@ -27,6 +28,7 @@ final class PreviewedChannels implements ChannelHost {
   private final NodeStartup startup;
   private final Consumer<ChannelConfig> trust;
   private final Map<ChannelId, JoinBlock> channels = new LinkedHashMap<>();
+  private final ConfigurationPool pool = new ConfigurationPool();
 
   /**
    * Creates an instance without channels.
@@ -54,7 +56,7 @@ final class PreviewedChannels implements ChannelHost {
 
   @Override
   public void join(JoinBlock start) {
-    JoinBlock file = ChannelFile.read(Path.of(start.source()));
+    JoinBlock file = ChannelFile.read(Path.of(start.source())).sharing(pool);
     ChannelMemory.requireRoomFor(file, channels.values(), startup.commit().ledgers());
     joinAll(List.of(file));
   }

@@ -3,6 +3,7 @@
 package dev.hearsay.ledger;
 
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.commit.ConfigurationPool;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.LoadedJoinBlock;
 import dev.hearsay.application.ledger.FileNames;
@@ -282,6 +283,12 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
 
   private static SetupException error(Path file, String reason) {
     return new SetupException(file + ": " + reason + "; " + FIX);
+  }
+
+  /** Returns an equal object whose MSPs are shared with the other users of a pool. */
+  @InternalApi
+  public ChannelFile sharing(ConfigurationPool pool) {
+    return new ChannelFile(file, headline, pool.share(config));
   }
 
   /**

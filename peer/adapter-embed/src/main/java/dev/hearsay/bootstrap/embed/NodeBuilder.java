@@ -7,6 +7,7 @@ import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.CommitPorts;
+import dev.hearsay.application.commit.ConfigurationPool;
 import dev.hearsay.application.commit.LedgerStore;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
@@ -515,8 +516,9 @@ public final class NodeBuilder {
     Map<ChannelId, LedgerStore> ledgers = new LinkedHashMap<>();
     List<ChannelFile> files = new ArrayList<>();
     Set<ChannelId> withOwnLedger = new HashSet<>();
+    ConfigurationPool pool = new ConfigurationPool();
     for (Channel channel : channels) {
-      ChannelFile file = ChannelFile.read(channel.file());
+      ChannelFile file = ChannelFile.read(channel.file()).sharing(pool);
       if (consumers.putIfAbsent(file.channel(), channel.blocks()) != null) {
         throw new SetupException(
             "%s: channel '%s' is specified twice; specify one block per channel"

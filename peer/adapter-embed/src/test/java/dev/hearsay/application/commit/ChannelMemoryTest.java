@@ -8,6 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.config.ChannelConfig.Organization;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.ledger.BlockLogDirectory;
 import dev.hearsay.wire.config.FabricBlockFormat;
@@ -15,6 +19,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,8 +39,36 @@ class ChannelMemoryTest {
   }
 
   private static int neededBy(int channels, ChannelConfig each) {
-    List<ChannelConfig> all = Collections.nCopies(channels, each);
-    return (int) (ChannelMemory.of(all) / MEGABYTE);
+    return (int) (ChannelMemory.of(withDistinctMsps(channels, each)) / MEGABYTE);
+  }
+
+  private static List<ChannelConfig> withDistinctMsps(int channels, ChannelConfig each) {
+    return IntStream.range(0, channels)
+        .mapToObj(number ->
+            new ChannelConfig(
+                each.channel(),
+                0,
+                marked(each.applicationOrgs(), number),
+                marked(each.ordererOrgs(), number)))
+        .toList();
+  }
+
+  private static List<Organization> marked(List<Organization> organizations, int number) {
+    Bytes mark = Bytes.utf8(Integer.toString(number));
+    return organizations.stream()
+        .map(org ->
+            new Organization(
+                org.org(), Bytes.concat(List.of(org.msp(), mark)), List.of(), List.of()))
+        .toList();
+  }
+
+  @Test
+  void mspThatChannelsShareIsCountedOnce() {
+    var large =
+        new Organization(new OrgId("Org1"), Bytes.wrap(new byte[MEGABYTE]), List.of(), List.of());
+    var channel = new ChannelConfig(ChannelId.of("ch"), 0, List.of(large), List.of());
+
+    assertThat(ChannelMemory.of(Collections.nCopies(100, channel)) / MEGABYTE).isBetween(25L, 28L);
   }
 
   @Test
@@ -61,7 +94,12 @@ class ChannelMemoryTest {
     IntConsumer addTo =
         joined ->
             ChannelMemory.requireRoomFor(
-                channel, Collections.nCopies(joined, channel), ledgers, 64L * MEGABYTE);
+                channel,
+                withDistinctMsps(joined, channel.config()).stream()
+                    .<JoinBlock>map(config -> new LoadedJoinBlock(config, Bytes.EMPTY, "joined"))
+                    .toList(),
+                ledgers,
+                64L * MEGABYTE);
 
     addTo.accept(140);
     assertThatThrownBy(() -> addTo.accept(180))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.commit;
 
+import dev.hearsay.application.commit.ConfigurationPool.SharedBlock;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.configupdate.ConfigDecision;
@@ -13,22 +14,30 @@ import java.util.Optional;
 
 /**
  * The configuration that is in effect after the last block of a ledger. The next configuration is
- * validated against this one.
+ * validated against this one. Its MSPs are shared with the other channels.
  */
 final class ActiveConfiguration {
   private final BlockFormat format;
+  private final ConfigurationPool pool;
   private volatile ChannelConfig config;
-  private Bytes block;
+  private SharedBlock block;
   private long number;
 
   private volatile OrderingService orderers;
 
-  ActiveConfiguration(BlockFormat format, long number, Bytes block, ChannelConfig config) {
+  ActiveConfiguration(
+      BlockFormat format, ConfigurationPool pool, long number, Bytes block, ChannelConfig config) {
     this.format = format;
+    this.pool = pool;
     this.number = number;
-    this.block = block;
-    this.config = config;
+    this.config = pool.share(config);
+    this.block = SharedBlock.of(block, this.config);
     this.orderers = format.orderingService(block).orElse(OrderingService.NONE);
+  }
+
+  /** Returns another configuration of the same channel. */
+  ActiveConfiguration other(long otherNumber, Bytes containing, ChannelConfig other) {
+    return new ActiveConfiguration(format, pool, otherNumber, containing, other);
   }
 
   ChannelConfig config() {
@@ -50,17 +59,30 @@ final class ActiveConfiguration {
    * configuration, or if its configuration is outdated.
    */
   Optional<ConfigDecision> validate(long next, Bytes candidate, MessageCryptoService crypto) {
-    if (!BlockNumbers.isBelow(number, next)) {
+    // Ordinary blocks must not pay for putting the configuration block together.
+    if (!BlockNumbers.isBelow(number, next) || format.configTransaction(candidate).isEmpty()) {
       return Optional.empty();
     }
-    return new ConfigUpdateValidator(format, crypto).validate(block, candidate);
+    return new ConfigUpdateValidator(format, crypto)
+        .validate(block.bytes(), candidate)
+        .map(this::share);
+  }
+
+  private ConfigDecision share(ConfigDecision decision) {
+    return switch (decision) {
+      case ConfigDecision.Accepted(var next) -> new ConfigDecision.Accepted(pool.share(next));
+      case ConfigDecision.Unproven(var next, String reason) ->
+          new ConfigDecision.Unproven(pool.share(next), reason);
+      case ConfigDecision.Ignored ignored -> ignored;
+      case ConfigDecision.Refused refused -> refused;
+    };
   }
 
   /** Replaces this configuration with the one in a later block. */
   void replace(long newer, Bytes containing, ChannelConfig next) {
     number = newer;
-    block = containing;
-    config = next;
+    config = pool.share(next);
+    block = SharedBlock.of(containing, config);
     orderers = format.orderingService(containing).orElse(OrderingService.NONE);
   }
 }

@@ -39,6 +39,7 @@ public final class ChannelManager implements AutoCloseable {
   private static final Duration LAST_BLOCK_TIMEOUT = Duration.ofSeconds(10);
 
   private final LoopThreads threads = new LoopThreads();
+  private final ChannelMemory memory = new ChannelMemory();
   private final List<JoinBlock> joinBlocks;
   private final List<ChannelId> configured;
   private final CompletableFuture<Void> failure = new CompletableFuture<>();
@@ -100,7 +101,8 @@ public final class ChannelManager implements AutoCloseable {
   }
 
   private ChannelLifecycle open(JoinBlock start, CommitPorts ports, boolean canFetchFromOutside) {
-    Committer committer = Committer.open(start, ports, new CommitWarningLog(start.channel()));
+    Committer committer =
+        Committer.open(start, ports, memory, new CommitWarningLog(start.channel()));
     try {
       checkMembership(start, committer, ports, canFetchFromOutside);
       return new ChannelLifecycle(
@@ -183,6 +185,16 @@ public final class ChannelManager implements AutoCloseable {
   }
 
   // ---- Adding and removing channels while a node runs
+
+  /**
+   * Reads a join block into memory, where it shares its MSPs with the other channels.
+   *
+   * @throws SetupException if the block can no longer be read
+   */
+  @InternalApi
+  public JoinBlock load(JoinBlock start) {
+    return memory.pool().load(start);
+  }
 
   /**
    * Adds a channel and has the current node join it. Later nodes join the channel too.

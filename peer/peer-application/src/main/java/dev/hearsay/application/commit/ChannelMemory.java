@@ -5,17 +5,26 @@ package dev.hearsay.application.commit;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
-import dev.hearsay.domain.config.ChannelConfig.Organization;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates how much heap the channels occupy while a node runs. The estimate covers each channel's
  * configuration, state and metrics, but not its blocks. If the heap size were not checked against
  * this estimate, a node with too little heap would collect garbage forever instead of starting.
+ *
+ * <p>The static methods check join blocks. An instance follows the configurations of one node's
+ * open channels as they are updated, and is thread-safe.
  */
 @InternalApi
 public final class ChannelMemory {
@@ -23,10 +32,13 @@ public final class ChannelMemory {
   private static final long CHANNEL_BYTES = 34_000;
 
   /**
-   * The overhead factor for an organization's definition. The definition is held in memory three
-   * times: in its original form, as part of the block, and as certificates.
+   * The memory that the first use of an MSP takes in addition to its serialized form, as a multiple
+   * of that form. This is an upper bound: certificates take more than CRLs.
    */
-  private static final double COPIES = 3.6;
+  private static final double PARSED_FACTOR = 2.6;
+
+  /** The memory that each further use of an MSP takes, for policies and TLS certificates. */
+  private static final long ORGANIZATION_BYTES = 4_000;
 
   /**
    * If the heap is larger than the estimate multiplied by this factor, it has enough room for
@@ -37,18 +49,106 @@ public final class ChannelMemory {
   /** Added channels may use the heap that the node itself leaves free, divided by this value. */
   private static final int HEAP_SHARE = 4;
 
-  private ChannelMemory() {}
+  private final ConfigurationPool pool = new ConfigurationPool();
+  private final long heap;
+  private final LongSupplier lasting;
+  private final Map<ChannelId, Reservation> reservations = new HashMap<>();
+  private final Estimate estimate = new Estimate();
+
+  private record Reservation(ChannelConfig joined, ChannelConfig newest) {}
+
+  /** Creates an instance for the heap of this process. */
+  public ChannelMemory() {
+    this(Runtime.getRuntime().maxMemory(), ChannelMemory::longLivedHeapBytes);
+  }
+
+  ChannelMemory(long heap, LongSupplier lasting) {
+    this.heap = heap;
+    this.lasting = lasting;
+  }
+
+  /** Returns the pool through which the channels share their MSPs. */
+  ConfigurationPool pool() {
+    return pool;
+  }
+
+  /**
+   * Accounts for a channel's newest configuration, unless the channels would outgrow the heap.
+   *
+   * @param joined the configuration in the join block, which stays in memory
+   * @return the problem and its fix, or empty if the configuration fits
+   */
+  synchronized Optional<String> reserve(ChannelConfig joined, ChannelConfig newest) {
+    long before = estimate.bytes;
+    Reservation next = new Reservation(joined, newest);
+    Reservation previous = replace(joined.channel(), next);
+    long needed = estimate.bytes;
+    if (needed <= before || needed <= heap / HEADROOM_FACTOR || needed <= lasting.getAsLong()) {
+      return Optional.empty();
+    }
+    var ignored = replace(joined.channel(), previous);
+    return Optional.of(
+        "a heap of %s MB has no room for its MSPs and CRLs; restart with -Xmx%sm or more"
+            .formatted(heap >> 20, (HEADROOM_FACTOR * needed) >> 20));
+  }
+
+  /** Goes back to the configuration that is in effect, unless the channel has been released. */
+  synchronized void revert(ChannelConfig joined, ChannelConfig inEffect) {
+    if (reservations.containsKey(joined.channel())) {
+      var ignored = replace(joined.channel(), new Reservation(joined, inEffect));
+    }
+  }
+
+  /** Removes a channel from the estimate. */
+  synchronized void release(ChannelId channel) {
+    var ignored = replace(channel, /* next= */ null);
+  }
+
+  private @Nullable Reservation replace(ChannelId channel, @Nullable Reservation next) {
+    Reservation previous = reservations.remove(channel);
+    if (next != null) {
+      reservations.put(channel, next);
+      estimate.change(next, 1);
+    }
+    if (previous != null) {
+      estimate.change(previous, -1);
+    }
+    return previous;
+  }
+
+  /** A running total that counts each distinct MSP once. */
+  private static final class Estimate {
+    private final Map<Bytes, Integer> serialized = new HashMap<>();
+    private final Map<Bytes, Integer> parsed = new HashMap<>();
+    private long bytes = NODE_BYTES;
+
+    /** Adds a channel if {@code sign} is 1, and removes it if {@code sign} is -1. */
+    void change(Reservation channel, int sign) {
+      List<Bytes> newest = ConfigurationPool.mspsOf(channel.newest()).toList();
+      bytes += sign * CHANNEL_BYTES;
+      for (Bytes msp : newest) {
+        long perUse = Math.min(ORGANIZATION_BYTES, msp.length());
+        bytes += sign * perUse;
+        count(parsed, msp, sign, (long) (PARSED_FACTOR * msp.length()) - perUse);
+      }
+      Stream.concat(ConfigurationPool.mspsOf(channel.joined()), newest.stream())
+          .forEach(msp -> count(serialized, msp, sign, msp.length()));
+    }
+
+    private void count(Map<Bytes, Integer> users, Bytes msp, int sign, long size) {
+      int before = users.getOrDefault(msp, 0);
+      if (before == 0 || before + sign == 0) {
+        bytes += sign * size;
+      }
+      users.compute(msp, (same, old) -> before + sign == 0 ? null : before + sign);
+    }
+  }
 
   /** Returns the number of bytes that an idle node with these channels retains. */
   static long of(List<ChannelConfig> channels) {
-    long organizations =
-        channels.stream()
-            .flatMap(channel ->
-                Stream.concat(channel.applicationOrgs().stream(), channel.ordererOrgs().stream()))
-            .map(Organization::msp)
-            .mapToLong(definition -> definition.length())
-            .sum();
-    return NODE_BYTES + CHANNEL_BYTES * channels.size() + (long) (COPIES * organizations);
+    Estimate estimate = new Estimate();
+    channels.forEach(channel -> estimate.change(new Reservation(channel, channel), 1));
+    return estimate.bytes;
   }
 
   /**

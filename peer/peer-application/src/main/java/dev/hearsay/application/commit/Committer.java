@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -67,6 +68,7 @@ public final class Committer implements ChannelLedger, AutoCloseable {
   private final long joinNumber;
   private final BlockLink joinLink;
   private final ConfigurationTracker configurations;
+  private final ChannelMemory memory;
   private final Consumer<CommitWarning> warnings;
   private volatile MessageCryptoService crypto;
 
@@ -123,13 +125,35 @@ public final class Committer implements ChannelLedger, AutoCloseable {
    */
   public static Committer open(
       JoinBlock start, CommitPorts ports, Consumer<CommitWarning> warnings) {
+    return open(start, ports, new ChannelMemory(), warnings);
+  }
+
+  /** Opens the ledger of one of several channels that share the heap. */
+  public static Committer open(
+      JoinBlock start, CommitPorts ports, ChannelMemory memory, Consumer<CommitWarning> warnings) {
+    Committer committer = openOrReplace(start, ports, memory, warnings);
+    // Lack of memory says nothing about the ledger, so it must not cause a replacement.
+    Optional<String> problem = committer.reserve(committer.config());
+    if (problem.isPresent()) {
+      SetupException tooLarge =
+          new SetupException(
+              "%s: channel %s cannot be joined: %s"
+                  .formatted(start.source(), start.channel(), problem.get()));
+      Closer.closeAfter(tooLarge, committer);
+      throw tooLarge;
+    }
+    return committer;
+  }
+
+  private static Committer openOrReplace(
+      JoinBlock start, CommitPorts ports, ChannelMemory memory, Consumer<CommitWarning> warnings) {
     Bytes block = start.block();
     try {
-      return open(start, block, ports, ports.ledgers().open(start), warnings);
+      return open(start, block, ports, memory, ports.ledgers().open(start), warnings);
     } catch (ForeignChainException refused) {
       throw refused;
     } catch (SetupException unusable) {
-      return open(start, block, ports, ports.ledgers().replace(start, unusable), warnings);
+      return open(start, block, ports, memory, ports.ledgers().replace(start, unusable), warnings);
     }
   }
 
@@ -137,10 +161,11 @@ public final class Committer implements ChannelLedger, AutoCloseable {
       JoinBlock start,
       Bytes block,
       CommitPorts ports,
+      ChannelMemory memory,
       Ledger ledger,
       Consumer<CommitWarning> warnings) {
     try {
-      return new Committer(start, block, ports, ledger, warnings);
+      return new Committer(start, block, ports, memory, ledger, warnings);
     } catch (Throwable unusable) {
       Closer.closeAfter(unusable, ledger);
       throw unusable;
@@ -151,8 +176,10 @@ public final class Committer implements ChannelLedger, AutoCloseable {
       JoinBlock start,
       Bytes block,
       CommitPorts ports,
+      ChannelMemory memory,
       Ledger ledger,
       Consumer<CommitWarning> warnings) {
+    this.memory = memory;
     this.crypto = ports.crypto();
     this.channel = start.channel();
     this.format = ports.format();
@@ -165,7 +192,9 @@ public final class Committer implements ChannelLedger, AutoCloseable {
     this.joinLink = crypto.linkOf(block);
     this.configurations =
         new ConfigurationTracker(
-            format, crypto, new ActiveConfiguration(format, joinNumber, block, start.config()));
+            format,
+            crypto,
+            new ActiveConfiguration(format, memory.pool(), joinNumber, block, start.config()));
     this.position = after(block, joinNumber);
     continueFromLedger();
     this.isUnproven = isBelow(joinNumber + 1, verified.first()) && hasLaterConfiguration();
@@ -274,11 +303,17 @@ public final class Committer implements ChannelLedger, AutoCloseable {
     }
 
     private CompletionStage<Void> apply(long number, ChannelConfig config) {
+      Optional<String> problem =
+          StoredBlocks.isNewer(config, config()) ? reserve(config) : Optional.empty();
+      if (problem.isPresent()) {
+        return leave(refusal(number, problem.get()));
+      }
       markStale();
       try {
         return configurations
             .apply(config, node)
             .exceptionally(failure -> {
+              cancelReservation();
               Throwable cause =
                   failure instanceof CompletionException ? failure.getCause() : failure;
               if (cause != null && cause.getCause() instanceof AdapterException adapter) {
@@ -289,8 +324,17 @@ public final class Committer implements ChannelLedger, AutoCloseable {
                   : new CompletionException(cause);
             });
       } catch (IllegalArgumentException unusable) {
+        cancelReservation();
         throw refusal(number, unusable.getMessage());
       }
+    }
+
+    /** Fails once the node has left, because it must not serve under the old configuration. */
+    private CompletionStage<Void> leave(RefusedBlockException reason) {
+      // Leaving fails if the node is not in the channel, which is the desired state.
+      return node.leave()
+          .exceptionally(gone -> null)
+          .thenCompose(left -> CompletableFuture.failedStage(reason));
     }
 
     /**
@@ -343,6 +387,15 @@ public final class Committer implements ChannelLedger, AutoCloseable {
     public void force() {
       write(ledger::force);
     }
+  }
+
+  private Optional<String> reserve(ChannelConfig newest) {
+    return memory.reserve(joinBlock.config(), newest);
+  }
+
+  /** Releases a configuration that has not taken effect. */
+  private void cancelReservation() {
+    memory.revert(joinBlock.config(), config());
   }
 
   private Optional<ChannelConfig> accepted(long number, ConfigDecision decision) {
@@ -663,6 +716,7 @@ public final class Committer implements ChannelLedger, AutoCloseable {
   @Override
   public void close() {
     try (ledger) {
+      memory.release(channel);
       configurations.release();
     }
   }

@@ -105,7 +105,7 @@ final class ConfigurationTracker {
       newest.replace(number, block, stored);
       isMember = isMember(stored);
     } else if (!BlockNumbers.isBelow(newest.number(), height)) {
-      active = new ActiveConfiguration(format, number, block, stored);
+      active = newest.other(number, block, stored);
     }
   }
 

@@ -9,14 +9,4 @@ import dev.hearsay.domain.id.Bytes;
 /** A join block that is held in memory, so it stays readable whatever happens to its source. */
 @InternalApi
 public record LoadedJoinBlock(ChannelConfig config, Bytes block, String source)
-    implements JoinBlock {
-
-  /**
-   * Reads a join block into memory.
-   *
-   * @throws dev.hearsay.application.base.SetupException if the block can no longer be read
-   */
-  public static LoadedJoinBlock of(JoinBlock start) {
-    return new LoadedJoinBlock(start.config(), start.block(), start.source());
-  }
-}
+    implements JoinBlock {}

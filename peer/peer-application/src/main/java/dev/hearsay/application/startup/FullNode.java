@@ -8,7 +8,6 @@ import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.ChannelManager.ChannelInfo;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.LedgerPublisher;
-import dev.hearsay.application.commit.LoadedJoinBlock;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.delivery.SharedOrdererClient;
 import dev.hearsay.application.history.BatchMemory;
@@ -137,7 +136,7 @@ public final class FullNode implements ChannelHost, AutoCloseable {
   @InternalApi
   @Override
   public void join(JoinBlock start) {
-    JoinBlock loaded = LoadedJoinBlock.of(start);
+    JoinBlock loaded = channels.load(start);
     locked(() -> channels.add(loaded, attach(), startup.plan().canFetchFromOutside()));
   }
 

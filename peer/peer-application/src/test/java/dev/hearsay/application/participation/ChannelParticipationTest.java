@@ -104,7 +104,7 @@ class ChannelParticipationTest {
     directory.add(UNUSABLE);
     channels.joinAvailable(node);
 
-    directory.set(0, LoadedJoinBlock.of(UNUSABLE));
+    directory.set(0, new LoadedJoinBlock(UNUSABLE.config(), UNUSABLE.block(), UNUSABLE.source()));
 
     assertThat(channels.joinAvailable(node)).containsExactly("refused");
     assertThat(node.attempts).hasSize(2);

@@ -4,6 +4,7 @@ package dev.hearsay.application.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.commit.ChannelLifecycle;
+import dev.hearsay.application.commit.ChannelMemory;
 import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.commit.CommitPorts;
 import dev.hearsay.application.commit.Committer;
@@ -36,6 +37,7 @@ public abstract class ChannelFixture {
   protected final List<CommitListener> listeners = new ArrayList<>();
   protected final Semaphore backfillTurns = new Semaphore(1);
   protected BatchMemory batchMemory = new BatchMemory(Long.MAX_VALUE);
+  protected ChannelMemory memory = new ChannelMemory();
   protected FakeGossip gossip = newNode();
   protected BlockFormat format = Chain.FORMAT;
   protected Leadership leadership = Leadership.NONE;
@@ -68,7 +70,7 @@ public abstract class ChannelFixture {
     JoinBlock start = chain.joinBlock(number);
     var channel =
         new ChannelLifecycle(
-            start, Committer.open(start, ports(), warning -> {}), loop, loop, fatal::add);
+            start, Committer.open(start, ports(), memory, warning -> {}), loop, loop, fatal::add);
     attach(channel);
     return channel;
   }

@@ -133,6 +133,11 @@ public final class FakeGossip implements ChannelGossip {
     return config != null;
   }
 
+  /** Returns the configuration with which the node is in the channel. */
+  public ChannelConfig config() {
+    return Objects.requireNonNull(config);
+  }
+
   /** Returns the numbers of the blocks that other peers can get from this node. */
   public List<Long> served() {
     return LongStream.range(0, 100)
