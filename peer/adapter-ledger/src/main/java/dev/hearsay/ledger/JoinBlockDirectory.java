@@ -73,7 +73,8 @@ public final class JoinBlockDirectory implements JoinBlockSource {
       Path file, Function<Path, JoinBlock> reader, ChannelId channel, JoinBlock.Version version)
       implements JoinBlock {
 
-    private JoinBlock read() {
+    @Override
+    public JoinBlock parsed() {
       JoinBlock read = reader.apply(file);
       if (!read.channel().equals(channel) || !read.version().equals(version)) {
         throw new SetupException(file + ": the file changed while it was being read");
@@ -83,12 +84,12 @@ public final class JoinBlockDirectory implements JoinBlockSource {
 
     @Override
     public ChannelConfig config() {
-      return read().config();
+      return parsed().config();
     }
 
     @Override
     public Bytes block() {
-      return read().block();
+      return parsed().block();
     }
 
     @Override
