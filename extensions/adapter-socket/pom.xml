@@ -37,10 +37,6 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-platform</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
       <artifactId>gossip-testkit-contracts</artifactId>
       <scope>test</scope>
     </dependency>

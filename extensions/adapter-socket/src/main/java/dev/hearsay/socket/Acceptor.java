@@ -7,7 +7,6 @@ import dev.hearsay.domain.port.CommException;
 import dev.hearsay.domain.port.LinkInfo;
 import dev.hearsay.net.ConnectionLimiter;
 import dev.hearsay.net.RejectionListener;
-import dev.hearsay.platform.Deadline;
 import dev.hearsay.socket.StreamTransport.Connection;
 import dev.hearsay.socket.StreamTransport.Server;
 import dev.hearsay.wire.tls.FailureText;
@@ -215,6 +214,22 @@ final class Acceptor {
     closeServer();
     thread.interrupt();
     // The JDK does not free the port until the thread that is blocked in accept has returned.
-    Deadline.after(settings.closeTimeout).awaitEnd(thread);
+    awaitThread();
+  }
+
+  /** An interrupt does not cut the wait short, but remains set for the caller. */
+  private void awaitThread() {
+    long deadline = System.nanoTime() + settings.closeTimeout.toNanos();
+    boolean wasInterrupted = false;
+    while (thread.isAlive() && deadline - System.nanoTime() > 0) {
+      try {
+        thread.join(Duration.ofNanos(deadline - System.nanoTime()));
+      } catch (InterruptedException interrupted) {
+        wasInterrupted = true;
+      }
+    }
+    if (wasInterrupted) {
+      Thread.currentThread().interrupt();
+    }
   }
 }
