@@ -19,17 +19,27 @@ public final class CheckCommand {
       ./check 1                  checks all parts of exercise 1
       ./check 9.2 --run 3        repeats only one of the three runs of a part of exercise 9
       ./check --grade DIRECTORY  prints the marks of a submission
+      ./check --csv FILE --grade DIRECTORY...
+                                 writes one row of marks per submission, replacing FILE
+      ./check --exercises 1,4.2 --grade ...
+                                 grades only these exercises or parts
       """;
 
   private static final Pattern REPLAY = Pattern.compile("(9\\.\\d) --run ([1-3])");
 
   private CheckCommand() {}
 
-  /** The first argument is the project's directory, and the others come from the user. */
+  /**
+   * The first argument is the project's directory, and the others come from the user. {@link
+   * CheckLauncher} passes the user's arguments in an environment variable instead.
+   */
   public static void main(String[] args) {
     try {
-      System.exit(run(Path.of(args[0]), List.of(args).subList(1, args.length)));
-    } catch (IllegalArgumentException e) {
+      String lines = System.getenv(CheckLauncher.ARGUMENTS);
+      List<String> arguments =
+          lines == null ? List.of(args).subList(1, args.length) : lines.lines().toList();
+      System.exit(run(Path.of(args[0]), arguments));
+    } catch (IllegalArgumentException | IllegalStateException e) {
       System.err.println("check: " + e.getMessage());
     } catch (IOException | UncheckedIOException | InterruptedException e) {
       System.err.println("check: " + e);
@@ -46,8 +56,8 @@ public final class CheckCommand {
       System.out.print(USAGE);
       return 0;
     }
-    if (args.size() == 2 && args.getFirst().equals("--grade")) {
-      Grader.printMarks(project, Path.of(args.getLast()));
+    if (args.contains(GradeCommand.OPTION)) {
+      new GradeCommand(args).run(project);
       return 0;
     }
     Matcher replay = REPLAY.matcher(String.join(" ", args));
@@ -58,8 +68,7 @@ public final class CheckCommand {
     System.setProperty("check.project", project.toString());
     List<Part> parts = Part.select(project, name);
     if (parts.isEmpty()) {
-      throw new IllegalArgumentException(
-          "%s has no exercise or part '%s'. Usage:%n%s".formatted(Part.FILE, name, USAGE.strip()));
+      throw wrongUsage("%s has no exercise or part '%s'".formatted(Part.FILE, name));
     }
     PrintStream out = System.out;
     Checker checker = new Checker(project);
@@ -74,5 +83,9 @@ public final class CheckCommand {
       out.println("PASS " + part.name() + scope);
     }
     return 0;
+  }
+
+  static IllegalArgumentException wrongUsage(String problem) {
+    return new IllegalArgumentException("%s. Usage:%n%s".formatted(problem, USAGE.strip()));
   }
 }

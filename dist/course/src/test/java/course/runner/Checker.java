@@ -54,7 +54,7 @@ final class Checker {
     if (compiled.containsKey(part.testClass())) {
       return Optional.empty();
     }
-    Path classes = TemporaryDirectories.create();
+    Path classes = new TemporaryDirectory().path();
     List<String> options =
         List.of(
             "-g",
@@ -127,7 +127,7 @@ final class Checker {
   }
 
   /** Removes line breaks and control characters, and the middle of a long text. */
-  private static String oneLine(String text) {
+  static String oneLine(String text) {
     String line = text.replaceAll("[\\s\\p{Cc}]+", " ").strip();
     int half = MAX_REASON_LENGTH / 2;
     return line.length() <= MAX_REASON_LENGTH

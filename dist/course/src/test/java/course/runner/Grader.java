@@ -4,6 +4,7 @@ package course.runner;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.Writer;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -39,35 +40,68 @@ public final class Grader {
   /** A process may take this many times the timeout of a test, which does not cover its setup. */
   private static final long TIMEOUT_FACTOR = 10;
 
-  private Grader() {}
+  private final Path project;
+  private final List<Part> parts;
 
-  /** Prints one line for each part that has marks, and the total. */
-  static void printMarks(Path project, Path submission) throws IOException, InterruptedException {
+  /**
+   * The outcome of one part.
+   *
+   * @param verdict {@code PASS}, or {@code FAIL} with the reason
+   */
+  record Result(Part part, String verdict) {
+    boolean passed() {
+      return verdict.equals(PASS);
+    }
+
+    int marks() {
+      return passed() ? part.marks() : 0;
+    }
+  }
+
+  Grader(Path project, List<Part> parts) {
+    this.project = project;
+    this.parts = parts;
+    Runtime.getRuntime().addShutdownHook(new Thread(Grader::killChildProcesses));
+  }
+
+  /**
+   * Grades a submission, and prints one line for each part, and the total.
+   *
+   * @throws IllegalArgumentException if the directory is not a submission
+   * @throws IllegalStateException if this process is exiting, for example after Ctrl+C
+   */
+  List<Result> grade(Path submission, PrintStream out) throws IOException, InterruptedException {
     if (!Files.isDirectory(submission.resolve(SOURCES))) {
       throw new IllegalArgumentException(submission + " is not a submission: it has no " + SOURCES);
     }
-    Runtime.getRuntime().addShutdownHook(new Thread(Grader::killChildProcesses));
-    int earned = 0;
-    int possible = 0;
-    for (Part part : Part.in(project)) {
-      if (part.marks() > 0) {
-        String result = resultOf(part, combine(project, submission));
-        int marks = result.equals(PASS) ? part.marks() : 0;
-        System.out.printf("%-5s %s/%s  %s%n", part.name(), marks, part.marks(), result);
-        earned += marks;
-        possible += part.marks();
-      }
+    List<Result> results = new ArrayList<>();
+    for (Part part : parts) {
+      Result result = check(part, submission);
+      out.printf("%-5s %s/%s  %s%n", part.name(), result.marks(), part.marks(), result.verdict());
+      results.add(result);
     }
-    System.out.printf("Total %s/%s%n", earned, possible);
+    out.printf(
+        "Total %s/%s%n",
+        results.stream().mapToInt(Result::marks).sum(), parts.stream().mapToInt(Part::marks).sum());
+    return results;
+  }
+
+  private Result check(Part part, Path submission) throws IOException, InterruptedException {
+    TemporaryDirectory combined = new TemporaryDirectory();
+    try {
+      combine(submission, combined.path());
+      return new Result(part, verdictOf(part, combined.path()));
+    } finally {
+      // After Ctrl+C, this throws, so a check that was cut short is not blamed on the student.
+      combined.delete();
+    }
   }
 
   /** Creates a project with the student's sources and the instructor's checks. */
-  private static Path combine(Path project, Path submission) throws IOException {
-    Path combined = TemporaryDirectories.create();
+  private void combine(Path submission, Path combined) throws IOException {
     Files.copy(project.resolve(Part.FILE), combined.resolve(Part.FILE));
     copySources(project, combined, Grader::isGiven);
     copySources(submission, combined, file -> !isGiven(file));
-    return combined;
   }
 
   private static boolean isGiven(Path file) {
@@ -90,7 +124,8 @@ public final class Grader {
         && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS);
   }
 
-  private static String resultOf(Part part, Path project) throws IOException, InterruptedException {
+  private static String verdictOf(Part part, Path project)
+      throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
@@ -111,6 +146,8 @@ public final class Grader {
     long seconds = TIMEOUT_FACTOR * Integer.getInteger("check.seconds");
     if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
       killChildProcesses();
+      // Windows cannot delete the working directory of a running process.
+      process.waitFor();
       return "FAIL: timed out after " + seconds + " s";
     }
     Path file = project.resolve(RESULT);

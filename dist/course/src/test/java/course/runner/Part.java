@@ -36,9 +36,7 @@ record Part(String name, int marks, String testClass, String method) {
 
   /** Returns the part with this name, or all parts of the exercise with this number. */
   static List<Part> select(Path project, String name) throws IOException {
-    return in(project).stream()
-        .filter(part -> part.name.equals(name) || part.exercise().equals(name))
-        .toList();
+    return in(project).stream().filter(part -> part.belongsTo(name)).toList();
   }
 
   private static Part parse(String line) {
@@ -71,6 +69,11 @@ record Part(String name, int marks, String testClass, String method) {
   /** Returns the file of the test class, given the root of the test sources. */
   Path sourceIn(Path tests) {
     return tests.resolve(testClass.replace('.', '/') + ".java");
+  }
+
+  /** Returns whether the selection is this part's name or the number of its exercise. */
+  boolean belongsTo(String selection) {
+    return name.equals(selection) || exercise().equals(selection);
   }
 
   String exercise() {

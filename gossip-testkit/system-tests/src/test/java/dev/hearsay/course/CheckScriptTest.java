@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.fixtures.process.ChildProcess;
 import dev.hearsay.fixtures.process.CommandResult;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +23,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class CheckScriptTest {
   private static final String SOURCES = "src/main/java/course/";
+  private static final String CSV = "marks.csv";
+  private static final String SCHEME =
+      """
+      2.1 2 FailureDetectorTest#hang
+      3.1 4 EpidemicTest#missed
+      3.3 8 EpidemicTest#largeNetwork
+      """;
 
   @TempDir private Path directory;
 
@@ -52,6 +61,26 @@ class CheckScriptTest {
         ChildProcess.jvm(launcher.toString(), project.directory().toString(), "3.1").run();
 
     assertThat(reasonOf(result)).isEqualTo(reasonOf(project.check("3.1")));
+  }
+
+  @Test
+  void launcherOfTheWindowsScriptExpandsWildcards() throws IOException {
+    CourseProject project =
+        CourseProject.unsolved(directory)
+            .write("class/b/course/notes.txt", "")
+            .write("class/a/course/notes.txt", "")
+            .write("class/c/notes.txt", "");
+
+    ChildProcess.jvm("src/test/java/course/runner/CheckLauncher.java")
+        .arguments(project.directory().toString(), "--csv", CSV, "--grade", "class/*/course", "x*")
+        .directory(project.directory())
+        .run()
+        .expectSuccess();
+
+    assertThat(Files.readAllLines(project.file(CSV)))
+        .map(row -> row.substring(0, row.indexOf(',')).replace('\\', '/'))
+        .endsWith("\"class/a/course\"", "\"class/b/course\"", "\"x*\"")
+        .hasSize(4);
   }
 
   @Test
@@ -134,6 +163,92 @@ class CheckScriptTest {
             3.3   0/8  FAIL: org.opentest4j.TestAbortedException: Total 15/15 (at Epidemic.java:33)
             Total 4/15
             """);
+  }
+
+  @Test
+  void classGetsOneRowPerSubmissionWhateverIsBroken() throws IOException {
+    CourseProject instructor = CourseProject.unsolved(directory).write("checks.txt", SCHEME);
+    Files.move(CourseProject.solved(directory).directory(), instructor.file("-Doe, J"));
+    Files.move(
+        CourseProject.solved(directory)
+            .edit(SOURCES, "return share;", "System.exit(0); return share;")
+            .directory(),
+        instructor.file("exits"));
+
+    CommandResult result =
+        instructor
+            .script("--grade", "gone", "exits", "-Doe, J", "--csv", CSV, "--exercises", "3.3,2")
+            .separateErrors()
+            .run();
+
+    assertThat(result.expectSuccess()).isEmpty();
+    assertThat(result.err()).contains("[2/3] exits", "Total 10/10", "Graded 2 of 3 submissions");
+    assertThat(Files.readString(instructor.file(CSV)))
+        .isEqualTo(
+            """
+            \uFEFFSubmission,Exercise 2 (out of 2),Exercise 3 (out of 8),Total (out of 10),Reasons\r
+            "gone",,,,"Not graded: gone is not a submission: it has no src/main/java"\r
+            "exits",2,0,2,"3.3 FAIL: Epidemic.java: do not use System.exit"\r
+            "'-Doe, J",2,8,10,""\r
+            """);
+  }
+
+  @Test
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "Windows forbids some of the names")
+  void namesStayTextInASpreadsheet() throws IOException {
+    CourseProject project = CourseProject.unsolved(directory);
+    // The shell supplies the non-ASCII name, because this JVM may have no locale.
+    String command = "./check --csv " + CSV + " --grade \"$@\" $'Zo\\xc3\\xab'";
+    List<String> evaluated =
+        List.of("=1+1", "+a", "-a", "@a", "\t=a", "'a", "007", "1e5", "3-4", "jan2", "TRUE");
+
+    ChildProcess.of("bash", "-c", command, "bash", "a \"b\",\nc", "class/17")
+        .arguments(evaluated)
+        .directory(project.directory())
+        .environment(Map.of("JAVA_HOME", System.getProperty("java.home"), "LC_ALL", "C"))
+        .run()
+        .expectSuccess();
+
+    assertThat(Files.readString(project.file(CSV)))
+        .contains("\r\n\"a \"\"b\"\",\nc\",", "\r\n\"class/17\",", "\r\n\"Zo\u00eb\",")
+        .contains(evaluated.stream().map(name -> "\r\n\"'" + name + "\",").toList());
+  }
+
+  @Test
+  void mistakeInTheCommandStopsGradingBeforeItErasesEarlierMarks() throws IOException {
+    CourseProject project = CourseProject.unsolved(directory).write(CSV, "earlier marks");
+
+    assertCannotRun(project.script("--grade", ".", "--csv", CSV, "--exercises", "1,11"), "'11'");
+    assertCannotRun(project.script("--grade", ".", "--csv", CSV, "--only", "1"), "'--only'");
+    assertCannotRun(project.script("--grade", "--csv", CSV), "needs a directory");
+    assertCannotRun(project.script("--csv", "--grade", "."), "--csv needs exactly one value");
+    assertCannotRun(project.script("--grade", ".", "."), "add --csv FILE");
+    CommandResult unwritable = project.script("--grade", ".", "--csv", "gone/" + CSV).run();
+
+    assertThat(unwritable.exitCode()).isEqualTo(2);
+    assertThat(unwritable.out()).contains("cannot write the CSV file").doesNotContain("[1/1]");
+    assertThat(project.file(CSV)).hasContent("earlier marks");
+  }
+
+  @Test
+  @EnabledOnOs(
+      value = {OS.LINUX, OS.MAC},
+      disabledReason = "needs signals")
+  void interruptedGradingKeepsOnlyTheFinishedRows() throws IOException {
+    CourseProject project =
+        CourseProject.unsolved(directory)
+            .write("checks.txt", "3.1 4 EpidemicTest#missed")
+            .edit(SOURCES + "Epidemic.java", "return 0;", "while (true) {}");
+
+    try (ChildProcess check = project.script("--csv", CSV, "--grade", "gone", ".", "x").start()) {
+      check.awaitOutput("[2/3]");
+      check.signal("TERM");
+      assertThat(check.awaitExit()).isNotZero();
+    }
+
+    assertThat(Files.readAllLines(project.file(CSV))).hasSize(2).last().asString().contains("gone");
   }
 
   @Test
