@@ -237,17 +237,16 @@ class CheckScriptTest {
       value = {OS.LINUX, OS.MAC},
       disabledReason = "needs signals")
   void interruptedGradingKeepsOnlyTheFinishedRows() throws IOException {
+    // The submission sends the signal, so that it arrives in the middle of a check.
+    String interrupt = "ProcessHandle.current().parent().get().destroy(); while (true) {}";
     CourseProject project =
         CourseProject.unsolved(directory)
             .write("checks.txt", "3.1 4 EpidemicTest#missed")
-            .edit(SOURCES + "Epidemic.java", "return 0;", "while (true) {}");
+            .edit(SOURCES + "Epidemic.java", "return 0;", interrupt);
 
-    try (ChildProcess check = project.script("--csv", CSV, "--grade", "gone", ".", "x").start()) {
-      check.awaitOutput("[2/3]");
-      check.signal("TERM");
-      assertThat(check.awaitExit()).isNotZero();
-    }
+    CommandResult result = project.script("--csv", CSV, "--grade", "gone", ".", "x").run();
 
+    assertThat(result.exitCode()).isEqualTo(143);
     assertThat(Files.readAllLines(project.file(CSV))).hasSize(2).last().asString().contains("gone");
   }
 
