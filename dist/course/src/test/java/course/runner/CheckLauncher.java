@@ -5,13 +5,11 @@ package course.runner;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.Charset;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
@@ -62,39 +60,10 @@ public final class CheckLauncher {
             "course.runner.CheckCommand",
             project.toString());
     // PowerShell completes a directory as "my course\", which Windows reads as ending in a quote.
-    Stream<String> unquoted = arguments.stream().map(argument -> argument.replace("\"", ""));
-    java.environment()
-        .put(ARGUMENTS, unquoted.flatMap(CheckLauncher::expand).collect(Collectors.joining("\n")));
+    java.environment().put(ARGUMENTS, String.join("\n", arguments).replace("\"", ""));
     List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
         .forEach(java.environment()::remove);
     return java.inheritIO().start().waitFor();
-  }
-
-  /** Expands each {@code *} in a path as bash does, because the shells of Windows do not. */
-  private static Stream<String> expand(String argument) {
-    List<String> paths = argument.contains("*") ? matches(new File(argument)) : List.of();
-    return paths.isEmpty() ? Stream.of(argument) : paths.stream();
-  }
-
-  private static List<String> matches(File pattern) {
-    if (!pattern.getPath().contains("*")) {
-      return pattern.exists() ? List.of(pattern.getPath()) : List.of();
-    }
-    File parent = pattern.getParentFile();
-    List<String> paths = new ArrayList<>();
-    for (String directory : parent == null ? List.of("") : matches(parent)) {
-      String[] names = new File(directory).getAbsoluteFile().list();
-      Stream.of(names == null ? new String[0] : names)
-          .filter(name -> !name.startsWith(".") && matches(name, pattern.getName()))
-          .sorted()
-          .forEach(name -> paths.add(Path.of(directory, name).toString()));
-    }
-    return paths;
-  }
-
-  private static boolean matches(String name, String pattern) {
-    String glob = pattern.replaceAll("[\\[{]", "\\\\$0");
-    return FileSystems.getDefault().getPathMatcher("glob:" + glob).matches(Path.of(name));
   }
 
   private String libraries() throws IOException, InterruptedException {

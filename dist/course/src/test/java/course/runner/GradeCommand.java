@@ -2,10 +2,12 @@
 package course.runner;
 
 import course.runner.Grader.Result;
+import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +16,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The command {@code check --grade}, for one submission or for a class. */
 final class GradeCommand {
@@ -39,7 +42,7 @@ final class GradeCommand {
         if (argument.startsWith("--") && !Files.exists(Path.of(argument))) {
           throw CheckCommand.wrongUsage("unknown option '" + argument + "'");
         }
-        submissions.add(argument);
+        submissions.addAll(args.contains(CSV) ? expand(argument) : List.of(argument));
       }
     }
     if (submissions.isEmpty()) {
@@ -48,6 +51,34 @@ final class GradeCommand {
     if (submissions.size() > 1 && !options.containsKey(CSV)) {
       throw CheckCommand.wrongUsage("to grade several directories, add " + CSV + " FILE");
     }
+  }
+
+  /** Expands each {@code *} in a path as bash does, because the shells of Windows do not. */
+  private static List<String> expand(String argument) {
+    File file = new File(argument);
+    List<String> paths = file.exists() ? List.of() : matches(file);
+    return paths.isEmpty() ? List.of(argument) : paths;
+  }
+
+  private static List<String> matches(File pattern) {
+    if (!pattern.getPath().contains("*")) {
+      return pattern.exists() ? List.of(pattern.getPath()) : List.of();
+    }
+    File parent = pattern.getParentFile();
+    List<String> paths = new ArrayList<>();
+    for (String directory : parent == null ? List.of("") : matches(parent)) {
+      String[] names = new File(directory).getAbsoluteFile().list();
+      Stream.of(names == null ? new String[0] : names)
+          .filter(name -> !name.startsWith(".") && matches(name, pattern.getName()))
+          .sorted()
+          .forEach(name -> paths.add(Path.of(directory, name).toString()));
+    }
+    return paths;
+  }
+
+  private static boolean matches(String name, String pattern) {
+    String glob = pattern.replaceAll("[\\[{?\\\\]", "\\\\$0");
+    return FileSystems.getDefault().getPathMatcher("glob:" + glob).matches(Path.of(name));
   }
 
   void run(Path project) throws IOException, InterruptedException {

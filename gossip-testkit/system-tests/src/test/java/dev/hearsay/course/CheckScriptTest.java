@@ -64,7 +64,7 @@ class CheckScriptTest {
   }
 
   @Test
-  void launcherOfTheWindowsScriptExpandsWildcards() throws IOException {
+  void wildcardsWorkWithoutAShell() throws IOException {
     CourseProject project =
         CourseProject.unsolved(directory)
             .write("class/b/course/notes.txt", "")
