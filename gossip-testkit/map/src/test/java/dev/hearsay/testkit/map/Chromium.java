@@ -44,7 +44,22 @@ public final class Chromium implements AutoCloseable {
 
   /** Without them, a key does not do what the browser itself does at it. */
   private static final Map<String, Integer> KEY_CODES =
-      Map.of("Tab", 9, "Enter", 13, "Escape", 27, "ArrowLeft", 37, "ArrowRight", 39);
+      Map.ofEntries(
+          Map.entry("Tab", 9),
+          Map.entry("Enter", 13),
+          Map.entry("Escape", 27),
+          Map.entry(" ", 32),
+          Map.entry("PageUp", 33),
+          Map.entry("PageDown", 34),
+          Map.entry("End", 35),
+          Map.entry("Home", 36),
+          Map.entry("ArrowLeft", 37),
+          Map.entry("ArrowUp", 38),
+          Map.entry("ArrowRight", 39),
+          Map.entry("ArrowDown", 40));
+
+  private static final String SHIFT = "Shift+";
+  private static final int SHIFT_MODIFIER = 8;
 
   private final ChildProcess process;
   private final Path profile;
@@ -95,6 +110,8 @@ public final class Chromium implements AutoCloseable {
     call("Runtime.enable", Map.of());
     call("Network.enable", Map.of());
     call("Log.enable", Map.of());
+    // Otherwise, the page loses the focus when Tab moves past its last control.
+    call("Emulation.setFocusEmulationEnabled", Map.of("enabled", true));
     resize(1280, 800);
   }
 
@@ -226,15 +243,32 @@ public final class Chromium implements AutoCloseable {
     await().atMost(TIMEOUT).untilAsserted(() -> assertThat(text(id)).as("#" + id).contains(text));
   }
 
-  /** Presses a key, such as {@code Enter}, in the element that has the focus. */
-  public void press(String key) {
-    int code = KEY_CODES.getOrDefault(key, 0);
-    String text = key.equals("Enter") ? "\r" : "";
+  /**
+   * Presses a key in the element that has the focus, with the browser's default action.
+   *
+   * @param keys a value of {@code KeyboardEvent.key}, such as {@code "Enter"} or {@code " "},
+   *     optionally after {@code Shift+}
+   */
+  public void press(String keys) {
+    boolean shift = keys.startsWith(SHIFT);
+    String key = shift ? keys.substring(SHIFT.length()) : keys;
+    String text = key.equals("Enter") ? "\r" : key.length() == 1 ? key : "";
     for (String type : List.of("keyDown", "keyUp")) {
       call(
           "Input.dispatchKeyEvent",
           Map.of(
-              "type", type, "key", key, "code", key, "windowsVirtualKeyCode", code, "text", text));
+              "type",
+              type,
+              "key",
+              key,
+              "code",
+              key.equals(" ") ? "Space" : key,
+              "windowsVirtualKeyCode",
+              KEY_CODES.getOrDefault(key, 0),
+              "modifiers",
+              shift ? SHIFT_MODIFIER : 0,
+              "text",
+              text));
     }
   }
 
