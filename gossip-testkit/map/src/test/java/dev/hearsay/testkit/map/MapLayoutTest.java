@@ -98,4 +98,44 @@ class MapLayoutTest {
         .isEqualTo(
             List.of(true, true, true, true, true, true, true, true, "peer0.org1", "peer1.org1"));
   }
+
+  /** Evaluates an expression with {@code draw}, which draws named nodes on a new canvas. */
+  private static @Nullable Object withDrawing(String expression) {
+    return page.evaluate(
+        """
+        (async () => {
+          const { Picture } = await import('/map/picture.js');
+          const { stateOf } = await import('/map/state.js');
+          const { Spread } = await import('/map/spread.js');
+          const draw = (names, style) => {
+            const canvas = document.body.appendChild(document.createElement('canvas'));
+            canvas.style = `position: fixed; ${style}`;
+            const picture = new Picture(canvas);
+            const { context } = picture.pen;
+            const labels = [];
+            context.fillText = (text) => text && labels.push({ text, scale: context.getTransform().a });
+            const nodes = names.map((name, i) => ({ id: `${i}`, name, organization: /org\\d+/.exec(name)[0] }));
+            picture.draw({ state: stateOf({ nodes, views: [] }), spread: new Spread(), faulty: new Set(),
+                notes: new Map(nodes.map(({ id }) => [id, []])), noteLines: 2 });
+            canvas.remove();
+            return { picture, labels };
+          };
+          return %s;
+        })()
+        """
+            .formatted(expression));
+  }
+
+  @Test
+  void labelsAndThePlacesOfNodesScaleWithTheFontSizeOfTheCanvas() {
+    assertThat(
+            withDrawing(
+                """
+                ['width: 400px; height: 300px', 'width: 800px; height: 600px; font-size: 24px'].map((style, i) => {
+                  const { picture, labels } = draw(['org1-peer0'], style);
+                  return `${labels[0].scale}, node ${picture.nodeAt(200 * (i + 1), 76 * (i + 1))}`;
+                })
+                """))
+        .isEqualTo(List.of("1, node 0", "2, node 0"));
+  }
 }

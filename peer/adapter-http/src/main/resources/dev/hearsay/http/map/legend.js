@@ -80,7 +80,8 @@ export function showLegend(list, symbols, words) {
       symbols.has(name) ? [entry.body ? withBody(entry) : entry] : [],
     ),
   ];
-  const key = JSON.stringify([entries.map(({ text }) => text(words)), getComputedStyle(list).color]);
+  const { color, fontSize } = getComputedStyle(list);
+  const key = JSON.stringify([entries.map(({ text }) => text(words)), color, fontSize]);
   if (list.dataset.shown === key) {
     return;
   }
@@ -89,10 +90,11 @@ export function showLegend(list, symbols, words) {
   for (const { width, draw, text } of entries) {
     const canvas = document.createElement("canvas");
     canvas.ariaHidden = true;
-    canvas.style.width = `${width}px`;
     list.appendChild(document.createElement("li")).append(canvas, text(words));
     const pen = new Pen(canvas);
     pen.clear(width, HEIGHT);
+    canvas.style.width = `${width * pen.zoom}px`;
+    canvas.style.height = `${HEIGHT * pen.zoom}px`;
     draw(pen);
   }
 }

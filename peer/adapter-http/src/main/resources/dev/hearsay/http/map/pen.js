@@ -1,8 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** Draws on a canvas in CSS pixels. Colors are the names of CSS custom properties, such as "--ink". */
+const TEXT_SIZE = 12;
+
+/**
+ * Draws on a canvas. Colors are the names of CSS custom properties, such as "--ink". Lengths are in units of 1/12 of the
+ * canvas's CSS font size, so a page enlarges a drawing and its text by setting that size. By default, a unit is a pixel.
+ */
 export class Pen {
   context;
+  /** The CSS pixels per unit, and the size of the canvas in units, as of the last call of clear. */
+  zoom = 1;
+  width;
+  height;
   #canvas;
   #style;
   #colours = new Map();
@@ -12,9 +21,13 @@ export class Pen {
     this.context = canvas.getContext("2d");
   }
 
-  /** Erases the canvas, and adapts to changes in its size and in the page's colors. */
-  clear(width = this.#canvas.clientWidth, height = this.#canvas.clientHeight) {
-    const scale = window.devicePixelRatio;
+  /** Erases the canvas, and adapts to changes in its size, its font, and the page's colors. */
+  clear(width, height) {
+    this.#style = getComputedStyle(this.#canvas);
+    this.zoom = parseFloat(this.#style.fontSize) / TEXT_SIZE;
+    width ??= this.#canvas.clientWidth / this.zoom;
+    height ??= this.#canvas.clientHeight / this.zoom;
+    const scale = window.devicePixelRatio * this.zoom;
     if (this.#canvas.width !== Math.round(width * scale) || this.#canvas.height !== Math.round(height * scale)) {
       this.#canvas.width = Math.round(width * scale);
       this.#canvas.height = Math.round(height * scale);
@@ -22,9 +35,14 @@ export class Pen {
     this.context.setTransform(scale, 0, 0, scale, 0, 0);
     this.context.clearRect(0, 0, width, height);
     this.context.lineJoin = "round";
-    this.#style = getComputedStyle(this.#canvas);
     this.#colours.clear();
     this.width = width;
+    this.height = height;
+  }
+
+  /** Converts a position on the canvas in CSS pixels, such as the pointer's, to units. */
+  pointAt(x, y) {
+    return { x: x / this.zoom, y: y / this.zoom };
   }
 
   #colour(name) {
@@ -63,7 +81,7 @@ export class Pen {
   }
 
   /** Draws a line of text. A halo in the background color keeps the text readable on top of lines. */
-  text(text, { x, y }, colour, { align = "center", size = 12, isBold = false, hasHalo = true, maxWidth } = {}) {
+  text(text, { x, y }, colour, { align = "center", size = TEXT_SIZE, isBold = false, hasHalo = true, maxWidth } = {}) {
     const { context } = this;
     this.#setFont(size, isBold);
     context.textAlign = align;
@@ -79,7 +97,7 @@ export class Pen {
   }
 
   widthOf(text, isBold = false) {
-    this.#setFont(12, isBold);
+    this.#setFont(TEXT_SIZE, isBold);
     return this.context.measureText(text).width;
   }
 

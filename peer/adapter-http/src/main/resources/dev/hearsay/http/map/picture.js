@@ -21,14 +21,12 @@ export class Picture {
   pen;
   /** The names of the legend entries (see legend.js) that the last drawing needs. */
   symbols = new Set();
-  #canvas;
   #layout = { places: new Map() };
   #arranged;
   /** The label of each node, by node ID. */
   #labels = new Map();
 
   constructor(canvas) {
-    this.#canvas = canvas;
     this.pen = new Pen(canvas);
   }
 
@@ -37,15 +35,15 @@ export class Picture {
     return [...this.#layout.places.keys()];
   }
 
-  /** The radius of the nodes in pixels. */
+  /** The radius of the nodes in the pen's units. */
   get radius() {
     return this.#layout.radius;
   }
 
-  /** Returns the distance from a point to the center of a node. */
+  /** Returns the distance, in the pen's units, from a position in CSS pixels to the center of a node. */
   distanceTo(id, x, y) {
     const place = this.#layout.places.get(id);
-    return place ? distance(place, { x, y }) : Infinity;
+    return place ? distance(place, this.pen.pointAt(x, y)) : Infinity;
   }
 
   nodeAt(x, y) {
@@ -99,7 +97,7 @@ export class Picture {
 
   /** Lays out the nodes if they or the canvas have changed. Abbreviates their names if the full names do not fit. */
   #arrange({ state, noteLines = 1 }) {
-    const { clientWidth: width, clientHeight: height } = this.#canvas;
+    const { width, height } = this.pen;
     const nodes = [...state.nodes.values()].map((node) => ({ ...node, name: nameOf(state, node.id) }));
     const arranged = JSON.stringify([width, height, nodes, noteLines]);
     if (arranged === this.#arranged) {
