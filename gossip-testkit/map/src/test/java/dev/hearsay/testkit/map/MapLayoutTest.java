@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @WithChromium
 class MapLayoutTest {
@@ -137,5 +139,37 @@ class MapLayoutTest {
                 })
                 """))
         .isEqualTo(List.of("1, node 0", "2, node 0"));
+  }
+
+  /** The sizes are those of two maps side by side on a projector. */
+  @ParameterizedTest
+  @CsvSource({
+    "1, 338, p0 p1 p2 p3 p4 p5 p6 p7",
+    "1, 210, p0 p1 p2 p3 p4 p5 p6 p7",
+    "2, 210, o1-p0 o1-p1 o1-p2 o1-p3 o2-p0 o2-p1 o2-p2 o2-p3"
+  })
+  void smallMapsHaveShortNamesThatDifferAcrossOrganizations(int orgs, int height, String labels) {
+    assertThat(
+            withDrawing(
+                """
+                draw([...Array(8).keys()].map((i) => `org${1 + i %% %d}-peer${Math.floor(i / %d)}`),
+                    'width: 292px; height: %dpx').labels.map(({ text }) => text).join(' ')
+                """
+                    .formatted(orgs, orgs, height)))
+        .isEqualTo(labels);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "peer0.sales.example.com peer0.supply.example.com peer10.sales.example.com, p0.sa p0.su p10.sa",
+    "org1-peer0, org1-peer0",
+    "a a-a, a a-a"
+  })
+  void initialsAreAsLongAsNeededToTellNodesApart(String names, String labels) {
+    assertThat(
+            page.evaluate(
+                "import('/map/names.js').then(({ initials }) => initials('%s'.split(' ')).join(' '))"
+                    .formatted(names)))
+        .isEqualTo(labels);
   }
 }

@@ -8,6 +8,7 @@
 export const LINE = 15;
 const MIN_LINES = 2;
 const MIN_LABEL_WIDTH = 70;
+const MIN_REMARK_WIDTH = 52;
 const MAX_REMARK_WIDTH = 125;
 const MAX_ASPECT = 1.5;
 const MAX_NARROW_ASPECT = 2.2;
@@ -15,7 +16,7 @@ const MAX_NARROW_ASPECT = 2.2;
 /** A label that leans outward begins this far inside its node's center. */
 const INSET = 12;
 
-/** Up to this many nodes keep their labels even if that makes the ellipse narrow. */
+/** Up to this many nodes keep upright labels even if that makes the ellipse narrow, or leaves no room for remarks. */
 const FEW = 10;
 
 /** On a map that is narrower than this, labels at the sides would leave little room for the links. */
@@ -23,12 +24,16 @@ const NARROW = 560;
 const SAMPLES = 720;
 const byName = new Intl.Collator("en", { numeric: true }).compare;
 
+/** A remark below a name needs room even if the name is short. */
+const minLabelWidth = (lines) => (lines > 1 ? MIN_LABEL_WIDTH : 0);
+
 /**
  * Computes the positions of all nodes.
  *
  * @param nodes a list of {id, name, organization}, where name is the label to display
  * @param widthOf returns the width of a string in pixels
- * @param lines the number of lines that each label should have. The result has fewer if they do not fit.
+ * @param lines the number of lines that each label should have. The result has fewer if they do not fit. With 1, no room
+ *     is kept for remarks.
  * @return {centre, radius, labels, lines, places: ID -> {x, y, normal, lean}}, with places in order around the ellipse.
  *     normal points from a node toward its label. lean is -1 or 1 if a label above or below its node extends to the left
  *     or the right, away from the arrows. labels is "beside" (horizontal), "turned" (rotated), or "none".
@@ -38,6 +43,7 @@ export function layout(nodes, width, height, widthOf, lines = MIN_LINES) {
     (a, b) => byName(a.organization ?? "", b.organization ?? "") || byName(a.name, b.name) || byName(a.id, b.id),
   );
   const longest = Math.max(0, ...ordered.map((node) => widthOf(node.name)));
+  const minLines = Math.min(lines, MIN_LINES);
   const centre = { x: width / 2, y: height / 2 };
   const maxAspect = width < NARROW ? MAX_NARROW_ASPECT : MAX_ASPECT;
   const ring = (labels, marginX, marginY) => {
@@ -46,8 +52,8 @@ export function layout(nodes, width, height, widthOf, lines = MIN_LINES) {
     const { spacing, places } = around(ordered, centre, radii);
     return { centre, labels, places, spacing, radius: Math.max(3, Math.min(17, spacing * 0.36, radii.x / 4)) };
   };
-  for (let count = lines; count >= MIN_LINES && width < NARROW; count--) {
-    const stacked = ring("beside", Math.max(longest, MIN_LABEL_WIDTH) + 2, count * LINE + 31);
+  for (let count = lines; count >= minLines && width < NARROW; count--) {
+    const stacked = ring("beside", Math.max(longest, minLabelWidth(count)) + 2, count * LINE + 31);
     for (const place of stacked.places.values()) {
       place.normal = { x: 0, y: place.y < centre.y - stacked.radius ? -1 : 1 };
       place.lean = Math.abs(place.x - centre.x) > stacked.radius ? Math.sign(place.x - centre.x) : 0;
@@ -56,16 +62,17 @@ export function layout(nodes, width, height, widthOf, lines = MIN_LINES) {
       return { ...stacked, lines: count };
     }
   }
-  const remarkWidth = Math.min(MAX_REMARK_WIDTH, (width - NARROW) / 2);
+  const remarkWidth = lines > 1 ? Math.max(MIN_REMARK_WIDTH, Math.min(MAX_REMARK_WIDTH, (width - NARROW) / 2)) : 0;
   const hasRoomBeside = centre.x - longest - 35 >= (ordered.length > FEW ? 100 : 60);
-  for (let count = lines; count >= MIN_LINES && hasRoomBeside; count--) {
+  for (let count = lines; count >= minLines && hasRoomBeside; count--) {
     const beside = ring("beside", Math.max(longest, remarkWidth) + 35, count * LINE + 31);
     if (!overlap(ordered, beside, widthOf, count)) {
       return { ...beside, lines: count };
     }
   }
   const turned = ring("turned", longest + 24, longest + 24);
-  return turned.spacing >= 11 && centre.x - longest - 24 >= 100 ? turned : ring("none", 40, 40);
+  const hasRoomTurned = turned.spacing >= 11 && centre.x - longest - 24 >= 100;
+  return hasRoomTurned && (ordered.length > FEW || lines === 1) ? turned : ring("none", 40, 40);
 }
 
 /** Spaces nodes evenly around an ellipse, leaving one empty slot between organizations. */
@@ -116,7 +123,7 @@ export function labelBox(place, radius, textWidth, lines = MIN_LINES) {
 /** Whether any label touches another label or a node. */
 function overlap(ordered, { places, radius }, widthOf, lines) {
   const boxes = ordered.map(({ id, name }) =>
-    labelBox(places.get(id), radius, Math.max(MIN_LABEL_WIDTH, widthOf(name)), lines),
+    labelBox(places.get(id), radius, Math.max(minLabelWidth(lines), widthOf(name)), lines),
   );
   const nodes = [...places.values()].map(({ x, y }) => ({
     left: x - radius,

@@ -4,7 +4,7 @@ import { arrowsOf, looksOf, remarksOf, sourceOf } from "./appearance.js";
 import { drawArrow, inDrawingOrder } from "./arrows.js";
 import { LINE, bend, between, distance, labelBox, layout, pointOn } from "./layout.js";
 import { drawNode } from "./looks.js";
-import { shortNames } from "./names.js";
+import { initials, shortNames } from "./names.js";
 import { Pen, polyline, rectangle } from "./pen.js";
 import { linkedPairs, nameOf } from "./state.js";
 import { drawPartition } from "./walls.js";
@@ -95,7 +95,10 @@ export class Picture {
     this.#layout.places.forEach((place, id) => this.#drawLabel(scene, id, place));
   }
 
-  /** Lays out the nodes if they or the canvas have changed. Abbreviates their names if the full names do not fit. */
+  /**
+   * Lays out the nodes if they or the canvas have changed. If the labels do not fit, abbreviates the names,
+   * and as a last resort leaves out the remarks.
+   */
   #arrange({ state, noteLines = 1 }) {
     const { width, height } = this.pen;
     const nodes = [...state.nodes.values()].map((node) => ({ ...node, name: nameOf(state, node.id) }));
@@ -105,11 +108,16 @@ export class Picture {
     }
     this.#arranged = arranged;
     const names = nodes.map((node) => node.name);
-    for (const limit of NAME_LIMITS) {
-      const labels = shortNames(names, limit);
+    const shortest = initials(names);
+    const choices = [
+      ...NAME_LIMITS.map((limit) => [shortNames(names, limit), 1 + noteLines]),
+      [shortest, 1 + noteLines],
+      [shortest, 1],
+    ];
+    for (const [labels, lines] of choices) {
       const labelled = nodes.map((node, i) => ({ ...node, name: labels[i] }));
       this.#labels = new Map(labelled.map((node) => [node.id, node.name]));
-      this.#layout = layout(labelled, width, height, (text) => this.pen.widthOf(text), 1 + noteLines);
+      this.#layout = layout(labelled, width, height, (text) => this.pen.widthOf(text), lines);
       if (this.#layout.labels !== "none") {
         return;
       }
