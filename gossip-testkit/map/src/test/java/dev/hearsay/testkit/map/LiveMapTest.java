@@ -62,9 +62,17 @@ class LiveMapTest {
   }
 
   private String stateOf(int node) {
+    return cell(node, 1);
+  }
+
+  private String cell(int node, int column) {
     return String.valueOf(
         page.evaluate(
-            "document.querySelector('tr[data-id=\"" + id(node) + "\"]').cells[1].innerText"));
+            "document.querySelector('tr[data-id=\""
+                + id(node)
+                + "\"]').cells["
+                + column
+                + "].innerText"));
   }
 
   @Test
@@ -181,6 +189,28 @@ class LiveMapTest {
 
     page.awaitText("block", "Block 5 of mychannel: 6 of 6 nodes have it, the slowest after 15 ms");
     assertThat(page.text("nodes")).contains("peer0.org2\trunning\t6\t+3 ms");
+  }
+
+  @Test
+  void theTableSaysWhoSentABlockAndWhetherItWasPulled() {
+    for (var route : Map.of(1, "pushed", 2, "pulled").entrySet()) {
+      Map<String, Object> block =
+          Map.of(
+              "channel",
+              SampleNetwork.CHANNEL,
+              "block",
+              5,
+              "from",
+              id(0),
+              "route",
+              route.getValue());
+      server.send(network.event(route.getKey(), "block", block));
+    }
+
+    page.awaitText("block", "2 of 6");
+    assertThat(cell(1, 3)).isEqualTo("from peer0.org1");
+    assertThat(cell(2, 3)).isEqualTo("pulled from peer0.org1");
+    assertThat(cell(3, 3)).isEmpty();
   }
 
   @Test

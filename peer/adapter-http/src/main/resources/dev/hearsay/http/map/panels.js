@@ -111,7 +111,9 @@ function showTable(scene, order, onChosen) {
     setText(row.cells[1], stateText(state, observer, id, seen) + role);
     row.cells[1].className = ["dead", "stopped"].includes(seen) ? "dead" : "";
     setText(row.cells[2], heightText(view?.heights.get(channel)) ?? "");
-    setText(row.cells[3], arrivalText(state, spread.block, id));
+    showItems(row.cells[3], [arrivalText(state, spread.block, id), senderText(state, spread.block, id)], (text, i) =>
+      i === 0 || !text ? text : element("div", nameElement(text)),
+    );
     setText(row.cells[4], view ? new Set(view.links.values()).size : "");
   }
 }
@@ -121,6 +123,12 @@ export function setText(element, value) {
   if (element.textContent !== String(value)) {
     element.textContent = value;
   }
+}
+
+/** Says what the arrow to a node shows, such as "pulled from org1-peer2". */
+function senderText(state, block, id) {
+  const { from, route } = block?.arrivals.get(id) ?? {};
+  return state.nodes.has(from) ? `${route === "pulled" ? "pulled from" : "from"} ${nameOf(state, from)}` : "";
 }
 
 function stateText(state, observer, id, seen) {
