@@ -37,7 +37,8 @@ export class Chooser {
   }
 
   #press(event) {
-    if (this.#scene.state && this.#keys[event.key]) {
+    const isShortcut = event.altKey || event.ctrlKey || event.metaKey;
+    if (this.#scene.state && this.#keys[event.key] && !isShortcut) {
       event.preventDefault();
       const { order } = this.#picture;
       this.#keys[event.key](order, order.indexOf(this.#scene.focused));

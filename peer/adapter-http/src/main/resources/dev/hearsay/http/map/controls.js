@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
+import { setText } from "./panels.js";
 import { nameOf } from "./state.js";
 
 const MAX_ROWS = 5;
@@ -7,6 +8,7 @@ const MAX_FRAME_MILLIS = 500;
 const $ = (id) => document.getElementById(id);
 const words = (name) => name.toLowerCase().replaceAll("_", " ");
 const seconds = (millis) => `${(millis / 1000).toFixed(2)} s`;
+const periodText = ({ name, millis, until }) => `${words(name)}, ${seconds(millis)} to ${seconds(until)}`;
 
 /** Plays a simulation forward or backward, at any speed and from any point in time. */
 export class Controls {
@@ -26,6 +28,7 @@ export class Controls {
     $("timeline").hidden = false;
     $("time").max = end;
     this.#showFaults();
+    this.#listFaults();
     $("time").oninput = () => this.#seek($("time").valueAsNumber);
     $("forwards").onclick = () => this.play(this.#direction === 1 ? 0 : 1);
     $("backwards").onclick = () => this.play(this.#direction === -1 ? 0 : -1);
@@ -77,14 +80,13 @@ export class Controls {
   /** Shows the current time and the faults that are active. */
   show(state) {
     $("time").value = this.at;
-    $("time").ariaValueText = seconds(this.at);
-    $("clock").textContent = `${seconds(this.at)} of ${seconds(this.#end)}`;
-    $("forwards").textContent = this.#direction === 1 ? "Pause" : "Play";
-    $("backwards").textContent = this.#direction === -1 ? "Pause" : "Back";
-    $("current-faults").textContent = this.#timeline
-      .faultsAt(this.at)
-      .map((fault) => describe(fault, state))
-      .join("; ");
+    // A screen reader reads every new value of a focused slider.
+    $("time").ariaValueText = this.playing ? "playing" : seconds(this.at);
+    setText($("clock"), `${seconds(this.at)} of ${seconds(this.#end)}`);
+    setText($("forwards"), this.#direction === 1 ? "Pause" : "Play");
+    setText($("backwards"), this.#direction === -1 ? "Pause" : "Back");
+    const faults = this.#timeline.faultsAt(this.at).map((fault) => describe(fault, state));
+    setText($("current-faults"), faults.join("; "));
   }
 
   #seek(millis) {
@@ -100,12 +102,13 @@ export class Controls {
   /** Draws a bar for each fault in the first row that has room for it, or in the last row if none does. */
   #showFaults() {
     const rows = [];
-    const bars = this.#timeline.faults.map(({ name, millis, until }) => {
+    const bars = this.#timeline.faults.map((fault) => {
+      const { millis, until } = fault;
       const free = rows.findIndex((end) => end <= millis);
       const row = free < 0 ? Math.min(rows.length, MAX_ROWS - 1) : free;
       rows[row] = Math.max(until, rows[row] ?? 0);
       const bar = document.createElement("div");
-      bar.title = `${words(name)}, ${seconds(millis)} to ${seconds(until)}`;
+      bar.title = periodText(fault);
       bar.style.left = `${(100 * millis) / this.#end}%`;
       bar.style.width = `${(100 * (Math.min(until, this.#end) - millis)) / this.#end}%`;
       bar.style.top = `${row * 7}px`;
@@ -114,10 +117,17 @@ export class Controls {
     $("faults").replaceChildren(...bars);
     $("faults").style.height = `${rows.length * 7}px`;
   }
+
+  /** Lists what the bars show. */
+  #listFaults() {
+    const { faults } = this.#timeline;
+    const itemOf = (fault) => Object.assign(document.createElement("li"), { textContent: periodText(fault) });
+    $("all-faults").lastElementChild.replaceChildren(...faults.map(itemOf));
+    $("all-faults").hidden = faults.length === 0;
+  }
 }
 
 function describe({ name, until, nodes = [] }, state) {
-  const names = nodes.slice(0, 4).map((id) => nameOf(state, id));
-  const more = nodes.length > 4 ? ` and ${nodes.length - 4} more` : "";
-  return `${words(name)}${nodes.length > 0 ? " of " : ""}${names.join(", ")}${more} until ${seconds(until)}`;
+  const names = nodes.map((id) => nameOf(state, id));
+  return `${words(name)}${nodes.length > 0 ? " of " : ""}${names.join(", ")} until ${seconds(until)}`;
 }

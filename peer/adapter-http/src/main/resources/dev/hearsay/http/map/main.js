@@ -5,7 +5,7 @@ import { Chooser } from "./chooser.js";
 import { connect } from "./connection.js";
 import { Controls } from "./controls.js";
 import { showLegend } from "./legend.js";
-import { describeBlock, showPanels } from "./panels.js";
+import { describeBlock, describeLinks, setText, showPanels } from "./panels.js";
 import { Picture } from "./picture.js";
 import { Spread } from "./spread.js";
 import { apply, channels, nameOf, stateOf } from "./state.js";
@@ -13,7 +13,7 @@ import { Timeline } from "./timeline.js";
 
 const PANEL_MILLIS = 250;
 const NEWS_MILLIS = 2000;
-const MAX_NEWS = 3;
+const MAX_NEWS = 5;
 
 const $ = (id) => document.getElementById(id);
 const canvas = $("picture");
@@ -31,6 +31,10 @@ let isWithoutBlocks = false;
 let frame;
 let panelTimer;
 let panelsShown = -Infinity;
+/** The node whose view the panels show. */
+let shownObserver;
+/** The texts of the panels at their last update, by topic. */
+let shownTexts = {};
 
 connect({
   onNetwork(network) {
@@ -53,12 +57,12 @@ connect({
   onEvent(event) {
     apply(scene.state, event);
     if (event.type === "started" || event.type === "stopped") {
-      announce(`${nameOf(scene.state, event.node)} has ${event.type}`);
+      announce(event.node, `${nameOf(scene.state, event.node)} has ${event.type}`);
     }
     redraw();
   },
   onConnection(connected) {
-    $("connection").textContent = connected ? (timeline ? "Simulation" : "Live") : "Connection lost. Retrying …";
+    setText($("connection"), connected ? (timeline ? "Simulation" : "Live") : "Connection lost. Retrying …");
     $("connection").classList.toggle("lost", !connected);
   },
 });
@@ -129,25 +133,54 @@ function drawPanels() {
   showPanels(scene, order, (id) => chooser.choose(id));
   const {
     state,
+    observer,
     spread: { block },
   } = scene;
-  $("block").textContent = describeBlock(state, block);
+  setText($("block"), describeBlock(state, block));
+  setText($("links"), observer ? describeLinks(state, observer, order) : "");
+  $("links").hidden = !observer;
   showLegend($("legend"), picture.symbols, { traced: block?.isHeartbeat ? "the heartbeat" : "the block" });
   const previous = block && state.blocks.get(`${block.channel}/${block.number - 1}`);
   showChart($("chart"), ...[block, previous].map((one) => one && curveOf(one, state.views.size, one.name)));
+  announceChanges();
 }
 
-/** Announces events to screen readers in periodic batches, naming only the first few of each batch. */
-const news = [];
-function announce(text) {
-  news.push(text);
-  if (news.length === 1) {
+/** Announces what has changed in the panels. The user's choice of a view is confirmed immediately. */
+function announceChanges() {
+  if (scene.observer !== shownObserver) {
+    shownObserver = scene.observer;
+    $("news").textContent = `${$("viewer-name").textContent}: ${$("viewer-text").textContent}`;
+  }
+  const texts = {
+    time: controls && !controls.playing ? `Paused at ${$("clock").textContent}` : "",
+    faults: controls ? $("current-faults").textContent || "No faults" : "",
+    nodes: $("viewer-text").textContent,
+    disagreements: `Disagreements: ${$("disagreements").firstChild.textContent}`,
+    block: $("block").textContent,
+  };
+  for (const [topic, text] of Object.entries(texts)) {
+    if (text !== (shownTexts[topic] ?? text)) {
+      announce(topic, text);
+    }
+  }
+  shownTexts = texts;
+}
+
+/**
+ * Announces changes to screen readers in periodic batches, naming only the first few of each batch. A text replaces the
+ * waiting text about the same topic.
+ */
+const news = new Map();
+function announce(topic, text) {
+  if (news.size === 0) {
     setTimeout(() => {
-      const more = news.length > MAX_NEWS ? `, and ${news.length - MAX_NEWS} more changes` : "";
-      $("news").textContent = news.slice(0, MAX_NEWS).join(", ") + more;
-      news.length = 0;
+      const texts = [...news.values()].filter((one) => one);
+      const more = texts.length > MAX_NEWS ? [`${texts.length - MAX_NEWS} more changes`] : [];
+      $("news").textContent = [...texts.slice(0, MAX_NEWS), ...more].join(". ");
+      news.clear();
     }, NEWS_MILLIS);
   }
+  news.set(topic, text);
 }
 
 $("leave").onclick = () => chooser.choose(undefined);

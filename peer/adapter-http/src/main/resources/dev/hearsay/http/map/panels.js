@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
+import { passFocus } from "./focus.js";
 import { MAX_LINKS } from "./picture.js";
 import {
   arrivalText,
@@ -37,13 +38,16 @@ export function showPanels(scene, order, onChosen) {
   const { state, observer } = scene;
   showOrganizations(state);
   showChannels(scene.channels ?? channels(state), scene.traced ?? scene.channel);
+  if (!observer) {
+    passFocus($("leave"), $("nodes").querySelector("[aria-current=true] button"), $("picture"));
+  }
   showTable(scene, order, onChosen);
   showList(
     $("disagreements"),
     disagreements(state).map((difference) => describe(state, difference)),
   );
-  $("viewer-name").textContent = observer ? `View from ${nameOf(state, observer)}` : "All nodes";
-  $("viewer-text").textContent = observer ? describeView(state, observer) : summary(state);
+  setText($("viewer-name"), observer ? `View from ${nameOf(state, observer)}` : "All nodes");
+  setText($("viewer-text"), observer ? describeView(state, observer) : summary(state));
   $("leave").hidden = !observer;
 }
 
@@ -80,14 +84,18 @@ function showOrganizations(state) {
 }
 
 function showChannels(names, chosen) {
+  if (names.length < 2) {
+    passFocus($("channel"), $("picture"));
+  }
   $("channel-choice").hidden = names.length < 2;
   showItems($("channel"), names, (name) => new Option(name, name));
   $("channel").value = chosen;
 }
 
-function showTable(scene, order, onChosen) {
-  const { state, observer, channel, spread, heightText = (height) => height } = scene;
-  const body = $("nodes");
+/** Gives each node a row. The keyboard focus stays with its node, or moves to the row that takes the node's place. */
+function showRows(body, order, onChosen) {
+  const focused = [...body.rows].find((row) => row.contains(document.activeElement));
+  const index = focused?.sectionRowIndex;
   showItems(body, order, (id) => {
     const button = element("button");
     button.type = "button";
@@ -96,7 +104,18 @@ function showTable(scene, order, onChosen) {
     row.dataset.id = id;
     return row;
   });
-  $("delay").textContent = spread.block?.name ?? "Block";
+  if (focused && !focused.isConnected) {
+    const { id } = focused.dataset;
+    const row = body.rows[order.includes(id) ? order.indexOf(id) : Math.min(index, order.length - 1)];
+    (row?.querySelector("button") ?? $("picture")).focus();
+  }
+}
+
+function showTable(scene, order, onChosen) {
+  const { state, observer, channel, spread, heightText = (height) => height } = scene;
+  const body = $("nodes");
+  showRows(body, order, onChosen);
+  setText($("delay"), spread.block?.name ?? "Block");
   for (const row of body.rows) {
     const { id } = row.dataset;
     const view = state.views.get(id);
@@ -106,14 +125,13 @@ function showTable(scene, order, onChosen) {
     showItems(row.cells[0].firstChild, [organization ?? "", nameOf(state, id)], (text, i) =>
       i === 0 ? symbolElement(text) : nameElement(text),
     );
+    row.cells[0].firstChild.ariaPressed = id === observer;
     row.cells[0].firstChild.title = organization ?? "";
     const role = leads(state, id, channel) ? ", leader" : "";
     setText(row.cells[1], stateText(state, observer, id, seen) + role);
     row.cells[1].className = ["dead", "stopped"].includes(seen) ? "dead" : "";
     setText(row.cells[2], heightText(view?.heights.get(channel)) ?? "");
-    showItems(row.cells[3], [arrivalText(state, spread.block, id), senderText(state, spread.block, id)], (text, i) =>
-      i === 0 || !text ? text : element("div", nameElement(text)),
-    );
+    showArrival(row.cells[3], state, spread.block, id);
     setText(row.cells[4], view ? new Set(view.links.values()).size : "");
   }
 }
@@ -125,10 +143,14 @@ export function setText(element, value) {
   }
 }
 
-/** Says what the arrow to a node shows, such as "pulled from org1-peer2". */
-function senderText(state, block, id) {
+/** Shows when a node received a block, and below that what the arrow to the node shows: "pulled from org1-peer2". */
+function showArrival(cell, state, block, id) {
   const { from, route } = block?.arrivals.get(id) ?? {};
-  return state.nodes.has(from) ? `${route === "pulled" ? "pulled from" : "from"} ${nameOf(state, from)}` : "";
+  const time = arrivalText(state, block, id);
+  const sender = [route === "pulled" ? "pulled from " : "from ", from && nameOf(state, from)];
+  showItems(cell, state.nodes.has(from) ? [time, sender] : [time], (item) =>
+    item === time ? time : element("div", sender[0], nameElement(sender[1])),
+  );
 }
 
 function stateText(state, observer, id, seen) {
@@ -139,7 +161,7 @@ function stateText(state, observer, id, seen) {
 
 function summary(state) {
   const links = linkedPairs(state).length;
-  const hint = links > MAX_LINKS ? " (hover over a node to see its links)" : "";
+  const hint = links > MAX_LINKS ? " (select a node to see its links)" : "";
   return `${count([...state.nodes.keys()].map((id) => condition(state, id)))}; ${links} links${hint}`;
 }
 
@@ -158,6 +180,14 @@ function describeView(state, observer) {
   ]
     .filter((text) => text)
     .join("; ");
+}
+
+/** Returns a sentence that names every node that the given node is linked to. */
+export function describeLinks(state, id, order) {
+  const pairs = linkedPairs(state).filter((pair) => pair.includes(id));
+  const linked = new Set(pairs.flat());
+  const names = order.filter((other) => other !== id && linked.has(other)).map((other) => nameOf(state, other));
+  return `${nameOf(state, id)} is linked to ${names.join(", ") || "no node"}.`;
 }
 
 /** Returns a summary such as "3 alive, 1 dead". */
