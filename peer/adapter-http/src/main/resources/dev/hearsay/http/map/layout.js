@@ -71,7 +71,7 @@ export function layout(nodes, width, height, widthOf, lines = MIN_LINES) {
     }
   }
   const turned = ring("turned", longest + 24, longest + 24);
-  const hasRoomTurned = turned.spacing >= 11 && centre.x - longest - 24 >= 100;
+  const hasRoomTurned = turned.spacing >= 11 && centre.x - longest - 24 >= 100 && centre.y - longest - 24 >= 50;
   return hasRoomTurned && (ordered.length > FEW || lines === 1) ? turned : ring("none", 40, 40);
 }
 
