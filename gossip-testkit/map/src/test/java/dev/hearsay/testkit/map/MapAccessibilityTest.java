@@ -94,7 +94,9 @@ class MapAccessibilityTest {
     keyboard.use("#picture", "End");
     use("#picture", "Enter", "viewer-name", "View from peer0.org2");
     use("button peer0.org1", " ", "viewer-name", "View from peer0.org1");
-    use("button peer0.org2", "Enter", "news", "View from peer0.org2");
+    ChromiumLiveRegions regions = new ChromiumLiveRegions(page);
+    use("button peer0.org2", "Enter", "viewer-name", "View from peer0.org2");
+    assertThat(regions.changes()).anyMatch(text -> text.startsWith("news: View from peer0.org2"));
     reached.addAll(keyboard.walk());
     use("#leave", "Enter", "viewer-name", "All nodes");
 
