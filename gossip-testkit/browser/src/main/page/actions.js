@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
+import { passFocus } from "./focus.js";
 import { setText } from "./panels.js";
 
 const $ = (id) => document.getElementById(id);
@@ -73,9 +74,15 @@ export class Actions {
     const { cutOff } = this.#network;
     setText($("publish"), this.#isRunning ? "Publish a block" : `Publish a block from ${this.#publisher}`);
     setText($("stop"), this.#isRunning ? "Stop" : "Start");
+    if (!this.#isRunning) {
+      passFocus($("hang"), $("stop"));
+    }
     $("hang").disabled = !this.#isRunning;
     setText($("hang"), this.#isHanging ? "Resume" : "Pause node");
     setText($("cut"), cutOff.includes(this.node) ? "Rejoin" : "Isolate");
+    if (cutOff.length === 0) {
+      passFocus($("heal"), $("cut"));
+    }
     $("heal").hidden = cutOff.length === 0;
   }
 }

@@ -46,6 +46,7 @@ const rewind = new Rewind($("time"), network, (millis) => change(() => session.s
 const reader = new Reader(network, redraw);
 const actions = new Actions(network, (action, value) => change(() => session.act(action, value)), redraw);
 const rules = new Rules((name, value) => change(() => session.change(name, value)));
+const sharing = new Sharing(network, () => change(() => session.seek(network.end)));
 
 /** The state, and the nodes that the user has selected in it: {state, observer, focused, hovered}. */
 const selection = {};
@@ -237,6 +238,17 @@ function play(isPlaying) {
   change(() => player.play(isPlaying));
 }
 
+/** Closes or clears one thing, wherever the focus is. */
+function dismiss() {
+  if (sharing.isOpen) {
+    sharing.close();
+  } else if (reader.isOpen) {
+    reader.choose(undefined);
+  } else if (selection.observer) {
+    chooser.choose(undefined);
+  }
+}
+
 canvas.onclick = ({ offsetX, offsetY }) => {
   const message = marks.at(offsetX, offsetY);
   if (message) {
@@ -263,11 +275,21 @@ document.onkeydown = (event) => {
     play(!player.isPlaying);
   }
 };
+// This listener takes Escape before the map does, so that one key press has one effect.
+document.addEventListener(
+  "keydown",
+  (event) => {
+    if (event.key === "Escape") {
+      event.stopPropagation();
+      dismiss();
+    }
+  },
+  { capture: true },
+);
 for (const type of ["click", "keydown", "input"]) {
   document.addEventListener(type, () => ([lastInput, isIdle] = [performance.now(), false]), { capture: true });
 }
 window.onhashchange = followAddress;
-new Sharing(network, () => change(() => session.seek(network.end)));
 new ResizeObserver(redraw).observe(canvas);
 matchMedia("(prefers-color-scheme: dark)").onchange = redraw;
 followAddress();

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
+import { passFocus } from "./focus.js";
 import { KINDS } from "./kinds.js";
 import { isRefused, plainReason, usualReason } from "./messages.js";
 import { nameOf } from "./state.js";
@@ -14,16 +15,24 @@ export class Reader {
   chosen;
   #network;
   #onChosen;
+  /** The element that had the focus when the message was selected. */
+  #opener;
 
   /** @param onChosen called when the selection changes or is cleared */
   constructor(network, onChosen) {
     this.#network = network;
     this.#onChosen = onChosen;
     $("close-message").onclick = () => this.choose(undefined);
-    $("message").onkeydown = ({ key }) => key === "Escape" && this.choose(undefined);
+  }
+
+  get isOpen() {
+    return !$("message").hidden;
   }
 
   choose(id) {
+    if (id !== undefined) {
+      this.#opener = document.activeElement;
+    }
     this.chosen = id;
     this.show();
     this.#onChosen();
@@ -31,10 +40,12 @@ export class Reader {
 
   show() {
     const message = this.#network.messages.get(this.chosen);
-    $("message").hidden = !message;
     if (message) {
       this.#showContent(message);
+    } else {
+      passFocus($("message"), this.#opener, $("picture"));
     }
+    $("message").hidden = !message;
     this.#showList();
   }
 
@@ -64,16 +75,18 @@ export class Reader {
     return `${nameOf(state, from)} to ${nameOf(state, to)}`;
   }
 
-  /** Updates the list, unless it has keyboard focus. */
+  /** Updates the list, unless it has the keyboard focus or will get it back when the open message is closed. */
   #showList() {
     const list = $("messages");
-    if (list.contains(document.activeElement) && !this.#isOld(list)) {
+    const isInUse = list.contains(document.activeElement) || (this.isOpen && list.contains(this.#opener));
+    if (isInUse && !this.#isOld(list)) {
       return;
     }
     const messages = this.#network.messages.last(MAX_LISTED);
     const key = messages.map((message) => `${message.id}${outcome(message)}`).join();
     if (list.dataset.shown !== key) {
       list.dataset.shown = key;
+      passFocus(list, list.closest("details").querySelector("summary"));
       list.replaceChildren(...messages.map((message) => this.#item(message)));
       $("no-messages").hidden = messages.length > 0;
     }

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { linkToRun } from "./address.js";
+import { passFocus } from "./focus.js";
 
 /** How long the copied text stays visible. */
 const SHOWN_MILLIS = 8000;
 
 let closing;
+/** The button that opened the panel. */
+let opener;
 
 const $ = (id) => document.getElementById(id);
 
@@ -16,7 +19,8 @@ export class Sharing {
   /** @param stop pauses playback at the end of the run, so that the run has a fixed duration */
   constructor(network, stop) {
     this.#network = network;
-    $("copy-link").onclick = () => copy("The link", linkToRun(), "Anyone who opens it sees the same run.");
+    $("copy-link").onclick = () =>
+      copy($("copy-link"), "The link", linkToRun(), "Anyone who opens it sees the same run.");
     $("copy-command").onclick = () => {
       stop();
       this.#copyCommand();
@@ -25,24 +29,34 @@ export class Sharing {
     document.addEventListener("click", ({ target }) => !target.closest("#copy, #sharing") && close());
   }
 
+  get isOpen() {
+    return !$("copy").hidden;
+  }
+
+  close() {
+    close();
+  }
+
   #copyCommand() {
     const end = Math.ceil(this.#network.millis);
     this.#network.runUntil(end);
     const { script, trace } = this.#network;
     // PowerShell passes the quotes to hearsay.cmd only if the argument has a space. Without them, & ends the command.
     const command = `hearsay simulate --script '${script.replaceAll("&", "& ")}' --duration ${end / 1000}s`;
-    copy("The command", command, `It replays this run in a terminal, with the trace ${trace}.`);
+    copy($("copy-command"), "The command", command, `It replays this run in a terminal, with the trace ${trace}.`);
   }
 }
 
 function close() {
   clearTimeout(closing);
+  passFocus($("copy"), opener);
   $("copy").hidden = true;
 }
 
 /** Copies the text and also displays it, because the page may not have clipboard access. */
-async function copy(what, text, use) {
+async function copy(button, what, text, use) {
   clearTimeout(closing);
+  opener = button;
   $("copy").hidden = false;
   $("copied-text").value = text;
   $("copied-text").ariaLabel = what;
