@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
+import { showDescription } from "./description.js";
 import { setText } from "./panels.js";
 import { Picture } from "./picture.js";
 
@@ -7,14 +8,19 @@ import { Picture } from "./picture.js";
 export class Figure {
   picture;
   #element;
+  #description;
+  #drawing;
 
-  constructor(element) {
+  /** @param description the section for the figure's text alternative */
+  constructor(element, description) {
     this.#element = element;
+    this.#description = description;
     this.picture = new Picture(element.querySelector("canvas"));
   }
 
   /** @param drawing see drawing.js. The figure is hidden if there is none. */
   draw(drawing) {
+    this.#drawing = drawing;
     this.#element.hidden = !drawing;
     if (drawing) {
       for (const part of ["title", "result", "detail"]) {
@@ -22,6 +28,11 @@ export class Figure {
       }
       this.picture.draw(drawing);
     }
+  }
+
+  /** Writes the last drawing as text, along with the messages that are drawn on top of it. */
+  describe(messages) {
+    showDescription(this.#description, this.#drawing, this.picture.order, messages);
   }
 
   /** The legend entries that the figure needs. */

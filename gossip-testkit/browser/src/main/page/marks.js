@@ -12,6 +12,8 @@ export class Marks {
   #picture;
   /** The points at which messages can be selected: {id, x, y}. */
   #places = [];
+  /** The messages that were last drawn as shapes. */
+  drawn = [];
 
   constructor(picture) {
     this.#picture = picture;
@@ -27,12 +29,14 @@ export class Marks {
     const byId = new Map(arrows.filter(({ id }) => id).map((arrow) => [arrow.id, arrow]));
     const placeOf = (arrow, done) => this.#picture.way(arrow)?.(done);
     this.#places = [...byId.values()].map((arrow) => ({ id: arrow.id, ...placeOf(arrow, 0.95 * arrow.done) }));
+    this.drawn = [];
     for (const message of messages) {
       const hasArrived = network.millis >= message.arrival;
       const place = placeOf(byId.get(message.id) ?? message, network.messages.progress(message));
       if (place && !(hasArrived && (byId.has(message.id) || isPart(message)))) {
         this.#places.unshift({ id: message.id, ...place });
         this.#drawShape(message, place);
+        this.drawn.push(message);
         if (hasArrived && message.lost) {
           pen.cross(place, 7, "--lost", 2.5);
         } else if (hasArrived && isRefused(message)) {
@@ -47,9 +51,16 @@ export class Marks {
     }
   }
 
-  /** Returns the ID of the message at a point on the map, unless a node is closer. */
+  /** Returns the ID of the message on the map that was sent after the given one, or before it, wrapping around. */
+  neighborOf(id, isBefore) {
+    const ids = this.#places.map((place) => place.id).sort((a, b) => a - b);
+    return isBefore ? (ids.findLast((other) => other < id) ?? ids.at(-1)) : (ids.find((other) => other > id) ?? ids[0]);
+  }
+
+  /** Returns the ID of the message at a position in CSS pixels, unless a node is closer. */
   at(x, y) {
-    const distance = (place) => Math.hypot(place.x - x, place.y - y);
+    const point = this.#picture.pen.pointAt(x, y);
+    const distance = (place) => Math.hypot(place.x - point.x, place.y - point.y);
     const reach = Math.min(REACH, this.#picture.distanceTo(this.#picture.nodeAt(x, y), x, y));
     return this.#places.filter((place) => distance(place) <= reach).sort((a, b) => distance(a) - distance(b))[0]?.id;
   }

@@ -35,8 +35,8 @@ const MAX_SCENE_NAME_LENGTH = 40;
 const $ = (id) => document.getElementById(id);
 const stillness = matchMedia("(prefers-reduced-motion: reduce)");
 const canvas = $("picture");
-const figure = new Figure($("now"));
-const earlierFigure = new Figure($("before"));
+const figure = new Figure($("now"), $("now-text"));
+const earlierFigure = new Figure($("before"), $("before-text"));
 const marks = new Marks(figure.picture);
 const kinds = new KindChoice($("kinds"), redraw);
 const session = new Session(kinds.shown, { onOpened, onActed, onRecorded: () => rewind.extend() });
@@ -209,6 +209,10 @@ function showTexts() {
     member: drawing.isPlain ? "the peer" : timeouts && nameOf(state, timeouts.member),
     organizations: organizations.length > 1 ? organizations : [],
   });
+  if ($("description").open) {
+    earlierFigure.describe();
+    figure.describe(marks.drawn);
+  }
   showCurves(spread.block);
   actions.show(names);
   rules.show(network.settings);
@@ -257,6 +261,12 @@ canvas.onclick = ({ offsetX, offsetY }) => {
     chooser.choose(figure.picture.nodeAt(offsetX, offsetY));
   }
 };
+canvas.addEventListener("keydown", ({ key, shiftKey, ctrlKey, altKey, metaKey }) => {
+  if (key.toLowerCase() === "m" && !(ctrlKey || altKey || metaKey)) {
+    reader.choose(marks.neighborOf(reader.chosen, shiftKey));
+  }
+});
+$("description").ontoggle = redraw;
 $("play").onclick = () => play(!player.isPlaying);
 $("step").onclick = () => change(() => player.step());
 $("restart").onclick = () => session.reset(!stillness.matches);

@@ -101,7 +101,8 @@ export class Reader {
     const { shape, colour } = KINDS[message.kind];
     const button = document.createElement("button");
     button.type = "button";
-    button.append(shapeElement(shape, colour), `${describe(message)}, ${this.#way(message)}`, outcome(message));
+    const suffix = outcome(message) && `: ${outcome(message)}`;
+    button.append(shapeElement(shape, colour), `${describe(message)}, ${this.#way(message)}${suffix}`);
     button.onclick = () => this.choose(message.id);
     const item = document.createElement("li");
     item.dataset.id = message.id;
@@ -116,7 +117,8 @@ function textElement(name, text) {
   return element;
 }
 
-function describe({ kind, content }) {
+/** Returns a name such as "block 1" or "heartbeat from org1-peer0". */
+export function describe({ kind, content }) {
   const { block, part, author } = content;
   if (part) {
     return `part ${part} of block ${block}`;
@@ -124,8 +126,9 @@ function describe({ kind, content }) {
   return block ? `block ${block}` : author ? `${kind} from ${author}` : kind;
 }
 
-function outcome(message) {
-  return message.lost ? ": lost" : isRefused(message) ? `: rejected, ${plainReason(message.reason)}` : "";
+/** Returns a text such as "lost", or "" for an ordinary message. */
+export function outcome(message) {
+  return message.lost ? "lost" : isRefused(message) ? `rejected, ${plainReason(message.reason)}` : "";
 }
 
 /** Describes what has happened to a message so far. */
