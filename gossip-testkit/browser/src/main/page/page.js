@@ -126,7 +126,7 @@ function draw(now) {
     return;
   }
   drawFigures();
-  rewind.show();
+  rewind.show(player.isMoving);
   $("clock").textContent = `${(network.millis / 1000).toFixed(3)} s`;
   drawn = performance.now();
   if (player.isMoving) {
@@ -145,6 +145,7 @@ function drawFigures() {
   if (selection.observer && selection.observer !== chosen) {
     actions.node = nameOf(network.state, selection.observer);
     $("node-details").open = true;
+    $("news").textContent = `Selected ${actions.node}`;
   }
   chosen = selection.observer;
   const { topic, member } = subject();
@@ -217,7 +218,7 @@ function showTexts() {
   actions.show(names);
   rules.show(network.settings);
   reader.show();
-  story.show();
+  story.show(player.isMoving);
   setText($("play"), player.isPlaying ? "Pause" : "Play");
   setText($("pace"), isIdle ? `Paused after ${IDLE_MINUTES} minutes without input` : player.paceText);
   if (network.planned === 0 && !network.isPast) {

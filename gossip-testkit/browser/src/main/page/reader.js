@@ -30,8 +30,11 @@ export class Reader {
   }
 
   choose(id) {
-    if (id !== undefined) {
+    const message = this.#network.messages.get(id);
+    if (message) {
       this.#opener = document.activeElement;
+      // The panel's own live region has no title, and may be silent when the panel opens.
+      $("news").textContent = `Selected ${describe(message)}, ${this.#way(message)}`;
     }
     this.chosen = id;
     this.show();

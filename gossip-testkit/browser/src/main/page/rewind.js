@@ -45,10 +45,11 @@ export class Rewind {
     }
   }
 
-  show() {
+  show(isMoving) {
     const { millis, isPast } = this.#network;
     this.#slider.max = Math.max(1, this.#stops.length);
     this.#slider.value = isPast ? this.#stops.findLastIndex((stop) => stop <= millis) : this.#slider.max;
-    this.#slider.ariaValueText = `${(millis / 1000).toFixed(3)} s`;
+    // A screen reader reads every new value of a focused slider.
+    this.#slider.ariaValueText = isMoving ? "playing" : `${(millis / 1000).toFixed(3)} s`;
   }
 }

@@ -9,11 +9,15 @@ const WELCOME =
   "These nodes keep copies of a ledger in sync by gossip, with no central coordinator. Choose a scene above, or " +
   "publish a block and watch it spread.";
 
+/** During playback, a caption stays at least this long, so that neither a reader nor a screen reader is flooded. */
+const CAPTION_MILLIS = 1000;
+
 const $ = (id) => document.getElementById(id);
 
 /** Shows the scene buttons, the captions, and whatever the user is waiting for. */
 export class Story {
   #session;
+  #captionChanged = -Infinity;
 
   /** @param onChosen called with the scene that the user selects */
   constructor(session, onChosen) {
@@ -28,11 +32,13 @@ export class Story {
     }
   }
 
-  show() {
-    const { network, guide, pending, problem } = this.#session;
-    const { scene, look, why } = guide.caption;
-    setText($("look"), look || (scene || pending ? "The nodes are discovering each other." : WELCOME));
-    setText($("why"), why);
+  /** @param isPlayback whether the run is advancing on its own, as opposed to pausing or responding to the user */
+  show(isPlayback = false) {
+    const { network, guide, problem } = this.#session;
+    const { scene, why } = guide.caption;
+    if (!isPlayback || performance.now() - this.#captionChanged >= CAPTION_MILLIS) {
+      this.#showCaption();
+    }
     setText($("problem"), problem);
     const rest = `${plural(network.planned, "more step")} will run automatically to replay this link.`;
     setText(
@@ -50,6 +56,17 @@ export class Story {
       button.classList.toggle("next", button.value === next?.id);
     }
     this.#showProgress();
+  }
+
+  #showCaption() {
+    const { guide, pending } = this.#session;
+    const { scene, look, why } = guide.caption;
+    const before = $("story").textContent;
+    setText($("look"), look || (scene || pending ? "The nodes are discovering each other." : WELCOME));
+    setText($("why"), why);
+    if ($("story").textContent !== before) {
+      this.#captionChanged = performance.now();
+    }
   }
 
   #showProgress() {
