@@ -2,13 +2,15 @@
 
 /*
  * The URL fragment contains a script (the seed and the actions taken), followed by the view settings:
- * #seed=1&3s=publish:org1-peer0&scene=publish&node=org1-peer3
+ * #seed=1&3s=publish:org1-peer0&scene=publish&node=org1-peer3&mode=present
  */
+
+const PRESENTING = "mode=present";
 
 /** The fragment that describes the current run. */
 let fragment = "";
 
-/** Parses the URL fragment into {script, scene, node, channel}. */
+/** Parses the URL fragment into {script, scene, node, channel, isPresenting}. */
 export function readAddress() {
   fragment = location.hash;
   const text = decoded(location.hash.slice(1));
@@ -22,6 +24,7 @@ export function readAddress() {
     scene: named.get("scene") ?? undefined,
     node: named.get("node") ?? undefined,
     channel: named.get("channel") ?? undefined,
+    isPresenting: parts().includes(PRESENTING),
   };
 }
 
@@ -33,11 +36,22 @@ function decoded(text) {
   }
 }
 
-/** Updates the URL without adding an entry to the browser history. */
+const parts = () => fragment.slice(1).split("&");
+
+/** Records the run and the view settings in the URL, and keeps the mode. */
 export function writeAddress(script, shown) {
   const named = Object.entries(shown).filter(([, value]) => value);
-  const rest = new URLSearchParams(named).toString();
-  fragment = `#${script}${rest ? `&${rest}` : ""}`;
+  write([script, new URLSearchParams(named).toString(), parts().includes(PRESENTING) && PRESENTING]);
+}
+
+/** Records in the URL whether the page is in presentation mode. */
+export function writeMode(isPresenting) {
+  write([...parts().filter((part) => part !== PRESENTING), isPresenting && PRESENTING]);
+}
+
+/** Updates the URL without adding an entry to the browser history. */
+function write(newParts) {
+  fragment = `#${newParts.filter((part) => part).join("&")}`;
   try {
     if (fragment !== location.hash) {
       history.replaceState(undefined, "", fragment);

@@ -11,6 +11,9 @@ const LONGEST_MILLIS = 120_000;
 
 const SILENCE = { look: "", why: "", kinds: ["block"], topic: "block", isWaiting: false };
 
+/** Returns a caption's words without its numbers. */
+const sentenceOf = ({ look, why }) => `${look} ${why}`.replace(/\d+(\.\d+)?/g, "#");
+
 /**
  * Provides the captions. During a scene, it also performs each step when it is due, unless a script has already
  * performed it. Outside a scene, it describes the most recent action.
@@ -56,6 +59,13 @@ export class Guide {
   get caption() {
     const said = this.#said.findLast(({ millis }) => millis <= this.#network.millis);
     return said?.caption ?? { ...SILENCE, scene: this.scene };
+  }
+
+  /** The recorded times at which the caption's sentence has changed, and not only its numbers. */
+  get turns() {
+    return this.#said
+      .filter(({ caption }, i) => i === 0 || sentenceOf(caption) !== sentenceOf(this.#said[i - 1].caption))
+      .map(({ millis }) => Math.max(millis, this.#network.begin));
   }
 
   /** Performs any steps that are due and updates the caption. Returns true if the outcome has just been reached. */

@@ -11,6 +11,7 @@ import { showLegend } from "./legend.js";
 import { Marks } from "./marks.js";
 import { CHANNEL } from "./network.js";
 import { setText, showPanels } from "./panels.js";
+import { Presentation } from "./presentation.js";
 import { Reader } from "./reader.js";
 import { Rewind } from "./rewind.js";
 import { Rules } from "./rules.js";
@@ -46,6 +47,7 @@ const rewind = new Rewind($("time"), network, (millis) => change(() => session.s
 const reader = new Reader(network, redraw);
 const actions = new Actions(network, (action, value) => change(() => session.act(action, value)), redraw);
 const rules = new Rules((name, value) => change(() => session.change(name, value)));
+const presentation = new Presentation(session, change);
 const sharing = new Sharing(network, () => change(() => session.seek(network.end)));
 
 /** The state, and the nodes that the user has selected in it: {state, observer, focused, hovered}. */
@@ -67,10 +69,13 @@ let isIdle = false;
 
 /** Starts the run that the URL fragment describes. Without a run or a scene, the first scene plays if motion is welcome. */
 function followAddress() {
-  const { script, scene, node, channel } = readAddress();
+  const { script, scene, node, channel, isPresenting } = readAddress();
   const named = SCENES.find(({ id }) => id === scene);
   const opening = script || scene || stillness.matches ? undefined : SCENES[0];
   session.follow(script, named ?? opening, !stillness.matches);
+  const { problem } = session;
+  presentation.turn(isPresenting);
+  session.problem = problem;
   if (scene && !named) {
     session.problem ||= `There is no scene named "${scene.slice(0, MAX_SCENE_NAME_LENGTH)}". Choose one of the scenes above.`;
   }
@@ -98,6 +103,7 @@ function onActed(value) {
 function change(apply) {
   apply();
   story.show();
+  presentation.show();
   redraw();
 }
 
@@ -219,6 +225,7 @@ function showTexts() {
   rules.show(network.settings);
   reader.show();
   story.show(player.isMoving);
+  presentation.show();
   setText($("play"), player.isPlaying ? "Pause" : "Play");
   setText($("pace"), isIdle ? `Paused after ${IDLE_MINUTES} minutes without input` : player.paceText);
   if (network.planned === 0 && !network.isPast) {
@@ -251,6 +258,8 @@ function dismiss() {
     reader.choose(undefined);
   } else if (selection.observer) {
     chooser.choose(undefined);
+  } else {
+    change(() => presentation.turn(false));
   }
 }
 
@@ -305,3 +314,7 @@ new ResizeObserver(redraw).observe(canvas);
 matchMedia("(prefers-color-scheme: dark)").onchange = redraw;
 followAddress();
 document.documentElement.classList.add("started");
+if (presentation.isOn) {
+  // The button could not take the focus while the page was hidden.
+  $("next").focus();
+}

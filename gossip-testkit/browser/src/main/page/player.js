@@ -44,6 +44,7 @@ export class Player {
   #hurryUntil = 0;
   /** The deadline of the single step in progress, if any. */
   #stepEnd;
+  #isSkipping = false;
   /** The largest time increment that can be simulated without taking too long. */
   #portion = SHORT_MILLIS;
 
@@ -79,7 +80,14 @@ export class Player {
   play(isPlaying) {
     this.isPlaying = isPlaying;
     this.#stepEnd = undefined;
+    this.#isSkipping = false;
     this.#last = undefined;
+  }
+
+  /** Plays at full speed until playback pauses. */
+  skip() {
+    this.play(true);
+    this.#isSkipping = true;
   }
 
   /** Runs until the next visible event. */
@@ -90,7 +98,7 @@ export class Player {
 
   /** The current speed. */
   get pace() {
-    if (this.isHurrying || this.isStepping) {
+    if (this.isHurrying || this.isStepping || this.#isSkipping) {
       return Infinity;
     }
     if (this.speed) {
@@ -138,8 +146,8 @@ export class Player {
   /**
    * Advances the simulation in proportion to the time since the last frame, or by less if it exceeds its budget.
    *
-   * @param onPassed called after each increment that extends the run, with whether the time is a multiple of
-   *     TICK_MILLIS. It may stop playback.
+   * @param onPassed called after each increment with {from, isTick, isReplay}: the time before the increment, whether
+   *     the new time is a multiple of TICK_MILLIS, and whether the increment was recorded. It may stop playback.
    * @return an error message if a script step failed, or "" otherwise
    */
   advance(now, onPassed) {
@@ -161,11 +169,7 @@ export class Player {
       if (this.#network.changes !== changes) {
         this.#stepEnd = undefined;
       }
-      if (!isPast) {
-        onPassed(this.#network.millis >= tick);
-      } else if (!this.#network.isPast && this.#guide.caption.why) {
-        this.play(false);
-      }
+      onPassed({ from, isTick: this.#network.millis >= tick, isReplay: isPast });
     }
     return problem;
   }

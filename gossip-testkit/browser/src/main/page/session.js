@@ -29,6 +29,8 @@ export class Session {
   previous;
   /** A user action that is deferred until the nodes are ready: {action, value}. */
   pending;
+  /** Whether playback pauses whenever the caption's sentence changes. */
+  waitsAtTurns = false;
   #seed = "seed=1";
   /** The settings that the user has chosen, which override the scene's settings. */
   #chosen = {};
@@ -69,6 +71,11 @@ export class Session {
     const isKept = ([name]) => SIZES.includes(name) && !(name in (scene.settings ?? {}));
     this.#chosen = Object.fromEntries(Object.entries(this.#chosen).filter(isKept));
     this.#play(scene);
+  }
+
+  /** Plays a scene from its start, and keeps all settings that the user has chosen for it. */
+  repeatScene() {
+    this.#play(this.guide.scene);
   }
 
   reset(mayPlay) {
@@ -167,10 +174,24 @@ export class Session {
 
   /** Advances the run for the frame at the given time. */
   advance(now) {
-    this.problem = this.player.advance(now, (isTick) => this.#passed(isTick)) || this.problem;
+    this.problem = this.player.advance(now, (increment) => this.#passed(increment)) || this.problem;
   }
 
-  #passed(isTick) {
+  #passed({ from, isTick, isReplay }) {
+    const { network, player, guide } = this;
+    if (!isReplay) {
+      this.#extend(isTick);
+    } else if (!network.isPast && guide.caption.why) {
+      player.play(false);
+    }
+    const turn = this.waitsAtTurns && guide.turns.find((millis) => from < millis && millis <= network.millis);
+    if (turn) {
+      this.seek(turn);
+    }
+  }
+
+  /** Performs what is due at the end of the run. */
+  #extend(isTick) {
     const { network, player, guide } = this;
     if (this.pending && !player.isHurrying) {
       const { action, value } = this.pending;
