@@ -73,8 +73,7 @@ public final class JoinBlockDirectory implements JoinBlockSource {
       Path file, Function<Path, JoinBlock> reader, ChannelId channel, JoinBlock.Version version)
       implements JoinBlock {
 
-    @Override
-    public JoinBlock parsed() {
+    private JoinBlock read() {
       JoinBlock read = reader.apply(file);
       if (!read.channel().equals(channel) || !read.version().equals(version)) {
         throw new SetupException(file + ": the file changed while it was being read");
@@ -84,12 +83,12 @@ public final class JoinBlockDirectory implements JoinBlockSource {
 
     @Override
     public ChannelConfig config() {
-      return parsed().config();
+      return read().config();
     }
 
     @Override
     public Bytes block() {
-      return parsed().block();
+      return read().block();
     }
 
     @Override

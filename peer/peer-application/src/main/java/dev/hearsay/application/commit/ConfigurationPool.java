@@ -65,9 +65,8 @@ public final class ConfigurationPool {
    * @throws dev.hearsay.application.base.SetupException if the block can no longer be read
    */
   public JoinBlock load(JoinBlock start) {
-    JoinBlock parsed = start.parsed();
-    ChannelConfig config = share(parsed.config());
-    return new SharedJoinBlock(config, SharedBlock.of(parsed.block(), config), start.source());
+    ChannelConfig config = share(start.config());
+    return new SharedJoinBlock(config, SharedBlock.of(start.block(), config), start.source());
   }
 
   private record SharedJoinBlock(ChannelConfig config, SharedBlock shared, String source)

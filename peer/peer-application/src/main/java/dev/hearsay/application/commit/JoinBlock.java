@@ -31,16 +31,6 @@ public interface JoinBlock {
     return config().channel();
   }
 
-  /**
-   * Returns an equal object that does not parse the block again for each call.
-   *
-   * @throws SetupException if the block can no longer be read
-   */
-  @InternalApi
-  default JoinBlock parsed() {
-    return this;
-  }
-
   /** Returns what distinguishes this block from other join blocks. Reads no file. */
   @InternalApi
   default Version version() {
