@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.history.ChannelProgress.Task;
 import dev.hearsay.application.testing.Chain;
 import dev.hearsay.application.testing.ChannelFixture;
 import dev.hearsay.domain.delivery.DeliverySettings;
@@ -129,6 +130,38 @@ class BackfillTest extends ChannelFixture {
     assertThat(gossip.rejections)
         .extracting(GossipEvent.Rejected::source)
         .containsExactly("the stored history of channel trade");
+  }
+
+  @Test
+  void auditThatWaitsForAnUnreadableBlockIsStillInProgress() {
+    store = store.withoutBackfill();
+    ledger.store(CHAIN, 6);
+    for (long number = 5; number >= 0; number--) {
+      ledger.prepend(number, CHAIN.block(number));
+    }
+    ledger.failsToRead = number -> number == 1;
+    ChannelLifecycle channel = join(CHAIN, 6);
+
+    loop.advance(10);
+    assertThat(ledger.firstVerified()).isEqualTo(4);
+    assertThat(channel.progress()).containsKey(Task.SIGNATURE_AUDIT);
+
+    ledger.failsToRead = number -> false;
+    loop.advance(10);
+    assertThat(gossip.served()).hasSize(7);
+    assertThat(channel.progress()).isEmpty();
+  }
+
+  @Test
+  void auditThatWaitsForARepairIsNotInProgressIfBackfillIsOff() {
+    store = store.withoutBackfill();
+    storeDamagedHistory();
+    ChannelLifecycle channel = join(CHAIN, 6);
+
+    loop.advance(10);
+
+    assertThat(gossip.served()).containsExactly(5L, 6L);
+    assertThat(channel.progress()).isEmpty();
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** A ledger in memory, which keeps the blocks below a gap and can be reopened. */
@@ -17,6 +18,7 @@ public final class MemoryLedger implements BackfillableLedger {
   public boolean isFull;
   public boolean failsToForce;
   public boolean implementsReplace = true;
+  public LongPredicate failsToRead = number -> false;
   public int forces;
   public Runnable duringForce = () -> {};
 
@@ -100,6 +102,7 @@ public final class MemoryLedger implements BackfillableLedger {
 
   @Override
   public Optional<Bytes> read(long number) {
+    failIf(failsToRead.test(number));
     return Optional.ofNullable(blocks.get(number));
   }
 
