@@ -186,14 +186,15 @@ public final class Backfill implements FetchTarget {
   }
 
   private boolean isRepairing() {
-    return !audit.failure().isEmpty();
+    return audit.failure().isPresent();
   }
 
   private void reportSupplier() {
     Map.Entry<Long, String> run = suppliers.ceilingEntry(audit.next());
     String source = run == null ? "the stored history of channel " + channel : run.getValue();
     String detail =
-        "backfilled block %s: %s".formatted(Long.toUnsignedString(audit.next()), audit.failure());
+        "backfilled block %s: %s"
+            .formatted(Long.toUnsignedString(audit.next()), audit.failure().orElseThrow());
     new Rejections(ports.metrics()).add(Rejection.BAD_BLOCK, source, detail);
     if (fetcher != null) {
       fetcher.wake();

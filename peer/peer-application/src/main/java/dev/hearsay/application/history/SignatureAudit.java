@@ -55,7 +55,7 @@ final class SignatureAudit {
   private boolean isUnsaved;
 
   private boolean hasStarted;
-  private String failure = "";
+  private @Nullable String failure;
   private boolean hasWarned;
 
   SignatureAudit(
@@ -73,8 +73,8 @@ final class SignatureAudit {
   }
 
   /** Returns why the block to verify next has failed, or empty if it has not. */
-  String failure() {
-    return first == verified.first() ? failure : "";
+  Optional<String> failure() {
+    return first == verified.first() ? Optional.ofNullable(failure) : Optional.empty();
   }
 
   /** Returns whether the signatures of any block have been checked. */
@@ -101,7 +101,7 @@ final class SignatureAudit {
    * @throws UncheckedIOException if the ledger cannot be read
    */
   int step(long lowest, boolean isComplete) {
-    if (!failure().isEmpty() || !isBelow(lowest, verified.first())) {
+    if (failure().isPresent() || !isBelow(lowest, verified.first())) {
       return 0;
     }
     if (first != verified.first()) {
@@ -115,8 +115,8 @@ final class SignatureAudit {
     }
     Bytes block = read(next());
     hasStarted = true;
-    failure = problemWith(block).orElse("");
-    if (failure.isEmpty()) {
+    failure = problemWith(block).orElse(null);
+    if (failure == null) {
       passed(lowest);
     }
     return block.length();
@@ -135,7 +135,7 @@ final class SignatureAudit {
     verifier = null;
     hasPassedIgnored = false;
     isUnsaved = false;
-    failure = "";
+    failure = null;
   }
 
   private int search() {
@@ -190,9 +190,9 @@ final class SignatureAudit {
    */
   void passed(long lowest) {
     long number = first - 1;
-    failure = "";
-    if (verified.add(number)
-        && (number == lowest || (verifier != null && number == searched + 1))) {
+    failure = null;
+    boolean followsConfiguration = verifier != null && number == searched + 1;
+    if (verified.add(number) && (number == lowest || followsConfiguration)) {
       ledger.markVerified(number);
     } else {
       first = number;

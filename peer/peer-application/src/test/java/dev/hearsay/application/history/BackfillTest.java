@@ -133,6 +133,17 @@ class BackfillTest extends ChannelFixture {
   }
 
   @Test
+  void blockThatTheCryptoAdapterRefusesWithoutAReasonIsNotServed() {
+    crypto.refusal = "";
+    storeDamagedHistory();
+    join(CHAIN, 6);
+
+    loop.advance(10);
+
+    assertThat(gossip.served()).containsExactly(5L, 6L);
+  }
+
+  @Test
   void auditThatWaitsForAnUnreadableBlockIsStillInProgress() {
     store = store.withoutBackfill();
     ledger.store(CHAIN, 6);

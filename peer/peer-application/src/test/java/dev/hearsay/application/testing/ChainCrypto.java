@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Verifies the blocks of a {@link Chain}, and accepts every identity. */
 public final class ChainCrypto implements MessageCryptoService {
   public boolean implementsVerifierOf = true;
+  public String refusal = "wrong signature";
   public boolean implementsVerifyContent = true;
 
   /** The sequence number of the configuration with which the node has joined. */
@@ -50,10 +51,10 @@ public final class ChainCrypto implements MessageCryptoService {
         block);
   }
 
-  private static BlockVerdict signedWith(long key, Bytes block) {
+  private BlockVerdict signedWith(long key, Bytes block) {
     return Chain.Block.parse(block).key() == key
         ? new BlockVerdict.Valid()
-        : new BlockVerdict.Refused("wrong signature");
+        : new BlockVerdict.Refused(refusal);
   }
 
   @Override
