@@ -32,9 +32,23 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Extends a ledger backward to block 0. The ledger's first block is trusted and contains the hash
- * of its predecessor, which proves the content of that block, and so on. A {@link SignatureAudit}
- * follows behind. If the audit rejects a block, the block is fetched again before any other.
+ * Extends a ledger backward to block 0. Two activities run side by side:
+ *
+ * <ul>
+ *   <li><em>Fetching</em> stores blocks in front of the ledger's first block. That block is trusted
+ *       and contains the hash of its predecessor, which proves the content of the predecessor, and
+ *       so on. A {@link BatchFetcher} does the downloading, and calls the {@link FetchTarget}
+ *       methods. If backfill is turned off, there is no fetcher.
+ *   <li>The <em>audit</em> follows behind and verifies the signatures, which the hashes do not
+ *       cover ({@link SignatureAudit}). It runs with or without a fetcher. If it rejects a block, a
+ *       <em>repair</em> begins: that block is fetched again before any other.
+ * </ul>
+ *
+ * <pre>
+ *   0            first             verified.first()          height
+ *   |  missing   |   unverified    |         verified        |
+ *         fetching moves left   the audit moves left
+ * </pre>
  *
  * <p>New blocks have priority. While the ledger is behind its peers, backfilling slows down. It
  * does not stop, because the peers may be lying about their heights.
@@ -43,11 +57,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Backfill implements FetchTarget {
 
+  /** A pause of three times a batch's duration leaves three quarters of a link to new blocks. */
+  private static final int PAUSE_PER_BATCH_TIME = 3;
+
   private static final long MIN_PAUSE_MILLIS = 1_000;
   private static final long MAX_PAUSE_MILLIS = 120_000;
   private static final Duration PAUSE_AFTER_DISK_FAILURE = Duration.ofSeconds(30);
 
-  /** How often to check whether the ledger has skipped blocks. */
+  /** How often to check for new work, such as blocks that the ledger has skipped. */
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
   /** The limits on the local work in one step, so that the loop's thread is released regularly. */
@@ -77,7 +94,10 @@ public final class Backfill implements FetchTarget {
 
   private @Nullable BatchFetcher fetcher;
   private BooleanSupplier mayAudit = () -> true;
-  private boolean isAuditing;
+  private boolean isAuditScheduled;
+
+  /** Whether the audit's last batch ended early, at its size limit or at a disk failure. */
+  private boolean isAuditUnfinished;
 
   /** The number of the ledger's first block, which is also the number of missing blocks. */
   private long first;
@@ -91,8 +111,10 @@ public final class Backfill implements FetchTarget {
   /** The time when the current batch began. */
   private long batchNanos;
 
-  private String diskProblem = "";
-  private BatchResult last = BatchResult.NONE;
+  /** Why the ledger could not be read or written, or null. Each batch of fetches tries again. */
+  private @Nullable String diskProblem;
+
+  private BatchResult lastResult = BatchResult.NONE;
   private volatile BackfillStatus status = BackfillStatus.NONE;
 
   /** Creates an instance that does nothing until {@link #start} is called. */
@@ -118,7 +140,7 @@ public final class Backfill implements FetchTarget {
    *
    * @param turns the permits that limit how many of the node's channels backfill at the same time,
    *     or empty if no blocks are to be fetched
-   * @param mayAudit asked before each step of the audit
+   * @param mayAudit asked before each batch of the audit
    */
   public void start(Optional<Semaphore> turns, BooleanSupplier mayAudit) {
     Sources sources = new Sources(state, ports);
@@ -138,9 +160,9 @@ public final class Backfill implements FetchTarget {
 
   private void wake() {
     // The height is read first, because a skip changes it last.
-    if (!isBelow(state.joinNumber() + 1, state.height())
-        || verified.first() != 0
-        || ledger.height() == 0) {
+    boolean mayStillSkipBlocks = !isBelow(state.joinNumber() + 1, state.height());
+    boolean hasUnverifiedHistory = verified.first() != 0;
+    if (mayStillSkipBlocks || hasUnverifiedHistory || ledger.height() == 0) {
       ports.loop().after(CHECK_INTERVAL, this::wake);
     }
     if (fetcher != null) {
@@ -152,44 +174,51 @@ public final class Backfill implements FetchTarget {
   // ---- Verifying signatures
 
   private void startAudit() {
-    if (!isAuditing) {
-      isAuditing = true;
+    if (!isAuditScheduled) {
+      isAuditScheduled = true;
       ports.loop().execute(this::audit);
     }
   }
 
   private void audit() {
-    boolean hadFailed = isRepairing();
-    isAuditing = false;
-    onDisk(() -> {
+    boolean wasRepairing = isRepairing();
+    isAuditUnfinished = auditBatch();
+    isAuditScheduled = isAuditUnfinished && diskProblem == null;
+    if (isAuditScheduled) {
+      ports.loop().after(PAUSE_BETWEEN_STEPS, this::audit);
+    }
+    if (isRepairing() && !wasRepairing) {
+      startRepair();
+    }
+    report();
+  }
+
+  /** Audits some blocks, and returns whether more remain. A block that cannot be read remains. */
+  private boolean auditBatch() {
+    boolean hasMore = false;
+    try {
       readFirst();
       boolean isComplete = isComplete();
-      isAuditing = mayAudit.getAsBoolean();
-      for (int blocks = 0, bytes = 0;
-          isAuditing && blocks < MAX_LOCAL_BLOCKS && bytes < MAX_LOCAL_BYTES;
-          blocks++) {
+      hasMore = mayAudit.getAsBoolean();
+      int bytes = 0;
+      for (int i = 0; hasMore && i < MAX_LOCAL_BLOCKS && bytes < MAX_LOCAL_BYTES; i++) {
         int size = audit.step(first, isComplete);
-        isAuditing = size > 0;
+        hasMore = size > 0;
         bytes += size;
       }
       audit.save();
-    });
-    if (isRepairing() && !hadFailed) {
-      reportSupplier();
+    } catch (UncheckedIOException failure) {
+      diskFailed(failure);
     }
-    report();
-    if (isAuditing && diskProblem.isEmpty()) {
-      ports.loop().after(PAUSE_BETWEEN_STEPS, this::audit);
-    } else {
-      isAuditing = false;
-    }
+    return hasMore;
   }
 
   private boolean isRepairing() {
     return audit.failure().isPresent();
   }
 
-  private void reportSupplier() {
+  /** Blames the supplier of the block that the audit has rejected, and fetches another copy. */
+  private void startRepair() {
     Map.Entry<Long, String> run = suppliers.ceilingEntry(audit.next());
     String source = run == null ? "the stored history of channel " + channel : run.getValue();
     String detail =
@@ -205,34 +234,37 @@ public final class Backfill implements FetchTarget {
 
   @Override
   public boolean prepare() {
-    onDisk(() -> {
+    try {
       readFirst();
-      diskProblem = "";
+      diskProblem = null;
       useLocalBlocks();
-    });
+    } catch (UncheckedIOException failure) {
+      diskFailed(failure);
+    }
     startAudit();
     report();
     batchNanos = ports.now().elapsedNanos();
     return next().isPresent();
   }
 
+  /** Updates {@link #first} and {@link #firstLink}, which a skip or a failed write can outdate. */
   private void readFirst() {
     long stored = ledger.first();
-    if (stored != first || !diskProblem.isEmpty()) {
+    if (stored != first || diskProblem != null) {
       first = stored;
       firstLink = null;
     }
-    if (firstLink == null && first != ledger.height()) {
+    if (firstLink == null && !isLedgerEmpty()) {
       firstLink = linkAt(first);
     }
   }
 
-  private void onDisk(Runnable action) {
-    try {
-      action.run();
-    } catch (UncheckedIOException failure) {
-      diskProblem = String.valueOf(failure.getMessage());
-    }
+  private boolean isLedgerEmpty() {
+    return first == ledger.height();
+  }
+
+  private void diskFailed(UncheckedIOException failure) {
+    diskProblem = String.valueOf(failure.getMessage());
   }
 
   /**
@@ -254,8 +286,8 @@ public final class Backfill implements FetchTarget {
 
   private boolean useLocalBlock(long number, Bytes block) {
     BlockLink link = ports.crypto().linkOf(block);
-    boolean isTrusted =
-        first == ledger.height() || isComplete() || check(number, block, link).isEmpty();
+    boolean needsNoProof = isLedgerEmpty() || isComplete();
+    boolean isTrusted = needsNoProof || rejectionOf(number, block, link).isEmpty();
     boolean isStored = isTrusted && store(number, block, link);
     if (isStored && number == state.joinNumber() && verified.add(number)) {
       ledger.markVerified(number);
@@ -268,10 +300,9 @@ public final class Backfill implements FetchTarget {
    * block 1 that does not contain the hash of block 0.
    */
   private boolean isComplete() {
-    return first == 0
-        || (first == 1
-            && firstLink != null
-            && (firstLink.hasZerosAsPrevious() || !firstLink.isKnown()));
+    boolean lacksPreviousHash =
+        firstLink != null && (firstLink.hasZerosAsPrevious() || !firstLink.isKnown());
+    return first == 0 || (first == 1 && lacksPreviousHash);
   }
 
   @Override
@@ -291,33 +322,44 @@ public final class Backfill implements FetchTarget {
   @Override
   public Verdict accept(long number, Bytes block, String source) {
     try {
-      if (first == ledger.height()) {
+      if (isLedgerEmpty()) {
         return new Verdict.Dropped(); // There is no block to check against yet.
       }
       BlockLink link = ports.crypto().linkOf(block);
       return isRepairing() ? replace(number, block, link) : prepend(number, block, link, source);
     } catch (UncheckedIOException failure) {
-      diskProblem = String.valueOf(failure.getMessage());
+      diskFailed(failure);
       return new Verdict.Dropped();
     }
   }
 
   private Verdict prepend(long number, Bytes block, BlockLink link, String source) {
-    Optional<Verdict> rejection = check(number, block, link);
-    if (rejection.isPresent() || !store(number, block, link)) {
-      return rejection.orElseGet(Verdict.Dropped::new);
+    Optional<Verdict> rejection = rejectionOf(number, block, link);
+    if (rejection.isPresent()) {
+      return rejection.get();
     }
-    if (suppliers.isEmpty() || !suppliers.firstEntry().getValue().equals(source)) {
+    if (!store(number, block, link)) {
+      return new Verdict.Dropped();
+    }
+    rememberSupplier(number, source);
+    return new Verdict.Stored();
+  }
+
+  private void rememberSupplier(long number, String source) {
+    boolean startsRun = suppliers.isEmpty() || !suppliers.firstEntry().getValue().equals(source);
+    if (startsRun) {
       suppliers.put(number, source);
     }
     if (suppliers.size() > MAX_SUPPLIERS) {
       suppliers.pollLastEntry();
     }
-    return new Verdict.Stored();
   }
 
-  /** Returns the rejection of a block, or empty if it is the predecessor of the first block. */
-  private Optional<Verdict> check(long number, Bytes block, BlockLink link) {
+  /**
+   * Returns the rejection of a block, or empty if it is the predecessor of the first block. If the
+   * crypto adapter reports no hashes, the block's signatures have to prove it instead.
+   */
+  private Optional<Verdict> rejectionOf(long number, Bytes block, BlockLink link) {
     MessageCryptoService crypto = ports.crypto();
     BlockLink successor = firstLink == null ? linkAt(first) : firstLink;
     boolean isChained = successor.isKnown();
@@ -357,7 +399,7 @@ public final class Backfill implements FetchTarget {
     audit.passed(first);
     audit.step(first, isComplete());
     if (isRepairing()) {
-      reportSupplier();
+      startRepair();
     }
     return new Verdict.Stored();
   }
@@ -378,49 +420,60 @@ public final class Backfill implements FetchTarget {
   @Override
   public Duration finished(BatchResult result) {
     // If the sources are paused, the failure that caused the pause is more informative.
-    last = result.equals(BatchResult.NO_SOURCE) && last.hasFailed() ? last : result;
+    boolean isPausedByFailure = result.equals(BatchResult.NO_SOURCE) && lastResult.hasFailed();
+    if (!isPausedByFailure) {
+      lastResult = result;
+    }
     report();
-    if (!diskProblem.isEmpty() || first == ledger.height()) {
+    if (diskProblem != null || isLedgerEmpty()) {
       return PAUSE_AFTER_DISK_FAILURE;
     }
     boolean isBehind = isBelow(state.height(), ports.gossip().advertisedHeight());
     return isBehind && !result.hasFailed() ? pauseForNewBlocks() : Duration.ZERO;
   }
 
-  /** Returns a pause that leaves three quarters of a slow link to the new blocks. */
   private Duration pauseForNewBlocks() {
-    long millis = 3 * ports.now().since(batchNanos).toMillis();
+    long millis = PAUSE_PER_BATCH_TIME * ports.now().since(batchNanos).toMillis();
     return Duration.ofMillis(Math.clamp(millis, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS));
   }
 
-  /** Reports the number of missing blocks, or if there are none, of unverified blocks. */
+  // ---- Reporting
+
   private void report() {
-    long missing = fetcher != null && next().isPresent() ? first : 0;
-    long unverified =
-        fetcher != null && isBelow(first, verified.first()) ? verified.first() - first : 0;
-    long remaining = missing != 0 ? missing : unverified;
+    long remaining = fetcher == null ? 0 : remaining();
     if (remaining == 0) {
-      last = BatchResult.NONE;
+      lastResult = BatchResult.NONE;
     }
     status =
-        diskProblem.isEmpty() || remaining == 0
-            ? new BackfillStatus(remaining, last.source(), last.problem())
+        diskProblem == null || remaining == 0
+            ? new BackfillStatus(remaining, lastResult.source(), lastResult.problem())
             : new BackfillStatus(remaining, "", diskProblem);
     ports.metrics().backfilling(channel, remaining);
     reportProgress();
     log.report(status, ports.now());
   }
 
+  /** Returns the number of missing blocks, or if there are none, of unverified blocks. */
+  private long remaining() {
+    if (first != 0 && next().isPresent()) {
+      return first;
+    }
+    return isBelow(first, verified.first()) ? verified.first() - first : 0;
+  }
+
   private void reportProgress() {
     Now now = ports.now();
     long firstVerified = verified.first();
-    if (!isBelow(higher(first, firstVerified), total)) {
-      total = higher(higher(first, firstVerified), ledger.height());
+    long endOfWork = higher(first, firstVerified);
+    boolean isTotalOutdated = !isBelow(endOfWork, total);
+    if (isTotalOutdated) {
+      total = higher(endOfWork, ledger.height());
     }
     boolean isFetching = fetcher != null && !isComplete();
-    boolean isVerifying =
-        audit.hasStarted()
-            && (isFetching || (isBelow(first, firstVerified) && (fetcher != null || isAuditing)));
+    // Without a fetcher, an audit that waits for a block would wait forever.
+    boolean canAuditContinue = fetcher != null || isAuditUnfinished;
+    boolean hasBlocksToAudit = isBelow(first, firstVerified) && canAuditContinue;
+    boolean isVerifying = audit.hasStarted() && (isFetching || hasBlocksToAudit);
     progress.report(Task.BACKFILL, isFetching, total - first, total, now);
     progress.report(
         Task.CONFIGURATION_SEARCH, audit.isSearching(first), total - audit.searched(), total, now);
