@@ -342,7 +342,7 @@ public final class BlockStream {
 
   /** Returns whether this orderer would send the next block, or another one would report it. */
   private boolean isReached(Source current, Now now) {
-    return now.hasPassed(selector.untilReached(), current.openedNanos)
+    return now.hasPassed(selector.timeToConnect(), current.openedNanos)
         && (current.contact != Contact.MISSED
             || suspicion.hasReachedOtherThan(current.orderer, now));
   }

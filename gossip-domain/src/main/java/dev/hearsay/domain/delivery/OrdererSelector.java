@@ -131,8 +131,8 @@ public final class OrdererSelector {
     }
   }
 
-  /** Returns the time after which a request that has not failed must have reached its orderer. */
-  Duration untilReached() {
+  /** Returns the connect timeout, plus a second in which the transport can report a failure. */
+  Duration timeToConnect() {
     return settings.connectTimeout().plusSeconds(1);
   }
 

@@ -26,6 +26,10 @@ import org.jspecify.annotations.Nullable;
  * Finds out when a channel's next block exists, by waiting for its header at several orderers. An
  * idle orderer cannot be told from a hung one, so one orderer is not enough.
  *
+ * <p>An orderer sends nothing until it has the block, not even a confirmation of the request. The
+ * watch therefore counts an orderer as <em>connected</em> once the request to it has outlasted the
+ * connect timeout without failing.
+ *
  * <p>Fabric 2.5 sends the whole block instead of the header. By default, the watch therefore asks
  * only two orderers, and takes the first bytes as the answer: a false answer only starts a
  * delivery, which verifies its blocks. A {@link #verifying} watch asks all orderers, and downloads
@@ -41,13 +45,16 @@ public final class OrdererWatch {
   /** If the block already exists, the first orderer answers within this time, and suffices. */
   private static final Duration SECOND_REQUEST_DELAY = Duration.ofMillis(500);
 
+  /** How often to check whether a large answer is still arriving. */
+  private static final Duration ARRIVAL_CHECK_INTERVAL = Duration.ofMillis(500);
+
   /** The component that waits for the block. */
   public interface Listener {
 
     /** Called when an orderer has the block. The watch has stopped by then. */
     void exists(Answer answer);
 
-    /** Called when the watch has started or stopped waiting at a reachable orderer. */
+    /** Called when the watch has gained its first connected orderer, or has lost its last one. */
     default void connected(boolean isConnected) {}
 
     /** Called when a request has ended without a valid answer, before the watch asks again. */
@@ -88,14 +95,24 @@ public final class OrdererWatch {
   /** The unanswered requests, keyed by delivery number. */
   private final Map<Long, Request> requests = new LinkedHashMap<>();
 
-  /** The orderers that have not been found unreachable since the watch started. */
-  private final Set<Orderer> reachable = new HashSet<>();
+  /**
+   * The orderers that are presumed to be up. An orderer is removed when it cannot be dialed, and is
+   * added again when it is connected. If the set is empty, the ordering service has an outage.
+   */
+  private final Set<Orderer> presumedUp = new HashSet<>();
 
+  /** The number of the awaited block. */
   private long number;
+
   private long startedNanos;
+
+  /** The only timer that counts. Timers cannot be canceled, so earlier ones are ignored. */
   private @Nullable DeliveryTimer lastTimer;
+
   private boolean isWatching;
-  private boolean isConnected;
+
+  /** The value that was last passed to {@link Listener#connected}. */
+  private boolean isReportedAsConnected;
 
   /** Creates a watch, which does nothing until {@link #start} is called. */
   public OrdererWatch(ChannelId channel, DeliveryPorts ports, Listener listener) {
@@ -126,7 +143,8 @@ public final class OrdererWatch {
   }
 
   /**
-   * Starts waiting for a block. Orderers that still have not reported an earlier block are lagging.
+   * Starts waiting for a block. Open requests for the same block are kept. An open request for
+   * another block is canceled, and its orderer counts as lagging.
    *
    * @param next the unsigned number of the block. The highest number stands for the {@linkplain
    *     DeliverRequest#newest newest} block
@@ -143,15 +161,15 @@ public final class OrdererWatch {
     number = next;
     startedNanos = now.elapsedNanos();
     isWatching = true;
-    reachable.clear();
-    reachable.addAll(orderers);
+    presumedUp.clear();
+    presumedUp.addAll(orderers);
     proceed(now);
   }
 
   /** Stops asking orderers and reporting their answers. */
   public void stop() {
     isWatching = false;
-    report(false);
+    reportConnected(false);
   }
 
   /** Stops the watch, and cancels its requests. */
@@ -178,14 +196,17 @@ public final class OrdererWatch {
     if (request == null) {
       return;
     }
-    if (evidence == Evidence.FIRST_BYTES || !isWatching) {
+    boolean firstBytesSuffice = evidence == Evidence.FIRST_BYTES || !isWatching;
+    boolean isAnotherAnswerArriving = !request.progress().isArriving(now) && isAnswerArriving(now);
+    if (firstBytesSuffice) {
       received(delivery, Bytes.EMPTY, now);
-    } else if (request.progress().isArriving(now) || !isAnswerArriving(now)) {
-      request.progress().advance(bytes, now);
-    } else {
+    } else if (isAnotherAnswerArriving) {
+      // Only one answer is downloaded at a time.
       requests.remove(delivery);
       ports.client().cancel(delivery);
       proceed(now);
+    } else {
+      request.progress().advance(bytes, now);
     }
   }
 
@@ -218,13 +239,15 @@ public final class OrdererWatch {
       return;
     }
     // Proxies close idle connections, which is not a failure of the orderer.
-    if (cause == DeliveryEnd.CONNECTION_LOST && isReached(request, now)) {
+    boolean wasClosedWhileIdle =
+        cause == DeliveryEnd.CONNECTION_LOST && hasOutlastedConnectTimeout(request, now);
+    if (wasClosedWhileIdle) {
       selector.served(request.orderer());
     } else {
       selector.failed(request.orderer(), cause, now);
     }
     if (cause == DeliveryEnd.UNREACHABLE) {
-      reachable.remove(request.orderer());
+      presumedUp.remove(request.orderer());
     }
     listener.failed(cause);
     proceed(now);
@@ -234,39 +257,50 @@ public final class OrdererWatch {
     if (!isWatching) {
       return;
     }
-    List<Orderer> reached = reached(now);
-    reachable.addAll(reached);
-    report(!reached.isEmpty());
+    List<Orderer> connected = connectedOrderers(now);
+    presumedUp.addAll(connected);
+    reportConnected(!connected.isEmpty());
     askMore(now);
+    setTimer(now);
   }
 
-  /** Sends the requests that are due, and sets a timer for the next change. */
+  /** Asks more orderers, as far as the selector has any that are not paused after a failure. */
   private void askMore(Now now) {
-    boolean isEarly = !now.hasPassed(SECOND_REQUEST_DELAY, startedNanos);
-    boolean isArriving = isAnswerArriving(now);
-    int wanted = isEarly || isArriving ? 1 : evidence.maxOrderers;
-    while (requests.size() < wanted) {
-      Optional<Orderer> orderer = selector.next(now, asked());
+    while (needsAnotherRequest(now)) {
+      Optional<Orderer> orderer = selector.next(now, askedOrderers());
       if (orderer.isEmpty()) {
-        break;
+        return;
       }
       ask(orderer.get(), now);
     }
+  }
 
+  private boolean needsAnotherRequest(Now now) {
+    boolean oneRequestSuffices = hasJustStarted(now) || isAnswerArriving(now);
+    return requests.size() < (oneRequestSuffices ? 1 : evidence.maxOrderers);
+  }
+
+  private boolean hasJustStarted(Now now) {
+    return !now.hasPassed(SECOND_REQUEST_DELAY, startedNanos);
+  }
+
+  /** Sets a timer for the next time that a request may be due or an orderer counts as connected. */
+  private void setTimer(Now now) {
     List<Duration> delays = new ArrayList<>();
-    if (isEarly) {
+    if (hasJustStarted(now)) {
       delays.add(SECOND_REQUEST_DELAY.minus(now.since(startedNanos)));
     }
-    if (isArriving) {
-      delays.add(SECOND_REQUEST_DELAY);
+    if (isAnswerArriving(now)) {
+      delays.add(ARRIVAL_CHECK_INTERVAL);
     }
-    if (requests.size() < wanted) {
-      selector.shortestPause(now, asked()).ifPresent(delays::add);
+    if (needsAnotherRequest(now)) {
+      selector.shortestPause(now, askedOrderers()).ifPresent(delays::add);
     }
-    requests.values().stream()
-        .filter(request -> !isReached(request, now))
-        .forEach(
-            request -> delays.add(selector.untilReached().minus(now.since(request.askedNanos()))));
+    for (Request request : requests.values()) {
+      if (!hasOutlastedConnectTimeout(request, now)) {
+        delays.add(selector.timeToConnect().minus(now.since(request.askedNanos())));
+      }
+    }
     if (!delays.isEmpty()) {
       lastTimer = new DeliveryTimer();
       ports.scheduler().schedule(Collections.min(delays), lastTimer);
@@ -275,22 +309,22 @@ public final class OrdererWatch {
 
   private void ask(Orderer orderer, Now now) {
     long delivery = ports.deliveryNumbers().getAsLong();
-    requests.put(
-        delivery, new Request(orderer, now.elapsedNanos(), reachable.isEmpty(), new Progress()));
+    boolean followsOutage = presumedUp.isEmpty();
+    requests.put(delivery, new Request(orderer, now.elapsedNanos(), followsOutage, new Progress()));
     DeliverRequest header = new DeliverRequest(channel, number, Content.HEADERS);
     ports.client().deliverThrough(delivery, orderer, header, number);
     ports.client().request(delivery, 1);
   }
 
-  /** Returns the orderers whose requests have been open for longer than it takes to fail. */
-  List<Orderer> reached(Now now) {
+  /** Returns the orderers whose open requests have outlasted the connect timeout. */
+  List<Orderer> connectedOrderers(Now now) {
     return requests.values().stream()
-        .filter(request -> isReached(request, now))
+        .filter(request -> hasOutlastedConnectTimeout(request, now))
         .map(Request::orderer)
         .toList();
   }
 
-  private List<Orderer> asked() {
+  private List<Orderer> askedOrderers() {
     return requests.values().stream().map(Request::orderer).toList();
   }
 
@@ -299,14 +333,14 @@ public final class OrdererWatch {
     return requests.values().stream().anyMatch(request -> request.progress().isArriving(now));
   }
 
-  private boolean isReached(Request request, Now now) {
-    return now.hasPassed(selector.untilReached(), request.askedNanos());
+  private boolean hasOutlastedConnectTimeout(Request request, Now now) {
+    return now.hasPassed(selector.timeToConnect(), request.askedNanos());
   }
 
-  private void report(boolean connected) {
-    if (connected != isConnected) {
-      isConnected = connected;
-      listener.connected(connected);
+  private void reportConnected(boolean isConnected) {
+    if (isConnected != isReportedAsConnected) {
+      isReportedAsConnected = isConnected;
+      listener.connected(isConnected);
     }
   }
 }

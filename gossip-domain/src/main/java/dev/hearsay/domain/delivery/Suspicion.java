@@ -167,7 +167,7 @@ final class Suspicion {
   /** Returns whether another orderer has been asked for the next block, and is reachable. */
   boolean hasReachedOtherThan(Orderer orderer, Now now) {
     return watch().stream()
-        .flatMap(asking -> asking.reached(now).stream())
+        .flatMap(asking -> asking.connectedOrderers(now).stream())
         .anyMatch(other -> !other.endpoint().equals(orderer.endpoint()));
   }
 
