@@ -5,43 +5,77 @@ package dev.hearsay.domain.block;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.msgstore.MemoryBudget;
 
-/** The memory for blocks that all of a node's channels share. Owned by the node loop. */
+/**
+ * The memory for blocks that all of a node's channels share. Owned by the node loop.
+ *
+ * <p>The static methods derive the limits from one setting, {@link
+ * BlockSettings.Checks#maxBytes()}, which is called the <em>budget</em> here. The shares need not
+ * add up to 1. They are chosen so that all of a node's buffers together fit in its heap ({@code
+ * HeapLimits}).
+ *
+ * <table>
+ *   <caption>Shares of the budget</caption>
+ *   <tr><th>Use<th>Share<th>Reason
+ *   <tr><td>Blocks under verification<td>3/4<td>Blocks are by far the largest messages
+ *   <tr><td>Of these, blocks fetched at once<td>1/3 of the 3/4<td>One peer may use at most half
+ *       ({@code FairShares}), and a third leaves room for the blocks that the peer pushes
+ *   <tr><td>Other messages under verification<td>1/16<td>These messages are small
+ *   <tr><td>Block numbers that peers have offered<td>1/32<td>An offer holds no block
+ * </table>
+ *
+ * <p>Blocks that have been verified and stored are not part of the budget. See {@link #stored}.
+ */
 @InternalApi
 public final class BlockMemory {
+
+  private static final int BLOCK_CHECK_QUARTERS = 3;
+  private static final int FETCH_DIVISOR = 3;
+  private static final int MESSAGE_CHECKS_DIVISOR = 16;
+  private static final int OFFERS_DIVISOR = 32;
 
   /** The approximate memory that a channel needs to track a block that peers have offered. */
   private static final int OFFER_BYTES = 1_024;
 
-  private static final int MIN_OFFERS = 16;
+  /** Lets a channel pull several blocks per round, however many channels there are. */
+  private static final int MIN_OFFERS_PER_CHANNEL = 16;
+
+  /** Leaves room for heartbeats and identities if the budget is small. */
   private static final int MIN_MESSAGE_CHECK_BYTES = 256 * 1_024;
 
   private final MemoryBudget stored = new MemoryBudget(Long.MAX_VALUE);
-  private final long offers;
+  private final long maxOffers;
   private final long fetchedAtOnce;
   private int channels;
 
-  /** Creates an instance in which only the per-channel limit applies to stored blocks. */
+  /** Creates an instance with no channels. */
   public BlockMemory(BlockSettings.Checks limits) {
-    this.offers = forOffers(limits) / OFFER_BYTES;
-    this.fetchedAtOnce = forBlockChecks(limits) / 3;
+    this.maxOffers = forOffers(limits) / OFFER_BYTES;
+    this.fetchedAtOnce = forBlockChecks(limits) / FETCH_DIVISOR;
   }
 
   /** Returns the bytes of blocks under verification that the peers share fairly. */
   public static long forBlockChecks(BlockSettings.Checks limits) {
-    return Math.ceilDiv(limits.maxBytes(), 4) * 3;
+    return Math.ceilDiv(limits.maxBytes(), 4) * BLOCK_CHECK_QUARTERS;
   }
 
   /** Returns the bytes of other messages under verification that the peers share fairly. */
   public static long forMessageChecks(BlockSettings.Checks limits) {
-    return Math.max(Math.min(limits.maxBytes(), MIN_MESSAGE_CHECK_BYTES), limits.maxBytes() / 16);
+    long minimum = Math.min(MIN_MESSAGE_CHECK_BYTES, limits.maxBytes());
+    return Math.max(minimum, limits.maxBytes() / MESSAGE_CHECKS_DIVISOR);
   }
 
-  /** Returns the bytes for tracking the blocks that peers have offered. */
+  /**
+   * Returns the bytes for tracking the blocks that peers have offered. If the largest permitted
+   * block exceeds the budget, the share is taken of that block's size.
+   */
   public static long forOffers(BlockSettings.Checks limits) {
-    return Math.max(limits.maxBlockBytes(), limits.maxBytes()) / 32;
+    return Math.max(limits.maxBlockBytes(), limits.maxBytes()) / OFFERS_DIVISOR;
   }
 
-  /** Returns the budget for the blocks that the node stores for other peers. */
+  /**
+   * Returns the account of the blocks that the node stores for other peers. Only the per-channel
+   * limit applies until the node sets a total limit on it.
+   */
   public MemoryBudget stored() {
     return stored;
   }
@@ -68,6 +102,6 @@ public final class BlockMemory {
    * offer is too small to be worth evicting, so each channel has an equal share.
    */
   public long offersPerChannel() {
-    return Math.max(MIN_OFFERS, offers / Math.max(1, channels));
+    return Math.max(MIN_OFFERS_PER_CHANNEL, maxOffers / Math.max(1, channels));
   }
 }
