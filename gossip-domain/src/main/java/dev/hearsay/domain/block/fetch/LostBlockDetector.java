@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when to skip missing blocks, so that subscribers do not wait forever. Peers keep blocks
@@ -59,22 +60,14 @@ final class LostBlockDetector {
   private Set<PkiId> presentPeers = new LinkedHashSet<>();
   private final Map<PkiId, Long> absentSinceNanos = new LinkedHashMap<>();
 
-  /**
-   * Whether any block has been delivered. If so, {@code firstDelivered} holds the first one's
-   * number.
-   */
-  private boolean begun;
+  /** The number of the first block that this node received, or null if it has received none. */
+  private @Nullable Long firstDelivered;
 
-  private long firstDelivered;
+  /** Whether the next two fields describe the current lowest gap. */
+  private boolean isWatchingGap;
 
-  /**
-   * Whether a gap is being watched. The next two fields hold the gap's first block number and the
-   * time when the wait began.
-   */
-  private boolean watching;
-
-  private long stuckAt;
-  private long sinceNanos;
+  private long gapStart;
+  private long waitingSinceNanos;
 
   /**
    * Creates a detector with no missing blocks.
@@ -91,8 +84,7 @@ final class LostBlockDetector {
 
   /** Called when a new block is stored and marked as delivered. */
   void stored(long number) {
-    if (!begun) {
-      begun = true;
+    if (firstDelivered == null) {
       firstDelivered = number;
     }
   }
@@ -123,7 +115,7 @@ final class LostBlockDetector {
   /** Called when a block that this node has requested is rejected. */
   void onRejected(long number, Rejection reason, Now now) {
     if (BlockGate.leavesUnverified(reason) && isInLowestGap(number)) {
-      sinceNanos = now.elapsedNanos();
+      waitingSinceNanos = now.elapsedNanos();
     }
   }
 
@@ -141,22 +133,22 @@ final class LostBlockDetector {
    */
   long lostBelow(Now now) {
     if (!delivered.hasGap()) {
-      watching = false;
+      isWatchingGap = false;
       presentPeers = new LinkedHashSet<>();
       return delivered.height();
     }
     watch(now);
     updatePeers(BlockPeers.idsOf(peers.ofOwnOrg()), now);
-    BlockRange missing = new BlockRange(stuckAt, delivered.firstAboveGap());
-    boolean hasAnyAnswered = !lowestOffers.isEmpty() || ranges.isAnyLacking(stuckAt, now);
-    return hasAnyAnswered ? lostBelow(missing, now) : stuckAt;
+    BlockRange missing = new BlockRange(gapStart, delivered.firstAboveGap());
+    boolean hasAnyAnswered = !lowestOffers.isEmpty() || ranges.isAnyLacking(gapStart, now);
+    return hasAnyAnswered ? lostBelow(missing, now) : gapStart;
   }
 
   private void watch(Now now) {
-    if (!watching || stuckAt != delivered.height()) {
-      watching = true;
-      stuckAt = delivered.height();
-      sinceNanos = now.elapsedNanos();
+    if (!isWatchingGap || gapStart != delivered.height()) {
+      isWatchingGap = true;
+      gapStart = delivered.height();
+      waitingSinceNanos = now.elapsedNanos();
       lowestOffers.clear();
     }
   }
@@ -165,7 +157,7 @@ final class LostBlockDetector {
     long above = delivered.firstAboveGap();
     presentPeers.stream()
         .filter(peer -> !alive.contains(peer) && absentSinceNanos.size() < MAX_PEERS)
-        .filter(peer -> isBelow(lowestOffers.getOrDefault(peer, stuckAt), above))
+        .filter(peer -> isBelow(lowestOffers.getOrDefault(peer, gapStart), above))
         .forEach(peer -> absentSinceNanos.put(peer, now.elapsedNanos()));
     absentSinceNanos.keySet().removeAll(alive);
     absentSinceNanos.values().removeIf(since -> now.hasPassed(lifetime, since));
@@ -175,7 +167,7 @@ final class LostBlockDetector {
 
   private long lostBelow(BlockRange missing, Now now) {
     long returned = ranges.lowestPresent(missing);
-    if (now.hasPassed(lifetime, sinceNanos)) {
+    if (now.hasPassed(lifetime, waitingSinceNanos)) {
       return returned;
     }
     boolean allHaveAnswered =
@@ -183,10 +175,14 @@ final class LostBlockDetector {
             && !ranges.mayHaveBelow(returned, missing, now)
             && presentPeers.stream()
                 .allMatch(
-                    peer -> lowestOffers.containsKey(peer) || ranges.lacks(peer, stuckAt, now));
-    return now.hasPassed(lossTimeout, sinceNanos) && allHaveAnswered
-        ? higher(stuckAt, lower(firstDelivered, lower(returned, lowestOffer())))
-        : stuckAt;
+                    peer -> lowestOffers.containsKey(peer) || ranges.lacks(peer, gapStart, now));
+    if (firstDelivered == null
+        || !allHaveAnswered
+        || !now.hasPassed(lossTimeout, waitingSinceNanos)) {
+      return gapStart;
+    }
+    long lowestAvailable = lower(returned, lowestOffer());
+    return higher(gapStart, lower(firstDelivered, lowestAvailable));
   }
 
   private long lowestOffer() {
