@@ -7,6 +7,7 @@ import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.block.serve.StateTransferResponder;
 import dev.hearsay.domain.block.state.BlockExtension;
 import dev.hearsay.domain.block.state.LookAhead;
+import dev.hearsay.domain.channel.BlockExtensionFactory;
 import dev.hearsay.domain.channel.ChannelContext;
 import dev.hearsay.domain.channel.ChannelState;
 import dev.hearsay.domain.compression.BlockCompression;
@@ -93,126 +94,42 @@ final class NodeComponents {
       Function<ChannelId, BlockReader> ledgers,
       Now created,
       Supplier<Now> now) {
-    this.ownOrg = ownOrg(ports);
-    Randomness randomness = environment.randomness();
-    MessageSigner signer = new MessageSigner(ports.crypto(), ports.codec());
+    ownOrg = ownOrg(ports);
+    Setup setup = new Setup(settings, internal, self, ports, environment, created);
     AdvisedCrypto crypto = new AdvisedCrypto(ports.crypto(), ports.advisor());
     MessageVerifier verifier = new MessageVerifier(crypto, ports.codec());
     Rejections rejections = new Rejections(ports.metrics());
     NodeEvents events = new NodeEvents(this);
     MessageRouter router = new MessageRouter(this, rejections);
+
+    // What the node gives to the application.
     outputs = new OutputBuffer(environment.replies()::accept);
-    subscribers =
-        new Subscribers(
-            settings.service(),
-            inVerification(settings.channels().blocks().checks()),
-            outputs,
-            rejections,
-            environment.timers().mapping(Input.SubscriberDue::new),
-            events::admissionChanged);
+    subscribers = subscribers(setup, outputs, rejections, events);
     passThrough =
         new PassThroughSubscribers(settings.service().unreadMessages(), outputs, rejections);
 
-    identities =
-        new IdentityMapper(
-            settings.trust().identities(),
-            self.identity(),
-            environment.timers().mapping(Input.IdentityDue::new),
-            ports.metrics(),
-            events);
+    // Identities, and the work that runs outside the node loop.
+    identities = identities(setup, events);
     Revalidations revalidations = new Revalidations(crypto, environment.offload());
-    verifications =
-        new MessageVerificationQueue(
-            verifier,
-            Offload.mapping(environment.offload(), Input.MessageVerified::new),
-            ports.metrics(),
-            settings.trust().checks().newLimiter(),
-            BlockMemory.forMessageChecks(settings.channels().blocks().checks()));
-    signatures =
-        new SigningQueue(signer, Offload.mapping(environment.offload(), Input.MessageSigned::new));
-    compression =
-        new CompressionQueue(
-            new BlockCompression(compressor, ports.codec()),
-            Offload.mapping(environment.offload(), Input.CompressionDone::new),
-            internal.compresses());
-    connections =
-        new Connections(
-            settings.connections(),
-            self.identity(),
-            new ConnectionPorts(
-                ports.comm(),
-                ports.codec(),
-                crypto,
-                environment.timers().mapping(Input.ConnectionDue::new),
-                Offload.mapping(environment.offload(), Input.ConnectionJobDone::new),
-                randomness.fork("connections"),
-                ports.metrics(),
-                identities::peek),
-            router);
+    verifications = messageVerifications(setup, verifier);
+    signatures = signatures(setup);
+    compression = compression(setup, compressor);
+
+    // Sending and receiving.
+    connections = connections(setup, crypto, identities, router);
     acknowledgedSends =
-        new AcknowledgedSends(
-            connections::sendAcked, randomness.fork("acknowledged-sends"), outputs);
-    push =
-        new PushGossip(
-            settings.push(),
-            strategies,
-            settings.discovery().heartbeatBatchDelay(),
-            environment.timers().mapping(Input.PushDue::new),
-            randomness.fork("push"),
-            ports.metrics(),
-            identities,
-            connections::isWithinReach,
-            connections::send);
+        new AcknowledgedSends(connections::sendAcked, setup.fork("acknowledged-sends"), outputs);
+    push = push(setup, strategies, identities, connections);
     Messenger messenger = new GossipMessenger(connections, push);
     blockFetches =
-        new BlockFetches(
-            messenger, randomness.fork("block-fetches"), compression, rejections, outputs);
-    NodeServices<Input.TimerDue> services =
-        new NodeServices<>(
-            messenger, ports.codec(), environment.timers(), randomness, ports.metrics(), internal);
-    Comm.Resolver resolver = Comm.Resolver.of(ports.comm(), ports.tls());
-    discovery =
-        new Discovery(
-            new DiscoveryContext(
-                self,
-                settings.discovery(),
-                services.fork("discovery").withTimers(Input.DiscoveryDue::new),
-                identities,
-                verifications,
-                signatures,
-                events,
-                name ->
-                    environment
-                        .offload()
-                        .submit(
-                            new Comm.Resolver.Lookup(name),
-                            () -> new Input.Resolved(name, resolver.addressesOf(name))),
-                internal.extendsBlocks() && push.strategy().splitsLargeBlocks()
-                    ? HeartbeatFlags.SPLITS_BLOCKS
-                    : 0),
-            created);
-    certStore =
-        new CertStore(
-            settings.trust().pull(),
-            services.fork("identity-pull").withTimers(Input.IdentityPullDue::new),
-            verifications,
-            discovery,
-            identities);
-    blockVerifications =
-        new BlockVerificationQueue(
-            verifier,
-            Offload.mapping(environment.offload(), Input.BlockVerified::new),
-            ports.metrics(),
-            settings.trust().checks().newLimiter(),
-            BlockMemory.forBlockChecks(settings.channels().blocks().checks()));
-    transferResponder =
-        new StateTransferResponder(
-            services,
-            ports.crypto(),
-            ledgers,
-            connections::unsentBytes,
-            Offload.mapping(environment.offload(), Input.BlocksRead::new),
-            ports.comm().maxMessageBytes());
+        new BlockFetches(messenger, setup.fork("block-fetches"), compression, rejections, outputs);
+
+    // The protocols: membership, the identity pull, and the channels.
+    NodeServices<Input.TimerDue> services = services(setup, messenger);
+    discovery = discovery(setup, services, identities, verifications, signatures, events, push);
+    certStore = certStore(setup, services, verifications, discovery, identities);
+    blockVerifications = blockVerifications(setup, verifier);
+    transferResponder = transferResponder(setup, services, ledgers, connections);
     channels =
         new ChannelState(
             new ChannelContext(
@@ -225,36 +142,25 @@ final class NodeComponents {
                 signatures,
                 blockVerifications,
                 transferResponder,
-                internal.extendsBlocks()
-                    ? HearsayBlockExtension.factory(
-                        settings.channels().blocks().checks(), compression)
-                    : (host, session) -> BlockExtension.NONE,
+                blockExtension(setup, compression),
                 events,
                 push.strategy().isPrefixTree()));
     channels.listInServiceDiscovery(internal.startsListed(), created);
+
+    // What the use cases share.
     PublishBackpressure backpressure =
         new PublishBackpressure(
             settings.service(), unpushed(push, connections), unsplit(channels), now, outputs);
     leaders = new WatchedLeaders(discovery, outputs);
-    ChannelOrder order =
-        new ChannelOrder(
-            new Load(
-                settings.service().maxWaitingPublishers(), settings.service().unpushed().bytes()));
+    ChannelOrder order = channelOrder(settings.service());
     negativeAnswers =
         new NegativeAnswers(
             channel -> channels.view(channel).isPresent(), connections, router::reject);
     TrustUpdates trust = new TrustUpdates(ports.channels(), ports.tls(), environment.offload());
 
-    stop =
-        new Stop(
-            order,
-            channels,
-            discovery,
-            certStore,
-            identities,
-            push,
-            connections,
-            environment.timers());
+    // The use cases.
+    var timers = environment.timers();
+    stop = new Stop(order, channels, discovery, certStore, identities, push, connections, timers);
     revalidate =
         new Revalidate(
             identities, revalidations, verifications, blockVerifications, connections, rejections);
@@ -290,6 +196,187 @@ final class NodeComponents {
             order,
             outputs);
     push.start(discovery, channels);
+  }
+
+  /** The constructor's arguments that most factories need. */
+  private record Setup(
+      NodeSettings settings,
+      InternalSettings internal,
+      SelfDescription self,
+      NodePorts ports,
+      NodeEnvironment environment,
+      Now created) {
+
+    BlockSettings.Checks blockChecks() {
+      return settings.channels().blocks().checks();
+    }
+
+    /** Returns a component's own source of randomness. */
+    Randomness fork(String component) {
+      return environment.randomness().fork(component);
+    }
+  }
+
+  private static Subscribers subscribers(
+      Setup setup, OutputBuffer outputs, Rejections rejections, NodeEvents events) {
+    return new Subscribers(
+        setup.settings().service(),
+        inVerification(setup.blockChecks()),
+        outputs,
+        rejections,
+        setup.environment().timers().mapping(Input.SubscriberDue::new),
+        events::admissionChanged);
+  }
+
+  private static IdentityMapper identities(Setup setup, NodeEvents events) {
+    return new IdentityMapper(
+        setup.settings().trust().identities(),
+        setup.self().identity(),
+        setup.environment().timers().mapping(Input.IdentityDue::new),
+        setup.ports().metrics(),
+        events);
+  }
+
+  private static MessageVerificationQueue messageVerifications(
+      Setup setup, MessageVerifier verifier) {
+    return new MessageVerificationQueue(
+        verifier,
+        Offload.mapping(setup.environment().offload(), Input.MessageVerified::new),
+        setup.ports().metrics(),
+        setup.settings().trust().checks().newLimiter(),
+        BlockMemory.forMessageChecks(setup.blockChecks()));
+  }
+
+  private static SigningQueue signatures(Setup setup) {
+    return new SigningQueue(
+        new MessageSigner(setup.ports().crypto(), setup.ports().codec()),
+        Offload.mapping(setup.environment().offload(), Input.MessageSigned::new));
+  }
+
+  private static CompressionQueue compression(Setup setup, Compressor compressor) {
+    return new CompressionQueue(
+        new BlockCompression(compressor, setup.ports().codec()),
+        Offload.mapping(setup.environment().offload(), Input.CompressionDone::new),
+        setup.internal().compresses());
+  }
+
+  private static Connections connections(
+      Setup setup, AdvisedCrypto crypto, IdentityMapper identities, MessageRouter router) {
+    return new Connections(
+        setup.settings().connections(),
+        setup.self().identity(),
+        new ConnectionPorts(
+            setup.ports().comm(),
+            setup.ports().codec(),
+            crypto,
+            setup.environment().timers().mapping(Input.ConnectionDue::new),
+            Offload.mapping(setup.environment().offload(), Input.ConnectionJobDone::new),
+            setup.fork("connections"),
+            setup.ports().metrics(),
+            identities::peek),
+        router);
+  }
+
+  private static PushGossip push(
+      Setup setup,
+      StrategyProvider strategies,
+      IdentityMapper identities,
+      Connections connections) {
+    return new PushGossip(
+        setup.settings().push(),
+        strategies,
+        setup.settings().discovery().heartbeatBatchDelay(),
+        setup.environment().timers().mapping(Input.PushDue::new),
+        setup.fork("push"),
+        setup.ports().metrics(),
+        identities,
+        connections::isWithinReach,
+        connections::send);
+  }
+
+  private static NodeServices<Input.TimerDue> services(Setup setup, Messenger messenger) {
+    return new NodeServices<>(
+        messenger,
+        setup.ports().codec(),
+        setup.environment().timers(),
+        setup.environment().randomness(),
+        setup.ports().metrics(),
+        setup.internal());
+  }
+
+  private static Discovery discovery(
+      Setup setup,
+      NodeServices<Input.TimerDue> services,
+      IdentityMapper identities,
+      MessageVerificationQueue verifications,
+      SigningQueue signatures,
+      NodeEvents events,
+      PushGossip push) {
+    Comm.Resolver resolver = Comm.Resolver.of(setup.ports().comm(), setup.ports().tls());
+    var offload = setup.environment().offload();
+    boolean splitsBlocks = setup.internal().extendsBlocks() && push.strategy().splitsLargeBlocks();
+    return new Discovery(
+        new DiscoveryContext(
+            setup.self(),
+            setup.settings().discovery(),
+            services.fork("discovery").withTimers(Input.DiscoveryDue::new),
+            identities,
+            verifications,
+            signatures,
+            events,
+            name ->
+                offload.submit(
+                    new Comm.Resolver.Lookup(name),
+                    () -> new Input.Resolved(name, resolver.addressesOf(name))),
+            splitsBlocks ? HeartbeatFlags.SPLITS_BLOCKS : 0),
+        setup.created());
+  }
+
+  private static CertStore certStore(
+      Setup setup,
+      NodeServices<Input.TimerDue> services,
+      MessageVerificationQueue verifications,
+      Discovery discovery,
+      IdentityMapper identities) {
+    return new CertStore(
+        setup.settings().trust().pull(),
+        services.fork("identity-pull").withTimers(Input.IdentityPullDue::new),
+        verifications,
+        discovery,
+        identities);
+  }
+
+  private static BlockVerificationQueue blockVerifications(Setup setup, MessageVerifier verifier) {
+    return new BlockVerificationQueue(
+        verifier,
+        Offload.mapping(setup.environment().offload(), Input.BlockVerified::new),
+        setup.ports().metrics(),
+        setup.settings().trust().checks().newLimiter(),
+        BlockMemory.forBlockChecks(setup.blockChecks()));
+  }
+
+  private static StateTransferResponder transferResponder(
+      Setup setup,
+      NodeServices<Input.TimerDue> services,
+      Function<ChannelId, BlockReader> ledgers,
+      Connections connections) {
+    return new StateTransferResponder(
+        services,
+        setup.ports().crypto(),
+        ledgers,
+        connections::unsentBytes,
+        Offload.mapping(setup.environment().offload(), Input.BlocksRead::new),
+        setup.ports().comm().maxMessageBytes());
+  }
+
+  private static BlockExtensionFactory blockExtension(Setup setup, CompressionQueue compression) {
+    return setup.internal().extendsBlocks()
+        ? HearsayBlockExtension.factory(setup.blockChecks(), compression)
+        : (host, session) -> BlockExtension.NONE;
+  }
+
+  private static ChannelOrder channelOrder(ServiceSettings service) {
+    return new ChannelOrder(new Load(service.maxWaitingPublishers(), service.unpushed().bytes()));
   }
 
   /**
