@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Creates complete nodes with Guice, on top of the modules in {@link dev.hearsay.bootstrap.gossip}.
- * {@link dev.hearsay.bootstrap.wiring.HearsayModule} is the composition root, and {@link
- * dev.hearsay.bootstrap.wiring.Assembly} creates all objects before anything is started.
+ * Creates full nodes with Guice, on top of the modules in {@link dev.hearsay.bootstrap.gossip}.
  *
- * <p><b>Applications choose their adapters from these nine modules:</b>
+ * <p><b>Most applications do not need this package.</b> They install {@link
+ * dev.hearsay.bootstrap.gossip.GossipModule} for the gossip service, or use {@code EmbeddedNode}
+ * for a full node.
+ *
+ * <p>This package is for {@code hearsay node}, and for applications that assemble a full node in
+ * their own injector. {@link dev.hearsay.bootstrap.wiring.HearsayModule} is the composition root,
+ * and {@link dev.hearsay.bootstrap.wiring.Assembly} creates all objects before anything is started.
+ * Such applications, and existing ones that install {@code NodeModule}, choose their adapters from
+ * nine modules:
  *
  * <ul>
  *   <li>Crypto: {@link dev.hearsay.bootstrap.wiring.BcCryptoModule}, {@link
@@ -25,10 +31,10 @@
  * not {@code CryptoAdapter}. To replace such an adapter as a whole, override it with a {@code
  * CryptoAdapterModule}.
  *
- * <p><b>{@code hearsay node} installs none of the nine.</b> It binds its settings itself, and uses
- * {@code BouncyCastleModule}, {@code GrpcModule} and {@code PrometheusModule}, as {@code
- * GossipModule} does. Both applications and {@code hearsay node} use {@code HearsayModule}, {@code
- * LedgerModule}, {@code GrpcOrdererModule}, {@code PrivateDataModule}, {@code LogModule} and {@code
+ * <p>{@code hearsay node} installs none of the nine. It binds its settings itself, and uses {@code
+ * BouncyCastleModule}, {@code GrpcModule} and {@code PrometheusModule}, as {@code GossipModule}
+ * does. Both applications and {@code hearsay node} use {@code HearsayModule}, {@code LedgerModule},
+ * {@code GrpcOrdererModule}, {@code PrivateDataModule}, {@code LogModule} and {@code
  * ListenerModule}.
  */
 @NullMarked
