@@ -8,6 +8,9 @@ import dev.hearsay.domain.id.Bytes;
  * #first} only if its ledger implements this interface.
  *
  * <p>One thread prepends while another thread appends, and neither may make the other wait.
+ *
+ * <p>Not promised: that a prepended block survives a crash, or that the ledger checks its content
+ * or signatures.
  */
 public interface BackfillableLedger extends Ledger {
 

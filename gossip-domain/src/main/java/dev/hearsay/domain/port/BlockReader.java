@@ -9,6 +9,9 @@ import java.util.Optional;
  *
  * <p>It is called outside the node loop, possibly by several threads concurrently, and even after
  * the ledger has been closed. Calls may block.
+ *
+ * <p>Not promised: that the ledger has every block below its height, or that a block that it has
+ * returned once is still available later.
  */
 @FunctionalInterface
 public interface BlockReader {

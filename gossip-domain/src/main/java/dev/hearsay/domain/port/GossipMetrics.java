@@ -23,6 +23,9 @@ import java.util.List;
  * GossipEvent.SubscriberFailed} in their place. Only an {@link OutOfMemoryError} in a listener
  * stops the node.
  *
+ * <p>Not promised: that a slow listener receives every event, or any order between the calls of
+ * different listeners.
+ *
  * <p><b>A wrapper must forward the default methods.</b> Otherwise, the wrapped listener silently
  * misses their reports. To add a listener, use {@link #all} instead of a wrapper.
  *

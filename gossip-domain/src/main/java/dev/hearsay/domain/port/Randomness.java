@@ -12,6 +12,9 @@ import java.util.function.Predicate;
  * <p>Each component forks its own labeled stream, so that drawing an extra number in one component
  * does not change the results of another. Streams are not thread-safe, because each belongs to a
  * single component.
+ *
+ * <p>Not promised: that the numbers are unpredictable. A production node needs an implementation
+ * whose numbers are, such as the default one, because it uses them as nonces.
  */
 public interface Randomness {
 
