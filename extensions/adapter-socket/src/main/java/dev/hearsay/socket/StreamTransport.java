@@ -37,6 +37,9 @@ public interface StreamTransport extends TransportProvider {
    * Connects to another node. The method needs no timeout, because the calling thread is
    * interrupted when the dial has taken too long.
    *
+   * <p>The method must return without waiting for the server to read from the connection, so it
+   * cannot complete a handshake that the server begins only on its first read.
+   *
    * @param address a dialable endpoint
    * @throws IOException if the node cannot be reached
    */

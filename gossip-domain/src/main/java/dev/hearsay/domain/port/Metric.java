@@ -6,7 +6,8 @@ import dev.hearsay.domain.id.ChannelId;
 
 /**
  * The per-channel gauges that have no event. A metrics adapter exports every constant, so a new
- * metric needs only a constant, a call to {@link #report}, and a row in the operations guide.
+ * metric needs only a constant, a call to {@link #report}, and a row in {@code
+ * docs/reference/metrics.md}.
  */
 @InternalApi
 public enum Metric {

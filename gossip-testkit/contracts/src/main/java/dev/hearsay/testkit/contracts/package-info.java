@@ -8,6 +8,9 @@
  * <p>A test fails if it waits 10 s for the adapter, and the contract then skips its remaining
  * tests. On a slow machine or in a debugger, raise this timeout with the system property {@code
  * hearsay.contracts.timeoutSeconds}.
+ *
+ * <p>The tests of the contracts themselves are in the simulator's module, which depends on this
+ * one.
  */
 @NullMarked
 package dev.hearsay.testkit.contracts;
