@@ -83,7 +83,7 @@ public final class BlockMemory {
   /**
    * Returns how many bytes of blocks may be fetched at once. They fit in one peer's share of the
    * verification capacity, so they are not rejected when they arrive. Otherwise, a node with a slow
-   * disk would download the same blocks repeatedly. See {@code SLOW_DISKS}.
+   * disk would download the same blocks repeatedly. See {@code RecoveryScenario.SLOW_DISKS}.
    */
   public long fetchedAtOnce() {
     return fetchedAtOnce;

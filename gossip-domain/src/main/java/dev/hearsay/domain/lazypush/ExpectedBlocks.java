@@ -52,7 +52,7 @@ final class ExpectedBlocks {
 
   /**
    * The limit on concurrent requests. With more requests, the responses would delay blocks that are
-   * being pushed at the same time. See {@code DEEP_TREE}.
+   * being pushed at the same time. See {@code RecoveryScenario.DEEP_TREE}.
    */
   private static final int MAX_IN_FLIGHT = 4;
 
@@ -122,7 +122,7 @@ final class ExpectedBlocks {
   /**
    * Records that a block must exist, because a later block was verified. Peers advertise nothing in
    * the middle of a burst, so a lost block would otherwise wait for pull. See {@code
-   * LOSS_IN_STREAM}.
+   * RecoveryScenario.LOSS_IN_STREAM}.
    */
   void proven(long number, Now now) {
     expect(number, now).ifPresent(block -> block.proven = true);
@@ -211,7 +211,7 @@ final class ExpectedBlocks {
         continue;
       }
       // A node that resumes after a pause would otherwise request blocks that it is already
-      // verifying. See FROZEN_FOLLOWER.
+      // verifying. See RecoveryScenario.FROZEN_FOLLOWER.
       if (pending.contains(number)) {
         wait(block, pushTimeout.get(), now);
         continue;

@@ -145,7 +145,7 @@ public final class LazyPush {
   /**
    * Returns whether a rejected push is the first push of a block that this node has pulled. Such a
    * block must still be forwarded, because this node's descendants in the prefix tree depend on the
-   * push. See {@code OUTSIDE_THE_TREE} and {@code LazyPushTest}.
+   * push. See {@code RecoveryScenario.OUTSIDE_THE_TREE} and {@code LazyPushTest}.
    */
   public boolean takeLatePush(long number, Envelope pushed) {
     return onlyPulled.contains(number)
@@ -195,7 +195,7 @@ public final class LazyPush {
    * Advertises a new block. A digest is sent immediately for the first block of a burst, and
    * another is sent when the burst ends. No digests are needed in between, because each block
    * proves that the earlier blocks exist. A digest per block would make a node that is catching up
-   * flood its peers. See {@code FAR_BEHIND}.
+   * flood its peers. See {@code RecoveryScenario.FAR_BEHIND}.
    */
   public void advertise(Now now) {
     if (peers.inTree().isEmpty()) {

@@ -26,7 +26,7 @@ final class PushTimeout {
    * Records the delay from learning that a block exists to receiving the block by push. The delay
    * is zero if the push came first. Delays of 500 ms or more are ignored, because they only show
    * that the sender was paused. Counting them would delay the repair of every later loss. See
-   * {@code LOSS_IN_STREAM} and {@code LOSS_AFTER_LARGE_BLOCKS}.
+   * {@code RecoveryScenario.LOSS_IN_STREAM} and {@code RecoveryScenario.LOSS_AFTER_LARGE_BLOCKS}.
    */
   void learn(Duration delay) {
     long nanos = delay.toNanos();

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>A complete block stays open while verification or a subscriber is behind, because a rejected
- * block would have to be sent again. See {@code SLOW_DISKS}.
+ * block would have to be sent again. See {@code RecoveryScenario.SLOW_DISKS}.
  *
  * <p>A node relays parts only for blocks that it also assembles. If such a block is never completed
  * or turns out to be invalid, the source's {@link Reputation} suffers. The parts and the
@@ -260,7 +260,7 @@ final class Assembler {
    * Stops relying on a source's open blocks, although relays may still complete them. The blocks
    * count against the source, which could otherwise disconnect to get away with false
    * announcements. Waiting for a dead source's blocks to expire would keep the node from fetching
-   * them. See {@code LEADER_KILLED_DURING_PARTS}.
+   * them. See {@code RecoveryScenario.LEADER_KILLED_DURING_PARTS}.
    */
   void disconnected(PkiId source, Now now) {
     List<PartialBlock> incomplete = incompleteOf(source).toList();

@@ -15,9 +15,9 @@ import java.time.Duration;
  *
  * <ul>
  *   <li>no part arrives for 40% of the baseline, which indicates a dead or malicious relay ({@code
- *       PARTS_WITH_FROZEN_RELAY}); or
+ *       RecoveryScenario.PARTS_WITH_FROZEN_RELAY}); or
  *   <li>they are still incomplete after another 70% of the baseline, which indicates a slow relay
- *       ({@code PARTS_WITH_SLOW_RELAY}).
+ *       ({@code RecoveryScenario.PARTS_WITH_SLOW_RELAY}).
  * </ul>
  *
  * <p>Until there is a baseline, parts are considered late after {@link Layout#longestGap} has
@@ -88,7 +88,7 @@ final class Deadlines {
   /**
    * Extends the deadlines, because this block may be queued behind an earlier block from the same
    * source. Otherwise, a member would report a working relay that is still sending the earlier
-   * block. See {@code PART_STREAM_ON_UNEVEN_LINKS}.
+   * block. See {@code RecoveryScenario.PART_STREAM_ON_UNEVEN_LINKS}.
    */
   void partOfEarlierBlockArrived(int bytes, Now now) {
     partArrived(bytes, now);
@@ -109,7 +109,7 @@ final class Deadlines {
   /**
    * Moves all deadlines by a time in which this node was paused or behind with its input. That
    * input may contain the missing parts. Without this, an overloaded node would request them again,
-   * and add to its own load. See {@code OVERLOAD}.
+   * and add to its own load. See {@code RecoveryScenario.OVERLOAD}.
    */
   void postpone(long nanos, Now now) {
     silentSinceNanos = Math.min(silentSinceNanos + nanos, now.elapsedNanos());
@@ -121,7 +121,7 @@ final class Deadlines {
   /**
    * Records that the missing parts were requested, and backs off before the next request. The
    * resent parts may queue behind other blocks, and an early request would make the source send
-   * them twice. See {@code PART_STREAM_WITH_FROZEN_RELAY}.
+   * them twice. See {@code RecoveryScenario.PART_STREAM_WITH_FROZEN_RELAY}.
    */
   void requested(Now now) {
     silentSinceNanos = now.elapsedNanos();

@@ -231,7 +231,7 @@ final class Deal {
    *
    * <p>The parts are usually just late, and resending them takes time from later blocks. While
    * there are later blocks, a member's first request is therefore deferred. Answering it would add
-   * traffic just when the network is overloaded. See {@code OVERLOAD}.
+   * traffic just when the network is overloaded. See {@code RecoveryScenario.OVERLOAD}.
    *
    * @param isBusy whether this node is also distributing a later block
    * @param onFailedRelay called once for each relay that failed to forward most of its share
@@ -260,7 +260,7 @@ final class Deal {
   /**
    * Answers the deferred requests, unless the parts have since proved to be just late. Otherwise,
    * the members would wait for their next request, although the source is idle. See {@code
-   * FROZEN_LEADER}.
+   * RecoveryScenario.FROZEN_LEADER}.
    */
   void resendDeferred() {
     for (Recipient requester : recipients.values()) {

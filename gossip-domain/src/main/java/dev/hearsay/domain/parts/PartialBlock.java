@@ -225,7 +225,7 @@ final class PartialBlock {
   /**
    * Records that this node could send the block itself, so that a stall is reason to give up.
    * Otherwise, the block would wait until the frozen source's copy expires. See {@code
-   * LEADER_FROZEN_DURING_PARTS}.
+   * RecoveryScenario.LEADER_FROZEN_DURING_PARTS}.
    */
   void markHoldingUp() {
     isHoldingUp = true;

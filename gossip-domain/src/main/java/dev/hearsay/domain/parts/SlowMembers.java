@@ -45,8 +45,8 @@ final class SlowMembers {
 
   /**
    * Returns whether a member must get no further parts. Otherwise, it would have to drop blocks
-   * that it has already received, and they would be sent to it twice. See {@code SLOW_FOLLOWER} and
-   * {@code ONE_SLOW_DISK}.
+   * that it has already received, and they would be sent to it twice. See {@code
+   * RecoveryScenario.SLOW_FOLLOWER} and {@code RecoveryScenario.ONE_SLOW_DISK}.
    */
   boolean isFarBehind(PkiId member) {
     List<Deal> backlog = backlogOf(member);

@@ -40,7 +40,7 @@ public final class Progress {
   /**
    * How many report intervals to wait for the first report of the next message. Without this
    * allowance, a response that directly follows another large message would look lost, and be
-   * requested again. See {@code BEHIND_FROZEN_PEER}.
+   * requested again. See {@code RecoveryScenario.BEHIND_FROZEN_PEER}.
    */
   private static final int INTERVALS_BETWEEN_MESSAGES = 4;
 

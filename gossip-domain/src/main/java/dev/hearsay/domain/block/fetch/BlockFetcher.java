@@ -239,7 +239,7 @@ public final class BlockFetcher {
   /**
    * Asks other peers for the blocks that were expected from a peer that is no longer connected.
    * Otherwise, the node would wait out the timeout for a large response, which can take minutes.
-   * See {@code SlowTransfersTest} and {@code OVERSIZED_RESPONSES}.
+   * See {@code SlowTransfersTest} and {@code RecoveryScenario.OVERSIZED_RESPONSES}.
    */
   public void disconnected(PkiId peer, Now now) {
     gate.unverified().remove(peer);
@@ -378,7 +378,7 @@ public final class BlockFetcher {
     /**
      * A peer that is far ahead may serve the next block only in a range, however short the gap is.
      * Without state transfer, the node would keep pulling in vain. See {@code
-     * FOLLOWER_FROZEN_DURING_PARTS}.
+     * RecoveryScenario.FOLLOWER_FROZEN_DURING_PARTS}.
      */
     @Override
     public void listed(PkiId peer, long lowest, Now now) {

@@ -338,7 +338,7 @@ final class BlockPull implements PullMediator {
   /**
    * Excludes blocks that are already being sent to the requester. A repeated request would
    * otherwise put a second copy of a large block on a slow link. See {@code
-   * BEHIND_ON_MIXED_BLOCKS}.
+   * RecoveryScenario.BEHIND_ON_MIXED_BLOCKS}.
    */
   @Override
   public Predicate<Bytes> disclosedTo(ConnectionInfo requester, Now now) {

@@ -10,7 +10,7 @@ import dev.hearsay.domain.id.PkiId;
  * that peer closes, the organization may have lost its only leader, so waiting for pushes is
  * pointless. The source remains lost even if the peer reconnects, because a restarted leader needs
  * time to catch up. Without this class, blocks from other organizations would be fetched only after
- * a gap has lasted for seconds. See {@code KILLED_STATIC_LEADER}.
+ * a gap has lasted for seconds. See {@code RecoveryScenario.KILLED_STATIC_LEADER}.
  */
 final class PushSource {
 

@@ -180,7 +180,8 @@ public final class BlockRequests {
 
   /**
    * Returns whether a peer that was asked for the block may be sending the response. Asking another
-   * peer meanwhile would download a large block twice. See {@code BEHIND_ON_LARGE_BLOCKS}.
+   * peer meanwhile would download a large block twice. See {@code
+   * RecoveryScenario.BEHIND_ON_LARGE_BLOCKS}.
    */
   public boolean isArriving(long number, Now now) {
     for (Transfer transfer : messenger.transfers()) {
@@ -195,7 +196,7 @@ public final class BlockRequests {
   /**
    * Returns whether a transfer may be the response to any request. Without this check, the node
    * would take such a response for a push, and stop fetching until it has ended. See {@code
-   * BEHIND_DURING_LARGE_PUSHES}.
+   * RecoveryScenario.BEHIND_DURING_LARGE_PUSHES}.
    */
   boolean mayBeResponse(Transfer transfer, Now now) {
     return recentByPeer.getOrDefault(transfer.peer(), Collections.emptySet()).stream()
@@ -220,7 +221,8 @@ public final class BlockRequests {
 
   /**
    * Scales with the size of the response. If the transport reports no progress, a fixed timeout
-   * would request large blocks again while they are arriving. See {@code RANGES_WITHOUT_PROGRESS}.
+   * would request large blocks again while they are arriving. See {@code
+   * RecoveryScenario.RANGES_WITHOUT_PROGRESS}.
    */
   private Duration timeoutOf(Request request) {
     return responseTime.timeoutFor(request.expectedBytes);
@@ -229,7 +231,7 @@ public final class BlockRequests {
   /**
    * Returns the extra wait while many peers may be sending a block. A node that knows no block size
    * yet would otherwise ask every peer for a copy of the first large block. See {@code
-   * FIRST_BLOCK_WITHOUT_PROGRESS}.
+   * RecoveryScenario.FIRST_BLOCK_WITHOUT_PROGRESS}.
    */
   private Duration backoffOf(long number) {
     long possibleSenders =

@@ -65,7 +65,7 @@ public final class LargePushDetector {
   /**
    * Returns whether a missing block may still arrive by push. The first call for a block starts its
    * waiting period. Without the wait, the node would fetch a second copy of each block that is slow
-   * to arrive. See {@code PUSH_WITHOUT_PROGRESS}.
+   * to arrive. See {@code RecoveryScenario.PUSH_WITHOUT_PROGRESS}.
    */
   public boolean await(long number, Now now) {
     if (!isBelow(number - delivered.proven() + REACH, 2 * REACH)) {
@@ -100,7 +100,7 @@ public final class LargePushDetector {
   /**
    * Records a delivery by any route, so that the delay decays once large blocks are no longer
    * pushed. Otherwise, a lost small block would wait as long as a large one. See {@code
-   * LOSS_AFTER_LARGE_BLOCKS}.
+   * RecoveryScenario.LOSS_AFTER_LARGE_BLOCKS}.
    */
   public void delivered() {
     size.add(0);

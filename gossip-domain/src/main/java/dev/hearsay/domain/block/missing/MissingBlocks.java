@@ -165,7 +165,7 @@ public final class MissingBlocks {
   /**
    * Returns whether the lowest gap is far too long to be explained by late pushes. Such a gap goes
    * to state transfer immediately, because pull would fetch only a few recent blocks per round. See
-   * {@code BEHIND_FROZEN_PEER}.
+   * {@code RecoveryScenario.BEHIND_FROZEN_PEER}.
    */
   private boolean isLowestGapLong() {
     long height = delivered.height();
@@ -226,7 +226,7 @@ public final class MissingBlocks {
    * Returns whether this block or an earlier one is arriving through the {@link BlockCarrier}.
    * Blocks are pushed in order, so a node that is still reading an earlier block may not have seen
    * this block's announcement yet. Requesting the block would get a slow node a second copy. See
-   * {@code SLOW_FOLLOWER}.
+   * {@code RecoveryScenario.SLOW_FOLLOWER}.
    */
   private boolean isBehindCarrier(long number) {
     return carrier.get().firstInTransit().filter(first -> !isBelow(number, first)).isPresent();

@@ -18,7 +18,7 @@ public final class LookAhead {
 
   /**
    * Enough for a full batch of small blocks. With less, a node with a small heap would fetch only a
-   * few blocks per round trip. See {@code HUNG_DISK_WITH_SMALL_HEAP}.
+   * few blocks per round trip. See {@code RecoveryScenario.HUNG_DISK_WITH_SMALL_HEAP}.
    */
   private static final int MIN_BYTES = 1024 * 1024;
 

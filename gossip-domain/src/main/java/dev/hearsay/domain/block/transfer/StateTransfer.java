@@ -103,7 +103,7 @@ public final class StateTransfer {
   /**
    * Whether a request has returned blocks, and requests have been outstanding ever since. An
    * unanswered request proves nothing: if it suspended pull, peers that never respond could keep
-   * the node from catching up. See {@code BEHIND_SILENT_PEERS}.
+   * the node from catching up. See {@code RecoveryScenario.BEHIND_SILENT_PEERS}.
    */
   private boolean isServed;
 
@@ -159,7 +159,7 @@ public final class StateTransfer {
   /**
    * Returns whether state transfer is delivering the missing blocks, in which case no other
    * fetching is needed. Pull would only download the same blocks again. See {@code
-   * BEHIND_DURING_LARGE_PUSHES}.
+   * RecoveryScenario.BEHIND_DURING_LARGE_PUSHES}.
    */
   public boolean isDelivering() {
     return active && isServed && !requests.isEmpty();
@@ -214,7 +214,8 @@ public final class StateTransfer {
 
   /**
    * Sends only one request until the block size is known. Parallel requests for blocks that turn
-   * out to be large would all time out, and be sent again. See {@code RANGES_WITHOUT_PROGRESS}.
+   * out to be large would all time out, and be sent again. See {@code
+   * RecoveryScenario.RANGES_WITHOUT_PROGRESS}.
    */
   private boolean requestNext(Now now) {
     long ahead = lookAhead.blocks();

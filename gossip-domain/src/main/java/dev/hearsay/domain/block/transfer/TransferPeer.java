@@ -21,7 +21,7 @@ import java.time.Duration;
  * costs a timeout. If a request for a single block times out, requests to the peer are paused, and
  * the pause grows each time. With a fixed span, the node would get nothing from a peer with a small
  * limit, and without growth, one lost message would slow it down for good. See {@code
- * RANGES_WITH_LOSS} and {@code BEHIND_PEERS_WITH_SMALL_BATCHES}.
+ * RecoveryScenario.RANGES_WITH_LOSS} and {@code RecoveryScenario.BEHIND_PEERS_WITH_SMALL_BATCHES}.
  *
  * <p>The pause starts at 0.75 s and doubles up to 48 s.
  */

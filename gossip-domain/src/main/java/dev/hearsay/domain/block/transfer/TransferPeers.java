@@ -49,7 +49,7 @@ public final class TransferPeers {
   /**
    * The initial span for peers that have not been asked yet, taken from the most recent result.
    * Otherwise, discovering the same limit would cost several timeouts per peer. See {@code
-   * BEHIND_PEERS_WITH_SMALL_BATCHES}.
+   * RecoveryScenario.BEHIND_PEERS_WITH_SMALL_BATCHES}.
    */
   private long lastSpan = StateTransfer.MAX_SPAN;
 
@@ -85,7 +85,7 @@ public final class TransferPeers {
   /**
    * Randomly chooses a peer with no outstanding request, preferring peers that have answered
    * before. Each request to a peer that never responds costs a timeout. See {@code
-   * BEHIND_MANY_SILENT_PEERS}.
+   * RecoveryScenario.BEHIND_MANY_SILENT_PEERS}.
    */
   private Optional<Reachable> anyOf(List<Reachable> suitable, Predicate<Reachable> isFree) {
     return Stream.<Predicate<Reachable>>of(peer -> of(peer).hasAnswered(), peer -> true)
@@ -141,8 +141,8 @@ public final class TransferPeers {
 
   /**
    * Returns the best peers to ask. A peer is considered only if it may have one of the gap's blocks
-   * below {@code end}. {@code StateTransferTest} and {@code BEHIND_PARTIAL_LEDGERS} need the
-   * preferences.
+   * below {@code end}. {@code StateTransferTest} and {@code
+   * RecoveryScenario.BEHIND_PARTIAL_LEDGERS} need the preferences.
    */
   private List<Reachable> best(BlockRange gap, long end, Now now) {
     Set<PkiId> own = BlockPeers.idsOf(peers.ofOwnOrgAbove(gap.from()));

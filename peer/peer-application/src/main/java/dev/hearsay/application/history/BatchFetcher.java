@@ -20,7 +20,7 @@ final class BatchFetcher {
   /**
    * How often to return to the preferred order, in case a better source has appeared. Otherwise, a
    * long backfill would stay with a slow peer in another organization. See {@code
-   * BACKFILL_UNTIL_LOCAL_PEER_RETURNS}.
+   * RecoveryScenario.BACKFILL_UNTIL_LOCAL_PEER_RETURNS}.
    */
   private static final Duration ORDER_RESET = Duration.ofMinutes(1);
 

@@ -9,7 +9,7 @@ import java.time.Duration;
  * to ask a source that has nothing. It grows after each complete batch, up to a limit in bytes, and
  * starts over after any other batch. A batch is planned to fill half of its memory, which leaves
  * room for blocks that are larger than expected. A fixed size would be either slow for small blocks
- * or too much for large ones. See {@code BACKFILL}.
+ * or too much for large ones. See {@code RecoveryScenario.BACKFILL}.
  */
 final class BatchSize {
 
@@ -46,7 +46,7 @@ final class BatchSize {
   /**
    * Returns how long a slow link takes to transfer the given number of blocks. A timeout that
    * ignored the size would abandon large batches that are still arriving. See {@code
-   * BACKFILL_WITHOUT_PROGRESS}.
+   * RecoveryScenario.BACKFILL_WITHOUT_PROGRESS}.
    */
   Duration timeFor(long count) {
     return SlowLink.timeFor(count * blockBytes);

@@ -75,7 +75,8 @@ final class PeerSource implements BlockSource {
 
   /**
    * Prefers the peer that supplied the last batch. A random choice would often pick a peer that
-   * never responds, at the cost of a timeout. See {@code BACKFILL_AMONG_SILENT_PEERS}.
+   * never responds, at the cost of a timeout. See {@code
+   * RecoveryScenario.BACKFILL_AMONG_SILENT_PEERS}.
    */
   private Optional<NetworkMember> choose(List<NetworkMember> peers) {
     Set<PkiId> offered = peers.stream().map(NetworkMember::pkiId).collect(Collectors.toSet());
