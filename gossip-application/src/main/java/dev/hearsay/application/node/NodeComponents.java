@@ -31,6 +31,7 @@ import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.Compressor;
 import dev.hearsay.domain.port.Offload;
 import dev.hearsay.domain.port.Randomness;
+import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.routing.GossipMessenger;
 import dev.hearsay.domain.routing.PushGossip;
 import dev.hearsay.domain.routing.StrategyProvider;
@@ -99,6 +100,7 @@ final class NodeComponents {
     AdvisedCrypto crypto = new AdvisedCrypto(ports.crypto(), ports.advisor());
     MessageVerifier verifier = new MessageVerifier(crypto, ports.codec());
     Rejections rejections = new Rejections(ports.metrics());
+    // These two read this object's fields only after the constructor has returned.
     NodeEvents events = new NodeEvents(this);
     MessageRouter router = new MessageRouter(this, rejections);
 
@@ -159,7 +161,7 @@ final class NodeComponents {
     TrustUpdates trust = new TrustUpdates(ports.channels(), ports.tls(), environment.offload());
 
     // The use cases.
-    var timers = environment.timers();
+    Scheduler<Input.TimerDue> timers = environment.timers();
     stop = new Stop(order, channels, discovery, certStore, identities, push, connections, timers);
     revalidate =
         new Revalidate(
@@ -390,6 +392,7 @@ final class NodeComponents {
             push.pendingBlockBytes() + connections.backlog(channel));
   }
 
+  /** Measures a channel's large blocks that are waiting to be sent in parts. */
   private static Function<ChannelId, Load> unsplit(ChannelState channels) {
     return channel -> new Load(0, channels.backlogBytes(channel));
   }

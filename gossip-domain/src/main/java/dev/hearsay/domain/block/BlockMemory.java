@@ -8,19 +8,23 @@ import dev.hearsay.domain.msgstore.MemoryBudget;
 /**
  * The memory for blocks that all of a node's channels share. Owned by the node loop.
  *
- * <p>The static methods derive the limits from one setting, {@link
- * BlockSettings.Checks#maxBytes()}, which is called the <em>budget</em> here. The shares need not
- * add up to 1. They are chosen so that all of a node's buffers together fit in its heap ({@code
- * HeapLimits}).
+ * <p>The static methods return shares of {@link BlockSettings.Checks#maxBytes()}, which is called
+ * the <em>budget</em> here. The shares need not add up to 1. They are chosen so that all of a
+ * node's buffers together fit in its heap ({@code HeapLimits}).
+ *
+ * <p>A verification queue divides its share among the peers with {@code FairShares}, which gives
+ * one peer up to half, and admits a peer's first message of any size. The queue's hard limit is
+ * therefore twice its share.
  *
  * <table>
  *   <caption>Shares of the budget</caption>
  *   <tr><th>Use<th>Share<th>Reason
  *   <tr><td>Blocks under verification<td>3/4<td>Blocks are by far the largest messages
- *   <tr><td>Of these, blocks fetched at once<td>1/3 of the 3/4<td>One peer may use at most half
- *       ({@code FairShares}), and a third leaves room for the blocks that the peer pushes
+ *   <tr><td>Of these, blocks fetched at once<td>1/4, a third of the above<td>They fit in one peer's
+ *       half, with room for the blocks that the peer pushes
  *   <tr><td>Other messages under verification<td>1/16<td>These messages are small
- *   <tr><td>Block numbers that peers have offered<td>1/32<td>An offer holds no block
+ *   <tr><td>Block numbers that peers have offered<td>1/32, of the largest block if that exceeds the
+ *       budget<td>An offer holds no block
  * </table>
  *
  * <p>Blocks that have been verified and stored are not part of the budget. See {@link #stored}.
@@ -64,17 +68,14 @@ public final class BlockMemory {
     return Math.max(minimum, limits.maxBytes() / MESSAGE_CHECKS_DIVISOR);
   }
 
-  /**
-   * Returns the bytes for tracking the blocks that peers have offered. If the largest permitted
-   * block exceeds the budget, the share is taken of that block's size.
-   */
+  /** Returns the bytes for tracking the blocks that peers have offered. */
   public static long forOffers(BlockSettings.Checks limits) {
     return Math.max(limits.maxBlockBytes(), limits.maxBytes()) / OFFERS_DIVISOR;
   }
 
   /**
-   * Returns the account of the blocks that the node stores for other peers. Only the per-channel
-   * limit applies until the node sets a total limit on it.
+   * Returns the separate limit on the blocks that the node stores for other peers. It is unlimited
+   * until the node sets it, but each channel also has a limit of its own.
    */
   public MemoryBudget stored() {
     return stored;

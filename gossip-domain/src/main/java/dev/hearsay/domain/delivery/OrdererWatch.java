@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An orderer sends nothing until it has the block, not even a confirmation of the request. The
  * watch therefore counts an orderer as <em>connected</em> once the request to it has outlasted the
- * connect timeout without failing.
+ * connect timeout, plus a margin, without failing.
  *
  * <p>Fabric 2.5 sends the whole block instead of the header. By default, the watch therefore asks
  * only two orderers, and takes the first bytes as the answer: a false answer only starts a
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 @InternalApi
 public final class OrdererWatch {
 
-  /** If the block already exists, the first orderer answers within this time, and suffices. */
+  /** The delay before a second orderer is asked. A block that exists is reported sooner. */
   private static final Duration SECOND_REQUEST_DELAY = Duration.ofMillis(500);
 
   /** How often to check whether a large answer is still arriving. */
@@ -54,7 +54,7 @@ public final class OrdererWatch {
     /** Called when an orderer has the block. The watch has stopped by then. */
     void exists(Answer answer);
 
-    /** Called when the watch has gained its first connected orderer, or has lost its last one. */
+    /** Called when the watch starts or stops waiting at any connected orderer. */
     default void connected(boolean isConnected) {}
 
     /** Called when a request has ended without a valid answer, before the watch asks again. */
@@ -146,8 +146,8 @@ public final class OrdererWatch {
    * Starts waiting for a block. Open requests for the same block are kept. An open request for
    * another block is canceled, and its orderer counts as lagging.
    *
-   * @param next the unsigned number of the block. The highest number stands for the {@linkplain
-   *     DeliverRequest#newest newest} block
+   * @param next the unsigned number of the block. The largest unsigned value stands for the
+   *     {@linkplain DeliverRequest#newest newest} block
    */
   public void start(long next, List<Orderer> orderers, Now now) {
     selector.replace(orderers);
@@ -196,6 +196,7 @@ public final class OrdererWatch {
     if (request == null) {
       return;
     }
+    // A stopped watch reports no answer, so it has nothing to verify.
     boolean firstBytesSuffice = evidence == Evidence.FIRST_BYTES || !isWatching;
     boolean isAnotherAnswerArriving = !request.progress().isArriving(now) && isAnswerArriving(now);
     if (firstBytesSuffice) {

@@ -40,8 +40,8 @@ import org.jspecify.annotations.Nullable;
  *       so on. A {@link BatchFetcher} does the downloading, and calls the {@link FetchTarget}
  *       methods. If backfill is turned off, there is no fetcher.
  *   <li>The <em>audit</em> follows behind and verifies the signatures, which the hashes do not
- *       cover ({@link SignatureAudit}). It runs with or without a fetcher. If it rejects a block, a
- *       <em>repair</em> begins: that block is fetched again before any other.
+ *       cover ({@link SignatureAudit}). It runs with or without a fetcher. If it rejects a block,
+ *       it waits for a <em>repair</em>: the fetcher downloads that block again before any other.
  * </ul>
  *
  * <pre>
@@ -94,9 +94,11 @@ public final class Backfill implements FetchTarget {
 
   private @Nullable BatchFetcher fetcher;
   private BooleanSupplier mayAudit = () -> true;
+
+  /** Whether {@link #audit()} is about to run, so that it is not queued twice. */
   private boolean isAuditScheduled;
 
-  /** Whether the audit's last batch ended early, at its size limit or at a disk failure. */
+  /** The result of the last {@link #auditBatch}. Only the progress report uses it. */
   private boolean isAuditUnfinished;
 
   /** The number of the ledger's first block, which is also the number of missing blocks. */
@@ -111,7 +113,7 @@ public final class Backfill implements FetchTarget {
   /** The time when the current batch began. */
   private long batchNanos;
 
-  /** Why the ledger could not be read or written, or null. Each batch of fetches tries again. */
+  /** Why the ledger could not be read or written, or null. Only {@link #prepare} clears it. */
   private @Nullable String diskProblem;
 
   private BatchResult lastResult = BatchResult.NONE;
@@ -159,7 +161,8 @@ public final class Backfill implements FetchTarget {
   }
 
   private void wake() {
-    // The height is read first, because a skip changes it last.
+    // A ledger may skip blocks until it has one above the join block, and a skip leaves a gap to
+    // fill. The height is read first, because a skip changes it last.
     boolean mayStillSkipBlocks = !isBelow(state.joinNumber() + 1, state.height());
     boolean hasUnverifiedHistory = verified.first() != 0;
     if (mayStillSkipBlocks || hasUnverifiedHistory || ledger.height() == 0) {
@@ -183,6 +186,7 @@ public final class Backfill implements FetchTarget {
   private void audit() {
     boolean wasRepairing = isRepairing();
     isAuditUnfinished = auditBatch();
+    // After a disk failure, wake() continues the audit at its slower pace.
     isAuditScheduled = isAuditUnfinished && diskProblem == null;
     if (isAuditScheduled) {
       ports.loop().after(PAUSE_BETWEEN_STEPS, this::audit);
@@ -193,7 +197,10 @@ public final class Backfill implements FetchTarget {
     report();
   }
 
-  /** Audits some blocks, and returns whether more remain. A block that cannot be read remains. */
+  /**
+   * Audits some blocks, and returns whether it has left work behind, either at the batch's limit or
+   * at a block that cannot be read.
+   */
   private boolean auditBatch() {
     boolean hasMore = false;
     try {
@@ -264,7 +271,8 @@ public final class Backfill implements FetchTarget {
   }
 
   private void diskFailed(UncheckedIOException failure) {
-    diskProblem = String.valueOf(failure.getMessage());
+    String message = failure.getMessage();
+    diskProblem = message == null || message.isEmpty() ? failure.toString() : message;
   }
 
   /**
@@ -286,8 +294,8 @@ public final class Backfill implements FetchTarget {
 
   private boolean useLocalBlock(long number, Bytes block) {
     BlockLink link = ports.crypto().linkOf(block);
-    boolean needsNoProof = isLedgerEmpty() || isComplete();
-    boolean isTrusted = needsNoProof || rejectionOf(number, block, link).isEmpty();
+    boolean hasNoHashToCompare = isLedgerEmpty() || isComplete();
+    boolean isTrusted = hasNoHashToCompare || rejectionOf(number, block, link).isEmpty();
     boolean isStored = isTrusted && store(number, block, link);
     if (isStored && number == state.joinNumber() && verified.add(number)) {
       ledger.markVerified(number);
@@ -396,8 +404,8 @@ public final class Backfill implements FetchTarget {
               + " BackfillableLedger.replace";
       return new Verdict.Dropped();
     }
-    audit.passed(first);
-    audit.step(first, isComplete());
+    audit.passed(/* lowest= */ first);
+    audit.step(/* lowest= */ first, isComplete());
     if (isRepairing()) {
       startRepair();
     }
@@ -426,7 +434,7 @@ public final class Backfill implements FetchTarget {
     }
     report();
     if (diskProblem != null || isLedgerEmpty()) {
-      return PAUSE_AFTER_DISK_FAILURE;
+      return PAUSE_AFTER_DISK_FAILURE; // Fetched blocks could be neither checked nor stored.
     }
     boolean isBehind = isBelow(state.height(), ports.gossip().advertisedHeight());
     return isBehind && !result.hasFailed() ? pauseForNewBlocks() : Duration.ZERO;
@@ -465,12 +473,12 @@ public final class Backfill implements FetchTarget {
     Now now = ports.now();
     long firstVerified = verified.first();
     long endOfWork = higher(first, firstVerified);
-    boolean isTotalOutdated = !isBelow(endOfWork, total);
+    boolean isTotalOutdated = !isBelow(endOfWork, total); // True at the start, and after a skip.
     if (isTotalOutdated) {
       total = higher(endOfWork, ledger.height());
     }
     boolean isFetching = fetcher != null && !isComplete();
-    // Without a fetcher, an audit that waits for a block would wait forever.
+    // Without a fetcher, missing or rejected blocks never arrive.
     boolean canAuditContinue = fetcher != null || isAuditUnfinished;
     boolean hasBlocksToAudit = isBelow(first, firstVerified) && canAuditContinue;
     boolean isVerifying = audit.hasStarted() && (isFetching || hasBlocksToAudit);
