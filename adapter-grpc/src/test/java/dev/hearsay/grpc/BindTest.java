@@ -90,7 +90,8 @@ class BindTest {
   }
 
   private static boolean canBind(int port) {
-    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getByName(TestNodes.HOST))) {
+    try (ServerSocket socket =
+        new ServerSocket(port, 1, InetAddress.getAllByName(TestNodes.HOST)[0])) {
       return socket.isBound();
     } catch (IOException taken) {
       return false;

@@ -366,7 +366,8 @@ final class ClosingTest {
      * Interrupts the caller whenever it has cleared its flag, so that every wait is interrupted.
      */
     private void closeAndInterrupt() {
-      CompletableFuture<Integer> returned = closeOnNewThread(this::closeHere);
+      CompletableFuture<Integer> returned = newReturn();
+      closeOnNewThread(this::closeHere, returned);
       var ignored =
           onNewThread(() -> {
             while (!returned.isDone()) {
@@ -404,10 +405,12 @@ final class ClosingTest {
       node.closeNode();
     }
 
-    private CompletableFuture<Integer> closeOnNewThread(Runnable call) {
-      CompletableFuture<Integer> returned = newReturn();
+    private void closeOnNewThread(Runnable call) {
+      closeOnNewThread(call, newReturn());
+    }
+
+    private void closeOnNewThread(Runnable call, CompletableFuture<Integer> returned) {
       var ignored = onNewThread(() -> report(call, returned));
-      return returned;
     }
 
     private CompletableFuture<Integer> newReturn() {

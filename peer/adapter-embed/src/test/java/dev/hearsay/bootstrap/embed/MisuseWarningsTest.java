@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,11 +57,16 @@ final class MisuseWarningsTest {
   private final Closer closer = new Closer();
   private final LogCapture log = closer.register(new LogCapture("hearsay.node"));
   private final MemoryNetwork links = new MemoryNetwork(Delivery.immediate());
-  private final BlockMaker orderer = network.orderer();
+  private BlockMaker orderer;
 
   @BeforeAll
   static void generateKeys(@TempDir Path keys) {
     network = SampleChannel.create(keys);
+  }
+
+  @BeforeEach
+  void createOrderer() {
+    orderer = network.orderer();
   }
 
   @AfterEach
