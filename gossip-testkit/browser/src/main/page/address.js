@@ -49,6 +49,15 @@ export function writeMode(isPresenting) {
   write([...parts().filter((part) => part !== PRESENTING), isPresenting && PRESENTING]);
 }
 
+/** Adds an entry to the browser history, so that later changes of the URL do not overwrite the current run. */
+export function keepInHistory() {
+  try {
+    history.pushState(undefined, "", fragment);
+  } catch {
+    // A page without a URL of its own has no history either.
+  }
+}
+
 /** Updates the URL without adding an entry to the browser history. */
 function write(newParts) {
   fragment = `#${newParts.filter((part) => part).join("&")}`;

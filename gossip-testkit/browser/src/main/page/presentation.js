@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { writeMode } from "./address.js";
+import { keepInHistory, writeMode } from "./address.js";
 import { setText } from "./panels.js";
 import { SCENES } from "./scenes.js";
 
@@ -13,7 +13,7 @@ export class Presentation {
   /** @param change applies a function that changes the session, and shows the effect */
   constructor(session, change) {
     this.#session = session;
-    $("present").onclick = () => change(() => this.turn(true));
+    $("present").onclick = () => change(() => this.#enter());
     $("back").onclick = () => change(() => this.#back());
     $("next").onclick = () => change(() => this.#next());
     $("exit").onclick = () => change(() => this.turn(false));
@@ -47,11 +47,22 @@ export class Presentation {
     }
   }
 
+  /** A scene replaces the user's own run, so the browser's Back button has to lead to that run. */
+  #enter() {
+    if (!this.#session.guide.scene) {
+      keepInHistory();
+    }
+    this.turn(true);
+  }
+
   /** Plays to the next sentence. If the scene is already playing, skips the rest of the animation. */
   #next() {
     const { guide, player } = this.#session;
     if (guide.caption.why) {
-      this.#open(this.#neighbor(1));
+      const next = this.#neighbor(1);
+      if (next) {
+        this.#session.beginScene(next);
+      }
     } else if (!player.isPlaying) {
       player.play(true);
     } else if (!player.isHurrying) {
@@ -59,9 +70,15 @@ export class Presentation {
     }
   }
 
+  /** Returns to the previous sentence, which may be the conclusion of the previous scene. */
   #back() {
     const turn = this.#previousTurn;
-    turn ? this.#session.seek(turn) : this.#open(this.#neighbor(-1));
+    const previous = this.#neighbor(-1);
+    if (turn) {
+      this.#session.seek(turn);
+    } else if (previous) {
+      this.#session.concludeScene(previous);
+    }
   }
 
   get #previousTurn() {
@@ -71,12 +88,6 @@ export class Presentation {
 
   #neighbor(offset) {
     return SCENES[SCENES.indexOf(this.#session.guide.scene) + offset];
-  }
-
-  #open(scene) {
-    if (scene) {
-      this.#session.beginScene(scene);
-    }
   }
 
   /** Marks a button that has nowhere to go. Unlike a disabled button, it keeps the focus. */

@@ -36,6 +36,8 @@ export class Session {
   #chosen = {};
   /** The time from which the user can follow the run. */
   #shownFrom = READY_MILLIS;
+  /** Whether the scene is running to its conclusion without waiting at turns. */
+  #isConcluding = false;
   #listener;
 
   /**
@@ -71,6 +73,13 @@ export class Session {
     const isKept = ([name]) => SIZES.includes(name) && !(name in (scene.settings ?? {}));
     this.#chosen = Object.fromEntries(Object.entries(this.#chosen).filter(isKept));
     this.#play(scene);
+  }
+
+  /** Starts a scene like beginScene, and runs at full speed to its conclusion. */
+  concludeScene(scene) {
+    this.beginScene(scene);
+    this.#isConcluding = true;
+    this.player.skip();
   }
 
   /** Plays a scene from its start, and keeps all settings that the user has chosen for it. */
@@ -113,6 +122,7 @@ export class Session {
   #show(ready, isPlaying) {
     this.problem = "";
     this.pending = undefined;
+    this.#isConcluding = false;
     this.#shownFrom = Math.min(ready, READY_MILLIS);
     this.player.hurry(ready, isPlaying);
     this.#listener.onOpened();
@@ -165,6 +175,7 @@ export class Session {
 
   /** Pauses, and moves to a time that has been recorded unless the nodes are still starting. */
   seek(millis) {
+    this.#isConcluding = false;
     this.player.play(false);
     if (!this.player.isHurrying) {
       this.player.hurry(0, false);
@@ -184,7 +195,8 @@ export class Session {
     } else if (!network.isPast && guide.caption.why) {
       player.play(false);
     }
-    const turn = this.waitsAtTurns && guide.turns.find((millis) => from < millis && millis <= network.millis);
+    const waits = this.waitsAtTurns && !this.#isConcluding;
+    const turn = waits && guide.turns.find((millis) => from < millis && millis <= network.millis);
     if (turn) {
       this.seek(turn);
     }

@@ -229,7 +229,20 @@ class LectureHallTest {
 
     assertThat(slideAfter("PageDown")).contains("A node cannot forward a block");
     keyboard.use("#back");
-    assertThat(slideAfter("Enter")).isEqualTo(slides.getFirst());
+    assertThat(slideAfter("Enter")).isEqualTo(slides.getLast());
+    assertThat(slideAfter("Enter")).isEqualTo(slides.get(slides.size() - 2));
+    assertThat(slideAfter("PageDown")).isEqualTo(slides.getLast());
+  }
+
+  @Test
+  void theBrowsersBackButtonLeadsFromAPresentationToTheUsersOwnRun() {
+    finish(SMALL + "&3s=stop:org1-peer2&4s=publish:org1-peer0");
+    keyboard.use("#present", "Enter");
+    awaitThat("location.hash.includes('scene=') && !location.hash.includes('stop')");
+
+    assertThat(holds("(history.back(), true)")).isTrue();
+
+    awaitThat("location.hash.includes('stop') && !document.body.classList.contains('presenting')");
   }
 
   @Test
