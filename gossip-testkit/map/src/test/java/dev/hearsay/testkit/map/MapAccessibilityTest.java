@@ -25,13 +25,14 @@ import org.junit.jupiter.api.Test;
 class MapAccessibilityTest {
   private static final String FAULTS = "summary Faults in this simulation";
   private static Chromium page;
-  private final ChromiumKeyboard keyboard = new ChromiumKeyboard(page);
+  private static ChromiumKeyboard keyboard;
   private final Set<String> used = new HashSet<>();
   private SampleServer server;
 
   @BeforeAll
   static void startBrowser() throws IOException {
     page = new Chromium();
+    keyboard = new ChromiumKeyboard(page);
     page.prefer("prefers-reduced-motion", "reduce");
   }
 

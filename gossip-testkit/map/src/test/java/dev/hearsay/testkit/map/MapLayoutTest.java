@@ -152,8 +152,8 @@ class MapLayoutTest {
     assertThat(
             withDrawing(
                 """
-                draw([...Array(8).keys()].map((i) => `org${1 + i %% %d}-peer${Math.floor(i / %d)}`),
-                    'width: 292px; height: %dpx').labels.map(({ text }) => text).join(' ')
+                draw([...Array(8).keys()].map((i) => `org${1 + i %% %s}-peer${Math.floor(i / %s)}`),
+                    'width: 292px; height: %spx').labels.map(({ text }) => text).join(' ')
                 """
                     .formatted(orgs, orgs, height)))
         .isEqualTo(labels);
