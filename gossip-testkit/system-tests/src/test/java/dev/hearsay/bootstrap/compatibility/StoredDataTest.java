@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,12 +46,13 @@ class StoredDataTest {
     "0d6ac458, 0",
     "127530b7, 0",
     "37434f7f, 0",
-    "0dc0f80a, 0"
+    "0dc0f80a, 0",
+    "b562afb0, 0"
   })
   void everyBlockIsReadWithoutAWarning(String release, long firstVerified) throws IOException {
     unpack("data-" + release + ".zip", data);
     CryptoAdapter crypto = new SampleNetwork(keys).crypto();
-    JoinBlock joined = ChannelFile.load(DataDirectory.channels(data).resolve("ch.block"));
+    JoinBlock joined = ChannelFile.load(onlyFileIn(DataDirectory.channels(data)));
     BlockLogDirectory ledgers =
         new BlockLogDirectory(DataDirectory.ledgers(data), crypto, new FabricBlockFormat());
 
@@ -70,6 +72,12 @@ class StoredDataTest {
       }
       assertThat(libraryLog.lines()).isEmpty();
       assertThat(log.lines()).allMatch(line -> line.startsWith("INFO"));
+    }
+  }
+
+  private static Path onlyFileIn(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return assertThat(files).singleElement().actual();
     }
   }
 
