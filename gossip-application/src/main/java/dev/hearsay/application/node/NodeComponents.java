@@ -23,6 +23,7 @@ import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.extension.HearsayBlockExtension;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.identity.CertStore;
 import dev.hearsay.domain.identity.IdentityMapper;
 import dev.hearsay.domain.message.HeartbeatFlags;
@@ -406,12 +407,13 @@ final class NodeComponents {
         .plus(new Load(LookAhead.MAX_BLOCKS, LookAhead.MAX_BYTES));
   }
 
+  /** As for a peer, the advisor can refuse the identity, but does not decide its organization. */
   private static OrgId ownOrg(NodePorts ports) {
-    return ports
-        .advisor()
-        .orgOf(ports.crypto().self().identity())
-        .orElseThrow(() ->
-            new IllegalArgumentException(
-                "this node's own organization is not trusted: check the MSP directory"));
+    ValidatedIdentity self = ports.crypto().self();
+    if (ports.advisor().orgOf(self.identity()).isEmpty()) {
+      throw new IllegalArgumentException(
+          "this node's own organization is not trusted: check the MSP directory");
+    }
+    return self.org();
   }
 }

@@ -15,7 +15,7 @@ import dev.hearsay.domain.port.TlsTrust;
  * @param comm the transport
  * @param codec decodes and encodes messages
  * @param crypto validates identities, verifies signatures, and signs messages
- * @param advisor determines the organization of an identity
+ * @param advisor can refuse an identity by returning no organization for it
  * @param channels receives the channel configurations that are used to verify channel messages
  * @param tls receives each channel's TLS root certificates
  * @param metrics receives all events

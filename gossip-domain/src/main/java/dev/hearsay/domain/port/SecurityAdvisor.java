@@ -9,8 +9,9 @@ import java.util.Optional;
  * A service that determines which organization an identity belongs to. Implementations are
  * thread-safe.
  *
- * <p>A node asks about its own identity at startup, and about a peer whenever {@link
- * IdentityValidator#validate} has accepted that peer's identity:
+ * <p>A node asks about its own identity at startup, and does not start if the answer is empty. It
+ * takes its own organization from {@link MessageCryptoService#self}. The node asks about a peer
+ * whenever {@link IdentityValidator#validate} has accepted that peer's identity:
  *
  * <ul>
  *   <li>If the answer is empty, the node refuses the identity and logs a warning.

@@ -2,6 +2,7 @@
 package dev.hearsay.testkit.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.ValidatedIdentity;
@@ -45,6 +46,21 @@ class SecurityAdvisorTest {
 
     assertThat(Networks.blocksAt(node)).containsExactly(1L);
     assertThat(questions).isEmpty();
+  }
+
+  @Test
+  void nodeKeepsItsValidatedOrganizationIfTheAdvisorNamesAnother() {
+    node.wrapAdvisor(advisor -> identity -> Optional.of(Networks.ORG2));
+
+    node.start();
+
+    assertThat(node.view().org()).isEqualTo(Networks.ORG1);
+  }
+
+  @Test
+  void nodeThatItsAdvisorDoesNotKnowRefusesToStart() {
+    assertThatThrownBy(() -> start(node.identity().identity()))
+        .hasMessageContaining("own organization is not trusted");
   }
 
   private void start(PeerIdentity excluded) {
