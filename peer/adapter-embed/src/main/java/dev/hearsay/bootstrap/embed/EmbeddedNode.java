@@ -79,7 +79,7 @@ public final class EmbeddedNode implements AutoCloseable {
       ChannelManager channels,
       Callbacks callbacks,
       Closer resources) {
-    this.service = LedgerBypassWarning.around(node.service(), channels);
+    this.service = new LedgerBypassWarning(node.service(), channels);
     this.endpoint = endpoint;
     this.publisher = node.publisher();
     this.channels = channels;

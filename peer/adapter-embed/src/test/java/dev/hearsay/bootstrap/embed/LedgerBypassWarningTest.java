@@ -14,6 +14,8 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.fixtures.LogCapture;
+import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -112,6 +114,25 @@ class LedgerBypassWarningTest {
         .hasCauseInstanceOf(UnknownChannelException.class);
 
     assertThat(warnings()).isEmpty();
+  }
+
+  /** Kotlin and Scala lambdas throw checked exceptions without declaring them. */
+  @Test
+  void checkedExceptionOfAPredicateReachesTheCaller() {
+    IOException failure = new IOException("the CRL cannot be read");
+
+    assertThatThrownBy(() -> node.service().suspectPeers(identity -> throwUndeclared(failure)))
+        .isSameAs(failure);
+  }
+
+  @SuppressWarnings("unchecked") // The cast hides the exception from the compiler.
+  private static <T extends Throwable> boolean throwUndeclared(Throwable failure) throws T {
+    throw (T) failure;
+  }
+
+  @Test
+  void noDefaultMethodTakesThePlaceOfTheNodesMethod() {
+    assertThat(node.service().getClass().getMethods()).noneMatch(Method::isDefault);
   }
 
   @Test
