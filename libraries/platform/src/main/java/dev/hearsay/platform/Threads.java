@@ -26,6 +26,9 @@ public final class Threads {
   /** Longer than the heartbeat interval, so that an idle node does not keep starting threads. */
   private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
+  /** Marks the virtual threads of an {@link #applicationPool}, which cannot have a subclass. */
+  private static final ThreadLocal<Boolean> IS_OVERFLOW = ThreadLocal.withInitial(() -> false);
+
   private Threads() {}
 
   /** Returns a pool that starts threads on demand, and ends them when they are idle. */
@@ -42,7 +45,12 @@ public final class Threads {
         factory(role),
         MAX_APPLICATION_THREADS,
         IDLE_TIMEOUT,
-        task -> Thread.ofVirtual().name(nameOf(role)).start(task));
+        task -> Thread.ofVirtual().name(nameOf(role)).start(() -> runAsOverflow(task)));
+  }
+
+  private static void runAsOverflow(Runnable task) {
+    IS_OVERFLOW.set(true);
+    task.run();
   }
 
   /** Returns a timer with one thread, which ends when nothing is scheduled. */
@@ -87,7 +95,7 @@ public final class Threads {
   /** Returns whether this class created the calling thread. */
   public static boolean ownsCurrentThread() {
     Thread caller = Thread.currentThread();
-    return caller instanceof NodeThread || (caller.isVirtual() && hasRole(""));
+    return caller instanceof NodeThread || (caller.isVirtual() && IS_OVERFLOW.get());
   }
 
   /** The threads of a pool get the class loader of its creator, whichever thread starts them. */

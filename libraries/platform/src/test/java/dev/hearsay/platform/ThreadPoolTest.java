@@ -12,6 +12,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.stream.IntStream;
@@ -149,9 +150,19 @@ class ThreadPoolTest {
           .forEach(ignored -> pool.execute(gate::join));
       try {
         assertThat(pool.submit(Thread::currentThread).get().isVirtual()).isTrue();
+        assertThat(pool.submit(Threads::ownsCurrentThread).get()).isTrue();
       } finally {
         gate.complete(null);
       }
     }
+  }
+
+  @Test
+  void applicationsVirtualThreadIsNotOwnedWhateverItsName() throws Exception {
+    FutureTask<Boolean> isOwned = new FutureTask<>(Threads::ownsCurrentThread);
+
+    Thread.ofVirtual().name(Threads.nameOf("main")).start(isOwned);
+
+    assertThat(isOwned.get()).isFalse();
   }
 }
