@@ -113,7 +113,10 @@ public final class Backfill implements FetchTarget {
   /** The time when the current batch began. */
   private long batchNanos;
 
-  /** Why the ledger could not be read or written, or null. Only {@link #prepare} clears it. */
+  /**
+   * Why the ledger could not be read or written, or null. It is cleared before the next attempt: by
+   * {@link #prepare}, or by {@link #auditBatch} if there is no fetcher.
+   */
   private @Nullable String diskProblem;
 
   private BatchResult lastResult = BatchResult.NONE;
@@ -205,6 +208,9 @@ public final class Backfill implements FetchTarget {
     boolean hasMore = false;
     try {
       readFirst();
+      if (fetcher == null) {
+        diskProblem = null;
+      }
       boolean isComplete = isComplete();
       hasMore = mayAudit.getAsBoolean();
       int bytes = 0;

@@ -14,9 +14,11 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BackfillTest extends ChannelFixture {
   private static final Chain CHAIN = Chain.of("C..C..C");
@@ -161,6 +163,28 @@ class BackfillTest extends ChannelFixture {
     loop.advance(10);
     assertThat(gossip.served()).hasSize(7);
     assertThat(channel.progress()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void auditIsSlowOnlyWhileTheDiskFails(boolean backfills) {
+    store = backfills ? store : store.withoutBackfill();
+    int last = 2_000;
+    Chain chain = Chain.of("C" + ".".repeat(last - 1) + "C");
+    ledger.store(chain, last);
+    for (long number = last - 1; number >= 0; number--) {
+      ledger.prepend(number, chain.block(number));
+    }
+    AtomicInteger failures = new AtomicInteger();
+    ledger.failsToRead = number -> number == last - 10 && failures.incrementAndGet() > 0;
+    join(chain, last);
+    loop.advance(10);
+    assertThat(failures).hasValueBetween(1, 20);
+
+    ledger.failsToRead = number -> false;
+    loop.advance(3);
+
+    assertThat(ledger.firstVerified()).isZero();
   }
 
   @Test
