@@ -5,8 +5,11 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.SignedMessage;
+import java.util.AbstractList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,22 +95,31 @@ public final class ChannelView {
     return peers;
   }
 
-  /** Returns the position of a channel in views that are sorted by name, or -1 if it is absent. */
+  /**
+   * Returns a channel's position in views that are sorted by name, or a negative number if it is
+   * absent.
+   */
   @InternalApi
   public static int indexIn(List<ChannelView> sorted, ChannelId name) {
-    int low = 0;
-    int high = sorted.size() - 1;
-    while (low <= high) {
-      int middle = (low + high) >>> 1;
-      int order = sorted.get(middle).channel().compareTo(name);
-      if (order == 0) {
-        return middle;
-      } else if (order < 0) {
-        low = middle + 1;
-      } else {
-        high = middle - 1;
-      }
+    return Collections.binarySearch(new Names(sorted), name);
+  }
+
+  /** The names of some views. Without {@link RandomAccess}, a search would take linear time. */
+  private static final class Names extends AbstractList<ChannelId> implements RandomAccess {
+    private final List<ChannelView> views;
+
+    Names(List<ChannelView> views) {
+      this.views = views;
     }
-    return -1;
+
+    @Override
+    public ChannelId get(int index) {
+      return views.get(index).channel();
+    }
+
+    @Override
+    public int size() {
+      return views.size();
+    }
   }
 }
