@@ -14,7 +14,7 @@
 
   <artifactId>gossip-platform</artifactId>
   <name>Hearsay :: gossip-platform</name>
-  <description>The threads and durable files that all modules use</description>
+  <description>The threads, durable files and weak references that all modules use</description>
 
   <properties>
     <module.name>gossip.platform</module.name>

@@ -14,11 +14,9 @@ import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.platform.WeakInterner;
 import dev.hearsay.wire.HashFunction;
-import java.lang.ref.WeakReference;
-import java.util.Map;
 import java.util.Optional;
-import java.util.WeakHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -36,9 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class MspPool {
 
   private final SignatureProvider provider;
-
-  /** Guarded by itself. Each entry keeps its key alive. */
-  private final Map<Key, WeakReference<Entry>> entries = new WeakHashMap<>();
+  private final WeakInterner<Key, Entry> entries = new WeakInterner<>(entry -> entry.key);
 
   /** Everything that affects validation, except the provider, which is the same for all MSPs. */
   private record Key(OrgId org, Bytes definitionHash, ChannelLevel level) {}
@@ -60,21 +56,8 @@ final class MspPool {
    */
   Optional<SharedMsp> get(ChannelConfig config, Organization organization) {
     Bytes hash = HashFunction.SHA256.hash(organization.msp());
-    Entry entry = entry(new Key(organization.org(), hash, config.rules().level()));
-    return entry.load(() -> parse(config, organization));
-  }
-
-  private Entry entry(Key key) {
-    synchronized (entries) {
-      WeakReference<Entry> reference = entries.get(key);
-      Entry entry = reference == null ? null : reference.get();
-      if (entry == null) {
-        entry = new Entry(key);
-        entries.remove(key); // Otherwise, the map would keep the previous key object.
-        entries.put(entry.key, new WeakReference<>(entry));
-      }
-      return entry;
-    }
+    Key key = new Key(organization.org(), hash, config.rules().level());
+    return entries.intern(new Entry(key)).load(() -> parse(config, organization));
   }
 
   private Optional<Msp> parse(ChannelConfig config, Organization organization) {
@@ -119,11 +102,8 @@ final class MspPool {
     @SuppressWarnings("UnusedVariable") // Keeps this MSP in its pool.
     private final @Nullable Entry entry;
 
-    /**
-     * The members are held weakly, so the limits of the users' caches also limit this map. Guarded
-     * by itself. Each member keeps its key alive.
-     */
-    private final Map<Bytes, WeakReference<Member>> members = new WeakHashMap<>();
+    /** The members are held weakly, so the limits of the users' caches also limit their number. */
+    private final WeakInterner<Bytes, Member> members;
 
     /** Wraps an MSP that belongs to no channel, and is in no pool. */
     SharedMsp(Msp msp) {
@@ -133,6 +113,10 @@ final class MspPool {
     private SharedMsp(Msp msp, @Nullable Entry entry) {
       this.msp = msp;
       this.entry = entry;
+      this.members =
+          new WeakInterner<>(
+              member -> member.identity().identity().serialized(),
+              member -> !msp.isOutdated(member));
     }
 
     Msp msp() {
@@ -147,30 +131,13 @@ final class MspPool {
       }
       MspValidation validation = msp.validate(identity);
       return validation instanceof MspValidation.Valid(Member member)
-          ? new MspValidation.Valid(share(member))
+          ? new MspValidation.Valid(members.intern(member))
           : validation;
     }
 
     /** Returns the valid member with this serialized identity, if any user has it in its cache. */
     Optional<Member> known(Bytes identity) {
-      synchronized (members) {
-        return Optional.ofNullable(members.get(identity))
-            .map(WeakReference::get)
-            .filter(member -> !msp.isOutdated(member));
-      }
-    }
-
-    /** Adds a member, or returns the one that another thread has validated in the meantime. */
-    private Member share(Member member) {
-      Bytes identity = member.identity().identity().serialized();
-      synchronized (members) {
-        Optional<Member> earlier = known(identity);
-        if (earlier.isEmpty()) {
-          members.remove(identity); // Otherwise, the map would keep the previous key object.
-          members.put(identity, new WeakReference<>(member));
-        }
-        return earlier.orElse(member);
-      }
+      return members.find(identity);
     }
   }
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The two services of the operating system that all modules must use in the same way: threads and
- * durable files.
+ * The services of the operating system and the JVM that all modules must use in the same way:
+ * threads, durable files and weak references.
  */
 @InternalApi
 @NullMarked

@@ -5,13 +5,11 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.id.Bytes;
-import java.lang.ref.WeakReference;
+import dev.hearsay.platform.WeakInterner;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
-import java.util.WeakHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +25,7 @@ import org.jspecify.annotations.Nullable;
 @InternalApi
 public final class ConfigurationPool {
 
-  /** Guarded by itself. */
-  private final Map<Bytes, WeakReference<Bytes>> msps = new WeakHashMap<>();
+  private final WeakInterner<Bytes, Bytes> msps = new WeakInterner<>(msp -> msp);
 
   /** Returns an equal configuration whose MSPs are shared. */
   public ChannelConfig share(ChannelConfig config) {
@@ -43,20 +40,9 @@ public final class ConfigurationPool {
   private List<Organization> share(List<Organization> organizations) {
     return organizations.stream()
         .map(org ->
-            new Organization(org.org(), share(org.msp()), org.anchors(), org.tlsCertificates()))
+            new Organization(
+                org.org(), msps.intern(org.msp()), org.anchors(), org.tlsCertificates()))
         .toList();
-  }
-
-  private Bytes share(Bytes msp) {
-    synchronized (msps) {
-      WeakReference<Bytes> reference = msps.get(msp);
-      Bytes known = reference == null ? null : reference.get();
-      if (known != null) {
-        return known;
-      }
-      msps.put(msp, new WeakReference<>(msp));
-      return msp;
-    }
   }
 
   /**
