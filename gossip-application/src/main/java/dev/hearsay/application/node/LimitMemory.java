@@ -28,7 +28,7 @@ final class LimitMemory {
   void to(Command.LimitMemory limits, Now now) {
     blockFetches.limitResponses(limits.responseBytes());
     connections.limitQueuedBlocks(limits.unsentBytes());
-    channels.limitStateInfos(limits.stateInfoBytes(), now);
+    channels.limitStateInfos(limits.stateInfoBytes());
     subscribers.limit(limits.unreadBytes(), now);
   }
 }

@@ -56,8 +56,8 @@ import dev.hearsay.domain.identity.IdentitySettings;
  *       requested
  *   <tr><td>Block numbers offered by peers <td>1/320 <td>3 MiB <td>The remaining offers are left
  *       to a later pull round
- *   <tr><td>StateInfos <td>1/32 <td>64 MiB per channel <td>The largest user's StateInfo is removed,
- *       or is not verified ({@code channel full})
+ *   <tr><td>StateInfos <td>1/32 <td>64 MiB per channel <td>The largest channel removes a StateInfo,
+ *       or does not verify it ({@code channel full})
  *   <tr><td>StateInfos of channels that the node has not joined <td>1/256 <td>16 MiB <td>New
  *       StateInfos are rejected ({@code channel full})
  *   <tr><td>Identities; identity messages <td>1/64 each <td>64 MiB each <td>The least recently

@@ -19,7 +19,6 @@ import dev.hearsay.domain.message.Content.StateInfo;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.Scheduler;
@@ -52,7 +51,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
   private final GossipMetrics metrics;
   private final Rejections rejections;
   private final BlockMemory blockMemory;
-  private final MemoryBudget stateInfoMemory = new MemoryBudget(Long.MAX_VALUE);
+  private final StateInfoBudget stateInfoMemory;
   private final ChannelDirectory directory = new ChannelDirectory(ChannelMac::of);
   private final UnjoinedChannels unjoined;
   private long sessionCount;
@@ -69,6 +68,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
     this.metrics = node.services().metrics();
     this.rejections = node.services().rejections();
     this.blockMemory = new BlockMemory(node.settings().blocks().checks());
+    this.stateInfoMemory = new StateInfoBudget(node);
     this.unjoined = new UnjoinedChannels(node);
   }
 
@@ -261,8 +261,8 @@ public final class ChannelState implements ChannelAudience.Lookup {
    * Limits the total size of the StateInfos in all channels. Initially, only the per-channel limits
    * apply.
    */
-  public void limitStateInfos(long maxBytes, Now now) {
-    stateInfoMemory.limit(maxBytes, now);
+  public void limitStateInfos(long maxBytes) {
+    stateInfoMemory.limit(maxBytes);
   }
 
   /**

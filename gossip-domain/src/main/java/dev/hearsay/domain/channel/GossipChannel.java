@@ -23,7 +23,6 @@ import dev.hearsay.domain.message.HeartbeatFlags;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.Scheduler;
@@ -88,7 +87,7 @@ final class GossipChannel implements ChannelAudience {
       long earlier,
       StateInfoStore.MacListener macListener,
       BlockMemory blockMemory,
-      MemoryBudget stateInfoMemory,
+      StateInfoBudget stateInfoMemory,
       Now now) {
     this.session = session;
     this.node = session.node();

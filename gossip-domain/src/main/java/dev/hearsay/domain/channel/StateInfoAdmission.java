@@ -165,7 +165,7 @@ final class StateInfoAdmission {
       rejections.add(Rejection.NOT_IN_CHANNEL, from, "state info of " + author.get().org());
     } else if (!store.hasRoomFor(info.pkiId(), author.get().org(), message.weight())) {
       rejections.add(Rejection.CHANNEL_FULL, from, "too many entries for " + author.get().org());
-    } else if (!store.hasMemoryFor(info.pkiId(), message.weight())) {
+    } else if (!store.hasMemoryFor(info, author.get().org(), message.weight())) {
       store.rejectForMemory(info.pkiId()); // Snapshots offer it again, in case room appears.
     } else {
       return false;

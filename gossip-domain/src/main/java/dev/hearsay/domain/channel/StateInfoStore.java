@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.channel;
 
+import dev.hearsay.domain.channel.StateInfoBudget.Charge;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.Bytes;
@@ -11,7 +12,6 @@ import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.msgstore.AddResult;
 import dev.hearsay.domain.msgstore.FairShares;
-import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.msgstore.MessageRules;
 import dev.hearsay.domain.msgstore.MessageStore;
 import dev.hearsay.domain.msgstore.MessageStoreSettings;
@@ -31,11 +31,10 @@ import org.jspecify.annotations.Nullable;
  * replaces an older one atomically, so the peer remains eligible throughout. Both the number of
  * entries and their total size are limited. An organization other than the local one may add an
  * entry only if the store's remaining free space is at least as large as the space that the
- * organization uses. The stores of all channels also share a {@link MemoryBudget}, in which each
- * entry is charged to its author. This node's StateInfo is stored separately and is exempt from the
- * limits.
+ * organization uses. The stores of all channels also share a {@link StateInfoBudget}. This node's
+ * StateInfo is stored separately and is exempt from the limits.
  */
-final class StateInfoStore implements MemoryBudget.Holder {
+final class StateInfoStore {
 
   /**
    * A listener for the MACs that the authors of the stored StateInfos use to identify the channel.
@@ -47,7 +46,8 @@ final class StateInfoStore implements MemoryBudget.Holder {
   }
 
   private final MacListener macListener;
-  private final MemoryBudget budget;
+  private final StateInfoBudget budget;
+  private final StateInfoBudget.Share memory;
   private final Rejections rejections;
   private final Runnable onChange;
   private final OrgId ownOrg;
@@ -63,11 +63,12 @@ final class StateInfoStore implements MemoryBudget.Holder {
       ChannelLimits limits,
       OrgId ownOrg,
       MacListener macListener,
-      MemoryBudget budget,
+      StateInfoBudget budget,
       Rejections rejections,
       Runnable onChange) {
     this.onChange = onChange;
     this.budget = budget;
+    this.memory = budget.newShare(this::evict);
     this.rejections = rejections;
     this.macListener = macListener;
     this.ownOrg = ownOrg;
@@ -107,11 +108,20 @@ final class StateInfoStore implements MemoryBudget.Holder {
   }
 
   /**
-   * Returns whether the budget would keep a StateInfo of {@code weight} bytes from {@code author}.
-   * A replacement is always let in, because the stored StateInfo is outdated either way.
+   * Returns whether the budget would keep a StateInfo of {@code weight} bytes from a member of
+   * {@code org}. A replacement is always let in, because the stored StateInfo is outdated either
+   * way.
    */
-  boolean hasMemoryFor(PkiId author, int weight) {
-    return contains(author) || budget.wouldKeep(author, weight);
+  boolean hasMemoryFor(StateInfo info, OrgId org, int weight) {
+    return contains(info.pkiId()) || memory.wouldKeep(chargeOf(info, org, weight));
+  }
+
+  private static Charge chargeOf(StateInfo info, OrgId org, int weight) {
+    return new Charge(info.pkiId(), org, info.properties().leftChannel(), weight);
+  }
+
+  private static Charge chargeOf(StateInfoEntry entry) {
+    return chargeOf(entry.info(), entry.org(), entry.message().weight());
   }
 
   /** Reports that a StateInfo does not fit in the budget, which is not its sender's fault. */
@@ -152,14 +162,13 @@ final class StateInfoStore implements MemoryBudget.Holder {
       byBytes.put(entry.envelope().key(), entry.author());
       changed();
       participation += former.filter(entry::participatesLike).isPresent() ? 0 : 1;
-      budget.charge(this, entry.author(), entry.message().weight());
-      budget.enforce(now);
+      memory.charge(chargeOf(entry));
+      budget.enforce();
     }
     return outcome;
   }
 
-  @Override
-  public void evict(PkiId author, Now now) {
+  private void evict(PkiId author) {
     remove(author);
     rejectForMemory(author);
   }
@@ -193,7 +202,7 @@ final class StateInfoStore implements MemoryBudget.Holder {
   private void releaseEntry(StateInfoEntry entry) {
     byBytes.remove(entry.envelope().key());
     shares.remove(entry.org(), entry.message().weight());
-    budget.charge(this, entry.author(), -entry.message().weight());
+    memory.release(chargeOf(entry));
   }
 
   /** Removes other peers' StateInfos that match the filter. */

@@ -13,8 +13,8 @@
  *
  * <ul>
  *   <li>{@code StateInfoAdmission} checks other peers' StateInfos, and {@code StateInfoStore}
- *       stores them. {@code StateInfoRequests} requests them, and {@code StateInfoResponder}
- *       answers such requests.
+ *       stores them within the {@code StateInfoBudget}. {@code StateInfoRequests} requests them,
+ *       and {@code StateInfoResponder} answers such requests.
  *   <li>{@code StateInfoPublisher} publishes the {@code LocalStateInfo}.
  *   <li>{@link dev.hearsay.domain.block.accept.ChannelBlocks} handles blocks.
  *   <li>{@code LeadershipMessages} stores leader election messages.

@@ -105,17 +105,6 @@ public final class MemoryBudget {
     }
   }
 
-  /**
-   * Returns whether a peer could keep additional bytes: either they fit, or another peer would
-   * still use more and give way.
-   */
-  public boolean wouldKeep(PkiId peer, long added) {
-    Usage own = byPeer.get(peer);
-    long after = (own == null ? 0 : own.bytes) + added;
-    return added <= maxBytes - bytes
-        || byPeer.values().stream().anyMatch(other -> other.bytes > after);
-  }
-
   /** Returns the total size of all holders in bytes. */
   public long bytes() {
     return bytes;

@@ -8,7 +8,6 @@ import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.testing.TestIdentities;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,7 +113,7 @@ final class ChannelDirectoryTest {
             0,
             directory.macListenerFor(name),
             new BlockMemory(BlockSettings.Checks.defaults()),
-            new MemoryBudget(Long.MAX_VALUE),
+            new StateInfoBudget(fixture.node),
             fixture.time.now()));
   }
 

@@ -10,7 +10,6 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content.StateInfo;
-import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.testing.TestIdentities;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +27,7 @@ final class ChannelPeersTest {
           fixture.node.limits(),
           TestIdentities.ORG1,
           new IgnoredMacs(),
-          new MemoryBudget(Long.MAX_VALUE),
+          new StateInfoBudget(fixture.node),
           new Rejections(fixture.events),
           () -> {});
   private final ChannelPeers list = new ChannelPeers(fixture.node, store);

@@ -359,9 +359,9 @@ final class StateInfoAdmissionTest {
   }
 
   @Test
-  void authorWhoseStateInfosUseTheMostMemoryInAllChannelsGivesWay() {
+  void authorInManyChannelsDoesNotDisplaceThePeerOfAnother() {
     int weight = fixture.receiveStateInfo(peer1, 1, 5).weight();
-    fixture.state.limitStateInfos(4L * weight + weight / 2, fixture.time.now());
+    fixture.state.limitStateInfos(4L * weight + weight / 2);
 
     for (int i = 0; i < 5; i++) {
       ChannelId channel = ChannelId.of("other" + i);

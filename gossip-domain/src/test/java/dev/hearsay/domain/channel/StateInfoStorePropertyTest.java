@@ -10,7 +10,6 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content.StateInfo;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.msgstore.MemoryBudget;
 import dev.hearsay.domain.testing.TestIdentities;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -80,7 +79,7 @@ final class StateInfoStorePropertyTest {
                 macs.merge(mac, -1, Integer::sum);
               }
             },
-            new MemoryBudget(Long.MAX_VALUE),
+            new StateInfoBudget(fixture.node),
             new Rejections(event -> {}),
             () -> {});
     Set<Envelope> all = new LinkedHashSet<>();
