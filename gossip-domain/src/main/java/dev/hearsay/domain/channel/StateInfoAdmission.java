@@ -20,9 +20,11 @@ import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.trust.MessageCheck;
 import dev.hearsay.domain.trust.MessageCheck.Signer;
+import dev.hearsay.domain.trust.VerificationResult;
 import dev.hearsay.domain.trust.VerifiedMessage;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * Checks a channel's incoming StateInfos and adds them to the {@link StateInfoStore}.
@@ -200,12 +202,21 @@ final class StateInfoAdmission {
 
   private void verify(
       SignedMessage message, ValidatedIdentity author, PkiId from, boolean pushed, Now now) {
+    BiConsumer<VerificationResult<VerifiedMessage>, Now> onResult =
+        rejections.unlessFailed(
+            from, "state info", (verified, later) -> apply(verified, from, pushed, later));
     session.verify(
         new MessageCheck(message, author.pkiId(), new Signer.Reader(author, channel)),
         from,
         now,
-        rejections.unlessFailed(
-            from, "state info", (verified, later) -> apply(verified, from, pushed, later)));
+        onResult.andThen(this::reportAdapterFailure));
+  }
+
+  private void reportAdapterFailure(VerificationResult<VerifiedMessage> result, Now now) {
+    if (result instanceof VerificationResult.Failed<VerifiedMessage> failed
+        && failed.reason() == Rejection.CRYPTO_ADAPTER_FAILED) {
+      blocks.heightUnverified(now);
+    }
   }
 
   // ---- applying the result

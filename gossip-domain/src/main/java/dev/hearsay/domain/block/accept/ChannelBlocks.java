@@ -80,8 +80,6 @@ import java.util.stream.Stream;
  */
 public final class ChannelBlocks {
 
-  private static final int SWEEPS_PER_TTL = 100;
-
   /** The components of a channel that its {@link BlockExtension} may use. */
   public record Host(BlockContext context, BlockFetcher fetcher, Entrance entrance) {}
 
@@ -147,7 +145,6 @@ public final class ChannelBlocks {
       Function<Host, BlockExtension> extensions,
       BiConsumer<BlockEvent, Now> listener) {
     this.channel = channel;
-    this.sweepInterval = settings.store().ttl().dividedBy(SWEEPS_PER_TTL);
     this.messenger = services.messenger();
     this.timers = services.timers();
     this.verifications = verifications;
@@ -163,6 +160,7 @@ public final class ChannelBlocks {
     BlockContext context =
         new BlockContext(
             channel, settings, services, peers, delivered, pending, store, gate, this::extension);
+    this.sweepInterval = context.sweepInterval();
     this.accepted = new AcceptedBlocks(context, listener);
     this.server = new BlockServer(context, responder);
     this.fetcher = new BlockFetcher(context, server, new Fetched());
@@ -391,6 +389,11 @@ public final class ChannelBlocks {
   }
 
   // ---- missing blocks
+
+  /** See {@link BlockFetcher#heightUnverified}. */
+  public void heightUnverified(Now now) {
+    fetcher.heightUnverified(now);
+  }
 
   /** See {@link BlockFetcher#heightClaimed}. */
   public void heightClaimed(long height) {

@@ -216,6 +216,14 @@ public final class BlockFetcher {
   }
 
   /**
+   * Records that the crypto adapter has failed on a StateInfo, whose author may therefore have more
+   * blocks than this node knows.
+   */
+  public void heightUnverified(Now now) {
+    lost.restartWait(now);
+  }
+
+  /**
    * Records that a peer in the local organization is pushing blocks. Such a peer may have older
    * blocks, even if its StateInfo is not known yet.
    */

@@ -42,9 +42,10 @@ import org.jspecify.annotations.Nullable;
  *       blocks.
  * </ul>
  *
- * <p>The time in which this node cannot verify the gap's blocks does not count, so both waits start
- * over with each such failure. A block that a live peer has returned in a range is never skipped
- * until that peer responds that it no longer has the block.
+ * <p>Both waits start over while this node can ask nobody, because it has no live peer or its
+ * process is frozen, and whenever it cannot verify one of the gap's blocks or a peer's height. A
+ * block that a live peer has returned in a range is never skipped until that peer responds that it
+ * no longer has the block.
  */
 final class LostBlockDetector {
 
@@ -56,6 +57,10 @@ final class LostBlockDetector {
   private final TransferPeers ranges;
   private final Duration lossTimeout;
   private final Duration lifetime;
+
+  /** The time between two checks that shows that the process was frozen. */
+  private final Duration frozenAfter;
+
   private final Map<PkiId, Long> lowestOffers = new LinkedHashMap<>();
   private Set<PkiId> presentPeers = new LinkedHashSet<>();
   private final Map<PkiId, Long> absentSinceNanos = new LinkedHashMap<>();
@@ -68,6 +73,7 @@ final class LostBlockDetector {
 
   private long gapStart;
   private long waitingSinceNanos;
+  private long checkedNanos;
 
   /**
    * Creates a detector with no missing blocks.
@@ -80,6 +86,7 @@ final class LostBlockDetector {
     this.ranges = ranges;
     this.lossTimeout = context.settings().lossPatience();
     this.lifetime = context.settings().store().ttl();
+    this.frozenAfter = lossTimeout.plus(context.sweepInterval());
   }
 
   /** Called when a new block is stored and marked as delivered. */
@@ -115,8 +122,13 @@ final class LostBlockDetector {
   /** Called when a block that this node has requested is rejected. */
   void onRejected(long number, Rejection reason, Now now) {
     if (BlockGate.leavesUnverified(reason) && isInLowestGap(number)) {
-      waitingSinceNanos = now.elapsedNanos();
+      restartWait(now);
     }
+  }
+
+  /** Starts the wait for the lowest gap over. */
+  void restartWait(Now now) {
+    waitingSinceNanos = now.elapsedNanos();
   }
 
   private boolean isInLowestGap(long number) {
@@ -132,13 +144,21 @@ final class LostBlockDetector {
    * @return the number below which all missing blocks are lost, or the delivered height if none are
    */
   long lostBelow(Now now) {
+    boolean wasFrozen = now.hasPassed(frozenAfter, checkedNanos);
+    checkedNanos = now.elapsedNanos();
     if (!delivered.hasGap()) {
       isWatchingGap = false;
       presentPeers = new LinkedHashSet<>();
       return delivered.height();
     }
     watch(now);
-    updatePeers(BlockPeers.idsOf(peers.ofOwnOrg()), now);
+    Set<PkiId> alive = BlockPeers.idsOf(peers.ofOwnOrg());
+    alive.addAll(BlockPeers.idsOf(peers.ofOtherOrgsAbove(gapStart)));
+    if (alive.isEmpty() || wasFrozen) {
+      restartWait(now);
+      absentSinceNanos.replaceAll((peer, since) -> now.elapsedNanos());
+    }
+    updatePeers(alive, now);
     BlockRange missing = new BlockRange(gapStart, delivered.firstAboveGap());
     boolean hasAnyAnswered = !lowestOffers.isEmpty() || ranges.isAnyLacking(gapStart, now);
     return hasAnyAnswered ? lostBelow(missing, now) : gapStart;
@@ -157,12 +177,19 @@ final class LostBlockDetector {
     long above = delivered.firstAboveGap();
     presentPeers.stream()
         .filter(peer -> !alive.contains(peer) && absentSinceNanos.size() < MAX_PEERS)
-        .filter(peer -> isBelow(lowestOffers.getOrDefault(peer, gapStart), above))
+        .filter(peer ->
+            isBelow(lowestOffers.getOrDefault(peer, gapStart), above) || mayServeRange(peer, now))
         .forEach(peer -> absentSinceNanos.put(peer, now.elapsedNanos()));
     absentSinceNanos.keySet().removeAll(alive);
     absentSinceNanos.values().removeIf(since -> now.hasPassed(lifetime, since));
     presentPeers = alive;
     lowestOffers.keySet().retainAll(alive);
+  }
+
+  /** Returns whether a peer's ledger may have the gap's blocks, which its list does not show. */
+  private boolean mayServeRange(PkiId peer, Now now) {
+    long end = lower(delivered.firstAboveGap(), peers.heightClaimedBy(peer));
+    return isBelow(gapStart, end) && !ranges.lacks(peer, end - 1, now);
   }
 
   private long lostBelow(BlockRange missing, Now now) {

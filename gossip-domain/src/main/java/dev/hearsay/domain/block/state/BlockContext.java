@@ -7,6 +7,7 @@ import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.block.BlockTimer;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.id.ChannelId;
+import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
@@ -23,6 +24,13 @@ public record BlockContext(
     BlockStore store,
     BlockGate gate,
     Supplier<BlockExtension> attached) {
+
+  private static final int SWEEPS_PER_TTL = 100;
+
+  /** Returns the interval at which old blocks expire and gaps are checked. */
+  public Duration sweepInterval() {
+    return settings.store().ttl().dividedBy(SWEEPS_PER_TTL);
+  }
 
   /** Returns the reporter of this channel's block events. */
   public BlockReports reports() {

@@ -187,4 +187,20 @@ final class LostBlockDetectorTest {
 
     assertThat(a.givenUp).isEmpty();
   }
+
+  @Test
+  void waitStartsOverWhileNoPeerIsAlive() {
+    a.knows(b).started();
+    a.push(0, 1, 3);
+    fixture.advance(A_FEW_ROUNDS);
+    a.known.remove(b);
+    fixture.advance(LIFETIME.multipliedBy(2));
+
+    a.known.add(b);
+    fixture.advance(LIFETIME.minus(A_FEW_ROUNDS));
+    assertThat(a.givenUp).isEmpty();
+
+    fixture.advance(A_FEW_ROUNDS.multipliedBy(2));
+    assertThat(a.givenUp).containsExactly("2 to 2");
+  }
 }
