@@ -5,22 +5,20 @@ package dev.hearsay.application.log;
 import dev.hearsay.domain.message.Rejection;
 
 /**
- * Describes a rejection for the operator: received data was rejected, a message was not sent or not
- * delivered, or a connection was not established.
+ * Describes a rejection for the operator: received data was rejected, a message was not sent, a
+ * connection was not established, or the application cannot keep up.
  */
 final class RejectionText {
-  private static final String REJECTED = "rejected data from";
 
   private RejectionText() {}
 
   static String of(Rejection reason, String peer, String detail) {
-    return effect(reason, detail) + " " + peer + ": " + reason.explained(detail);
+    return effect(reason) + " " + peer + ": " + reason.explained(detail);
   }
 
-  private static String effect(Rejection reason, String detail) {
+  private static String effect(Rejection reason) {
     return switch (reason) {
-      // The source of a rejected block is its sender, not the subscription that is full.
-      case SUBSCRIBER_FULL -> detail.startsWith("block ") ? REJECTED : "not delivered to";
+      case SUBSCRIBER_FULL -> "the application cannot keep up with";
       case LANE_FULL, NO_ROUTE, UNREACHABLE, TOO_MANY_PENDING_ACKS -> "not sent to";
       case HANDSHAKE_EXPECTED,
           HANDSHAKE_TIMEOUT,
@@ -33,7 +31,7 @@ final class RejectionText {
           WRONG_ORGANIZATION,
           NOT_DISCLOSABLE ->
           "no connection with";
-      default -> REJECTED;
+      default -> "rejected data from";
     };
   }
 }

@@ -115,6 +115,7 @@ final class CommandHandler {
       case Command.Subscribe subscription -> subscribe.toChannel(subscription, now);
       case Command.SubscribePassThrough(long id, var interest) -> subscribe.toPeers(id, interest);
       case Command.Decline(var message) -> subscribe.declined(message, now);
+      case Command.SubscriberCalledDone(long id) -> subscribe.calledDone(id, now);
       case Command.Unsubscribe(long id) -> subscribe.end(id, now);
       case Command.Suspect(var cleared) -> revalidate.allExcept(cleared, now);
       case Command.Stop(var timeout) -> stop.begin(timeout, now);

@@ -440,6 +440,9 @@ public sealed interface Input {
       public static final long MAX_UNREPORTED_BYTES = 64 << 10;
     }
 
+    /** Reports the first time that a subscriber calls {@code done()}. */
+    record SubscriberCalledDone(long subscription) implements Immediate {}
+
     /** Cancels a subscription. */
     record Unsubscribe(long subscription) implements Immediate {}
 

@@ -42,7 +42,7 @@ final class Subscribe {
     ChannelId channel = command.interest().channel();
     subscribers.add(subscription, command.interest(), now);
     if (command.needsDone()) {
-      subscribers.requireDone(subscription);
+      subscribers.awaitFirstDone(subscription, true);
     }
     Consumer<Now> reportPast =
         ignored -> subscribers.skip(subscription, channels.pastBlocks(channel));
@@ -67,6 +67,13 @@ final class Subscribe {
   void read(Command.SubscriberRead read, Now now) {
     passThrough.read(read);
     subscribers.read(read, now);
+  }
+
+  /** Stops advising a subscriber to call {@code done()}, because it does. */
+  void calledDone(long subscription, Now now) {
+    subscribers
+        .awaitFirstDone(subscription, false)
+        .ifPresent(channel -> applyBackpressure(channel, now));
   }
 
   /** Updates which blocks the channels accept after a subscriber has fallen behind or caught up. */

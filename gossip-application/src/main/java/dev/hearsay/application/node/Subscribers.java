@@ -4,6 +4,7 @@ package dev.hearsay.application.node;
 import dev.hearsay.domain.block.BlockAdmission;
 import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.block.state.BlockGate;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.ResourceUsage;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -66,7 +68,7 @@ final class Subscribers {
   /** The number of subscribers that restrict the blocks of a channel, or of all channels. */
   private final Map<Restriction, Integer> restrictions = new HashMap<>();
 
-  /** The number of those subscribers that wait for the application to call {@code done()}. */
+  /** The number of those subscribers that have yet to call {@code done()} for the first time. */
   private final Map<ChannelId, Integer> awaitingDone = new HashMap<>();
 
   private long heldBlockBytes;
@@ -116,12 +118,20 @@ final class Subscribers {
     reportIf(subscriber.updateAdmission(), now);
   }
 
-  /** Records that a new subscriber's blocks stay unread until the application has handled them. */
-  void requireDone(long id) {
-    subscribers.find(id).ifPresent(Subscriber::requireDone);
+  /**
+   * Sets whether a subscriber has to call {@code done()} on its blocks, and has never done so.
+   *
+   * @return the subscriber's channel, or empty if the subscriber is not registered
+   */
+  Optional<ChannelId> awaitFirstDone(long id, boolean isAwaiting) {
+    Optional<Subscriber> found = subscribers.find(id);
+    found.ifPresent(subscriber -> subscriber.awaitFirstDone(isAwaiting));
+    return found.map(subscriber -> subscriber.interest.channel());
   }
 
-  /** Returns whether a subscriber that restricts a channel's blocks needs {@code done()} calls. */
+  /**
+   * Returns whether a subscriber that restricts a channel's blocks has never called {@code done()}.
+   */
   boolean isAwaitingDone(ChannelId channel) {
     return awaitingDone.containsKey(channel);
   }
@@ -265,7 +275,8 @@ final class Subscribers {
 
   /**
    * Rechecks a subscriber that had too many unread blocks. If it is still behind, the application
-   * receives {@link Output.Lagging}.
+   * receives {@link Output.Lagging}. The subscriber is also reported, because a channel that merely
+   * stops fetching or assembling blocks rejects nothing.
    */
   void due(long id) {
     subscribers
@@ -273,6 +284,11 @@ final class Subscribers {
         .ifPresent(subscriber -> {
           subscriber.watched = false;
           if (subscriber.isLagging()) {
+            rejections.add(
+                Rejection.SUBSCRIBER_FULL,
+                nameOf(id),
+                BlockGate.describeBacklog(
+                    subscriber.interest.channel(), subscriber.isAwaitingFirstDone));
             outputs.accept(new Output.Lagging(id));
             subscriber.watch();
           }
@@ -302,8 +318,12 @@ final class Subscribers {
     rejections.drop(
         GossipEvent.Queue.SUBSCRIPTION,
         Rejection.SUBSCRIBER_FULL,
-        "subscription " + subscription,
+        nameOf(subscription),
         content.getClass().getSimpleName() + " dropped");
+  }
+
+  private static String nameOf(long subscription) {
+    return "subscription " + subscription;
   }
 
   /** The size of the unread blocks that a subscriber holds. */
@@ -330,7 +350,7 @@ final class Subscribers {
 
     private BlockAdmission admission = BlockAdmission.ALL;
     private boolean watched;
-    private boolean needsDone;
+    private boolean isAwaitingFirstDone;
 
     Subscriber(long id, Interest interest) {
       this.id = id;
@@ -347,9 +367,9 @@ final class Subscribers {
       return interest;
     }
 
-    private void requireDone() {
+    private void awaitFirstDone(boolean isAwaiting) {
       countRestriction(-1);
-      needsDone = true;
+      isAwaitingFirstDone = isAwaiting;
       countRestriction(1);
     }
 
@@ -397,7 +417,7 @@ final class Subscribers {
         Restriction restriction = new Restriction(interest.channel(), admission);
         restrictions.merge(restriction, change, Integer::sum);
         restrictions.remove(restriction, 0);
-        awaitingDone.merge(interest.channel(), needsDone ? change : 0, Integer::sum);
+        awaitingDone.merge(interest.channel(), isAwaitingFirstDone ? change : 0, Integer::sum);
         awaitingDone.remove(interest.channel(), 0);
       }
     }

@@ -15,12 +15,20 @@ public final class BlockDelivery implements BlockNews {
   private final long number;
   private final Bytes block;
   private final Runnable receipt;
+  private final Runnable onDone;
 
-  BlockDelivery(ChannelId channel, long number, Bytes block, Runnable receipt) {
+  /**
+   * Creates a delivery.
+   *
+   * @param receipt marks the block as read
+   * @param onDone runs when the application calls {@link #done()}
+   */
+  BlockDelivery(ChannelId channel, long number, Bytes block, Runnable receipt, Runnable onDone) {
     this.channel = channel;
     this.number = number;
     this.block = block;
     this.receipt = receipt;
+    this.onDone = onDone;
   }
 
   @Override
@@ -43,6 +51,12 @@ public final class BlockDelivery implements BlockNews {
    * effect.
    */
   public void done() {
+    onDone.run();
+    markRead();
+  }
+
+  /** Marks the block as processed on the application's behalf. */
+  void markRead() {
     receipt.run();
   }
 }

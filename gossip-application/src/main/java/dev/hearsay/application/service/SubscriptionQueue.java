@@ -234,7 +234,7 @@ final class SubscriptionQueue<T> implements Subscription<T> {
       consumer.accept(message);
     } catch (Throwable thrown) {
       if (message instanceof BlockDelivery block) {
-        block.done();
+        block.markRead();
       }
       throw thrown;
     }

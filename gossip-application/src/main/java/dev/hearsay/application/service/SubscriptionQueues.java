@@ -111,7 +111,11 @@ final class SubscriptionQueues {
     if (output instanceof Output.Delivered(long ignored, ChannelMessage message)
         && message.content() instanceof Content.DataMessage(Content.Payload payload)) {
       return new BlockDelivery(
-          message.channel(), payload.number(), payload.block(), receipt(receipts, message));
+          message.channel(),
+          payload.number(),
+          payload.block(),
+          receipt(receipts, message),
+          receipts::calledDone);
     }
     throw new IllegalArgumentException("not a block: " + output);
   }
@@ -181,7 +185,8 @@ final class SubscriptionQueues {
   private ReadReceipts receiptsOf(long id) {
     return new ReadReceipts(
         settings,
-        (blocks, others) -> commands.send(new Command.SubscriberRead(id, blocks, others)));
+        (blocks, others) -> commands.send(new Command.SubscriberRead(id, blocks, others)),
+        () -> commands.send(new Command.SubscriberCalledDone(id)));
   }
 
   private void unsubscribe(long id) {

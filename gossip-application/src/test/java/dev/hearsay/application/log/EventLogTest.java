@@ -157,7 +157,7 @@ class EventLogTest {
         "WARN not sent to peer1: lane full (the lane is BLOCKS)",
         "DEBUG not sent to peer1: connection refused",
         "DEBUG not sent to peer2: unreachable",
-        "WARN not delivered to ledger: subscriber full",
+        "WARN the application cannot keep up with ledger: subscriber full",
         "WARN not sent to peer2: too many pending acks");
   }
 

@@ -57,6 +57,7 @@ class ReadReceiptsTest {
   private ReadReceipts tally(Load bound) {
     return new ReadReceipts(
         ServiceSettings.defaults().withUnread(bound),
-        (blocks, others) -> reports.add(new Report(blocks, others)));
+        (blocks, others) -> reports.add(new Report(blocks, others)),
+        () -> {});
   }
 }

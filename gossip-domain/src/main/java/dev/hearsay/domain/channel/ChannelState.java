@@ -292,7 +292,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
     blocksOf(channel).ifPresent(blocks -> blocks.setAdmission(allowed, now));
   }
 
-  /** Sets whether a channel's full subscriber waits for the application to call {@code done()}. */
+  /** Sets whether a channel's full subscriber must call {@code done()}, and never has. */
   public void awaitDone(ChannelId channel, boolean isAwaiting) {
     blocksOf(channel).ifPresent(blocks -> blocks.awaitDone(isAwaiting));
   }

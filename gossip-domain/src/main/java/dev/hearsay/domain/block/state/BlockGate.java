@@ -50,7 +50,7 @@ public final class BlockGate {
     return wider;
   }
 
-  /** Sets whether a full subscriber is waiting for the application to call {@code done()}. */
+  /** Sets whether a full subscriber must call {@code done()}, and never has. */
   public void awaitDone(boolean isAwaiting) {
     isAwaitingDone = isAwaiting;
   }
@@ -87,13 +87,24 @@ public final class BlockGate {
     return switch (reason) {
       case OVERSIZED_MESSAGE -> oversized.explain(from, number);
       case SUBSCRIBER_FULL ->
-          "block %s: channel %s has too many unread blocks%s"
-              .formatted(
-                  Long.toUnsignedString(number),
-                  channel,
-                  isAwaitingDone ? "; call done() on each BlockDelivery" : "");
+          "block "
+              + Long.toUnsignedString(number)
+              + ": "
+              + describeBacklog(channel, isAwaitingDone);
       default -> Long.toUnsignedString(number);
     };
+  }
+
+  /**
+   * Describes a full subscriber for the log.
+   *
+   * @param channel the subscriber's channel, or none if it reads the blocks of all channels
+   * @param isAwaitingDone whether the subscriber must call {@code done()}, and never has
+   */
+  public static String describeBacklog(ChannelId channel, boolean isAwaitingDone) {
+    return (channel.isNone() ? "a subscriber to all channels" : "channel " + channel)
+        + " has too many unread blocks"
+        + (isAwaitingDone ? "; call done() on each BlockDelivery" : "");
   }
 
   /** Returns whether a block with this number would currently be accepted. */

@@ -10,6 +10,7 @@ import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.node.Load;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.node.ServiceSettings;
+import dev.hearsay.application.service.BlockDelivery;
 import dev.hearsay.application.service.CommitService;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.application.service.GossipService;
@@ -25,6 +26,8 @@ import dev.hearsay.testkit.memory.MemoryNetwork;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,6 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A call that cannot have the effect that its caller expects says why. */
@@ -50,6 +54,13 @@ final class MisuseWarningsTest {
     CHAIN,
     MESSAGES,
     LEDGER
+  }
+
+  /** What a consumer that falls behind does with its first block. */
+  enum Habit {
+    FORGETS_DONE,
+    THROWS_ONCE,
+    CALLS_DONE_ONCE
   }
 
   private static SampleChannel network;
@@ -125,15 +136,55 @@ final class MisuseWarningsTest {
         });
 
     String warning = warnings("subscriber full").getFirst();
-    assertThat(warning).contains("channel mychannel").doesNotContain("not delivered to");
+    assertThat(warning).contains("channel mychannel").doesNotContain("rejected data from");
     assertThat(warning.contains("done()"))
         .isEqualTo(reader == Reader.BLOCKS || reader == Reader.CHAIN);
   }
 
+  /** No block is rejected here, because the full node simply stops fetching. */
+  @ParameterizedTest
+  @CsvSource({"FORGETS_DONE, true", "THROWS_ONCE, true", "CALLS_DONE_ONCE, false"})
+  void stalledCatchUpWarnsAndAdvisesDoneOnlyIfItWasNeverCalled(Habit habit, boolean isAdvised) {
+    GossipService holder = join(network.first(), "holder");
+    List<Bytes> blocks = Stream.generate(this::next).limit(200).toList();
+    holder.serveBlocks(CHANNEL, number -> Optional.of(blocks.get((int) number - 1)));
+    ServiceSettings limits =
+        SETTINGS
+            .service()
+            .withUnread(new Load(32, 1 << 20))
+            .withReaderPatience(Duration.ofMillis(300));
+    GossipService node =
+        join(
+            EmbeddedNode.member("Org1MSP", network.peer(1)).bootstrap("holder:7051"),
+            "node",
+            SETTINGS.with(limits));
+    node.acceptBlocks(CHANNEL)
+        .consume(news -> {
+          if (news instanceof BlockDelivery block && block.number() == 1) {
+            switch (habit) {
+              case FORGETS_DONE -> {}
+              case THROWS_ONCE -> throw new IllegalStateException("the database is down");
+              case CALLS_DONE_ONCE -> block.done();
+            }
+          }
+        });
+
+    holder.updateLedgerHeight(blocks.size() + 1, CHANNEL);
+
+    await().atMost(TIMEOUT).until(() -> !warnings("with subscription").isEmpty());
+    String warning = warnings("with subscription").getFirst();
+    assertThat(warning).contains("subscriber full", "channel mychannel");
+    assertThat(warning.contains("done()")).isEqualTo(isAdvised);
+  }
+
   private GossipService join(NodeBuilder builder, String name) {
+    return join(builder, name, SETTINGS);
+  }
+
+  private GossipService join(NodeBuilder builder, String name, NodeSettings settings) {
     String endpoint = name + ":7051";
     builder
-        .settings(SETTINGS)
+        .settings(settings)
         .endpoint(endpoint)
         .transport(links.join(name, Endpoint.parse(endpoint)), certificates -> {});
     GossipService node = closer.register(builder.start()).service();
