@@ -4,8 +4,10 @@ package dev.hearsay.domain.trust;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.AdapterException;
 import dev.hearsay.domain.port.ForwardingCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SecurityAdvisor;
@@ -54,11 +56,21 @@ public final class AdvisedCrypto extends ForwardingCryptoService {
     if (advised.isEmpty()) {
       return new IdentityVerdict.Refused(
           Rejection.INVALID_IDENTITY,
-          "the SecurityAdvisor returns no organization for this member of " + peer.org());
+          "the SecurityAdvisor returns no organization for %s of %s"
+              .formatted(describe(peer.pkiId()), peer.org()));
     }
     if (!advised.get().equals(peer.org()) && advisor instanceof ObservantAdvisor observant) {
       observant.overruled(peer, advised.get());
     }
     return verdict;
+  }
+
+  /** Names a refused peer, because the log names only the peer that relayed its identity. */
+  private String describe(PkiId peer) {
+    try {
+      return nameOf(peer).map(name -> "%s (%s)".formatted(name, peer)).orElseGet(peer::toString);
+    } catch (AdapterException failure) {
+      return peer.toString(); // The veto stands even if the name is unavailable.
+    }
   }
 }

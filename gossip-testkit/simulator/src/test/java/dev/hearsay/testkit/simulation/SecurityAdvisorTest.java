@@ -4,8 +4,10 @@ package dev.hearsay.testkit.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.ValidatedIdentity;
+import dev.hearsay.domain.message.Rejection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +32,19 @@ class SecurityAdvisorTest {
     assertThat(node.view().identities())
         .map(ValidatedIdentity::pkiId)
         .containsExactlyInAnyOrder(node.pkiId(), peers.getFirst().pkiId());
+  }
+
+  @Test
+  void rejectionOfARelayedIdentityNamesTheExcludedPeer() {
+    start(peers.getLast().identity().identity());
+
+    simulation.run(Duration.ofMinutes(1));
+
+    assertThat(Networks.events(node, GossipEvent.Rejected.class))
+        .filteredOn(event -> event.source().equals(peers.getFirst().pkiId().toString()))
+        .filteredOn(event -> event.reason() == Rejection.INVALID_IDENTITY)
+        .isNotEmpty()
+        .allMatch(event -> event.detail().contains(peers.getLast().pkiId().toString()));
   }
 
   @Test
