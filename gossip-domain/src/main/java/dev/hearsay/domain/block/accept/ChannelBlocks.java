@@ -253,7 +253,11 @@ public final class ChannelBlocks {
   }
 
   private void failed(Copy copy, Rejection reason, String detail, Now now) {
-    reports.rejected(reason, copy.from(), named(copy.number(), detail));
+    String effect =
+        reason == Rejection.CRYPTO_ADAPTER_FAILED && !delivered.isPast(copy.number())
+            ? "channel " + channel + " waits for this block; "
+            : "";
+    reports.rejected(reason, copy.from(), named(copy.number(), effect + detail));
     fetcher.rejected(copy, reason, now);
   }
 

@@ -7,8 +7,10 @@ import dev.hearsay.domain.block.BlockFixture;
 import dev.hearsay.domain.block.BlockFixture.Node;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.BlockSettings;
+import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.BlockMessages;
 import java.time.Duration;
 import java.util.List;
@@ -94,6 +96,19 @@ class VerifierOutageTest {
 
     // Pull and state transfer may both ask before the first answer has failed.
     assertThat(network.node.checks).isBetween(1, sources.count() * 20 + 15);
+  }
+
+  @Test
+  void rejectionSaysThatTheChannelWaits() {
+    Network network = new Network(new Sources(1, 2, /* isForeign= */ false));
+    network.node.adapterFailsFor = sender -> true;
+
+    network.fixture.advance(Duration.ofSeconds(20));
+
+    assertThat(network.node.events.of(GossipEvent.Rejected.class))
+        .filteredOn(event -> event.reason() == Rejection.CRYPTO_ADAPTER_FAILED)
+        .isNotEmpty()
+        .allMatch(event -> event.detail().contains("channel " + BlockFixture.CHANNEL + " waits"));
   }
 
   @ParameterizedTest
