@@ -220,7 +220,7 @@ public final class BlockFetcher {
    * blocks than this node knows.
    */
   public void heightUnverified(Now now) {
-    lost.restartWait(now);
+    lost.onHeightUnverified(now);
   }
 
   /**

@@ -36,16 +36,17 @@ import org.jspecify.annotations.Nullable;
  *       every other peer that claims to have the blocks. Each response must be either a list of the
  *       peer's blocks or a range response that omits the missing blocks. The node keeps waiting if
  *       a peer that may have the blocks has left and could return. It also keeps waiting if a peer
- *       has pushed a newer block but is not yet known to be in the channel.
+ *       has pushed a newer block but is not yet known to be in the channel, or if the crypto
+ *       adapter is failing on the peers' heights.
  *   <li>Any other missing blocks are skipped once their gap has remained the lowest gap for as long
  *       as blocks are stored (their time to live). This happens even if peers claim to have the
  *       blocks.
  * </ul>
  *
  * <p>Both waits start over while this node can ask nobody, because it has no live peer or its
- * process is frozen, and whenever it cannot verify one of the gap's blocks or a peer's height. A
- * block that a live peer has returned in a range is never skipped until that peer responds that it
- * no longer has the block.
+ * process is frozen, and whenever it cannot verify one of the gap's blocks. A block that a live
+ * peer has returned in a range is never skipped until that peer responds that it no longer has the
+ * block.
  */
 final class LostBlockDetector {
 
@@ -62,7 +63,12 @@ final class LostBlockDetector {
   private final Duration frozenAfter;
 
   private final Map<PkiId, Long> lowestOffers = new LinkedHashMap<>();
-  private Set<PkiId> presentPeers = new LinkedHashSet<>();
+
+  /**
+   * The peers that may have had the gap's blocks at the last check, or have pushed a block since.
+   */
+  private final Set<PkiId> possibleHolders = new LinkedHashSet<>();
+
   private final Map<PkiId, Long> absentSinceNanos = new LinkedHashMap<>();
 
   /** The number of the first block that this node received, or null if it has received none. */
@@ -74,6 +80,9 @@ final class LostBlockDetector {
   private long gapStart;
   private long waitingSinceNanos;
   private long checkedNanos;
+
+  /** When the crypto adapter last failed on a StateInfo, or null if it never has. */
+  private @Nullable Long heightUnverifiedNanos;
 
   /**
    * Creates a detector with no missing blocks.
@@ -101,8 +110,8 @@ final class LostBlockDetector {
    * blocks.
    */
   void onPushFrom(PkiId peer) {
-    if (presentPeers.size() < MAX_PEERS) {
-      presentPeers.add(peer);
+    if (possibleHolders.size() < MAX_PEERS) {
+      possibleHolders.add(peer);
     }
   }
 
@@ -122,13 +131,13 @@ final class LostBlockDetector {
   /** Called when a block that this node has requested is rejected. */
   void onRejected(long number, Rejection reason, Now now) {
     if (BlockGate.leavesUnverified(reason) && isInLowestGap(number)) {
-      restartWait(now);
+      waitingSinceNanos = now.elapsedNanos();
     }
   }
 
-  /** Starts the wait for the lowest gap over. */
-  void restartWait(Now now) {
-    waitingSinceNanos = now.elapsedNanos();
+  /** Called when the crypto adapter has failed on a StateInfo. */
+  void onHeightUnverified(Now now) {
+    heightUnverifiedNanos = now.elapsedNanos();
   }
 
   private boolean isInLowestGap(long number) {
@@ -148,20 +157,21 @@ final class LostBlockDetector {
     checkedNanos = now.elapsedNanos();
     if (!delivered.hasGap()) {
       isWatchingGap = false;
-      presentPeers = new LinkedHashSet<>();
+      possibleHolders.clear();
       return delivered.height();
     }
     watch(now);
-    Set<PkiId> alive = BlockPeers.idsOf(peers.ofOwnOrg());
+    Set<PkiId> local = BlockPeers.idsOf(peers.ofOwnOrg());
+    Set<PkiId> alive = new LinkedHashSet<>(local);
     alive.addAll(BlockPeers.idsOf(peers.ofOtherOrgsAbove(gapStart)));
     if (alive.isEmpty() || wasFrozen) {
-      restartWait(now);
+      waitingSinceNanos = now.elapsedNanos();
       absentSinceNanos.replaceAll((peer, since) -> now.elapsedNanos());
     }
-    updatePeers(alive, now);
+    updatePeers(local, alive, now);
     BlockRange missing = new BlockRange(gapStart, delivered.firstAboveGap());
     boolean hasAnyAnswered = !lowestOffers.isEmpty() || ranges.isAnyLacking(gapStart, now);
-    return hasAnyAnswered ? lostBelow(missing, now) : gapStart;
+    return hasAnyAnswered ? lostBelow(missing, local, now) : gapStart;
   }
 
   private void watch(Now now) {
@@ -173,17 +183,22 @@ final class LostBlockDetector {
     }
   }
 
-  private void updatePeers(Set<PkiId> alive, Now now) {
-    long above = delivered.firstAboveGap();
-    presentPeers.stream()
+  private void updatePeers(Set<PkiId> local, Set<PkiId> alive, Now now) {
+    possibleHolders.stream()
         .filter(peer -> !alive.contains(peer) && absentSinceNanos.size() < MAX_PEERS)
-        .filter(peer ->
-            isBelow(lowestOffers.getOrDefault(peer, gapStart), above) || mayServeRange(peer, now))
         .forEach(peer -> absentSinceNanos.put(peer, now.elapsedNanos()));
     absentSinceNanos.keySet().removeAll(alive);
     absentSinceNanos.values().removeIf(since -> now.hasPassed(lifetime, since));
-    presentPeers = alive;
     lowestOffers.keySet().retainAll(alive);
+    possibleHolders.clear();
+    alive.stream()
+        .filter(peer -> (local.contains(peer) && mayOffer(peer)) || mayServeRange(peer, now))
+        .forEach(possibleHolders::add);
+  }
+
+  /** Returns whether a peer has listed one of the gap's blocks, or has yet to send its list. */
+  private boolean mayOffer(PkiId peer) {
+    return isBelow(lowestOffers.getOrDefault(peer, gapStart), delivered.firstAboveGap());
   }
 
   /** Returns whether a peer's ledger may have the gap's blocks, which its list does not show. */
@@ -192,7 +207,7 @@ final class LostBlockDetector {
     return isBelow(gapStart, end) && !ranges.lacks(peer, end - 1, now);
   }
 
-  private long lostBelow(BlockRange missing, Now now) {
+  private long lostBelow(BlockRange missing, Set<PkiId> local, Now now) {
     long returned = ranges.lowestPresent(missing);
     if (now.hasPassed(lifetime, waitingSinceNanos)) {
       return returned;
@@ -200,7 +215,8 @@ final class LostBlockDetector {
     boolean allHaveAnswered =
         absentSinceNanos.isEmpty()
             && !ranges.mayHaveBelow(returned, missing, now)
-            && presentPeers.stream()
+            && (heightUnverifiedNanos == null || now.hasPassed(lossTimeout, heightUnverifiedNanos))
+            && local.stream()
                 .allMatch(
                     peer -> lowestOffers.containsKey(peer) || ranges.lacks(peer, gapStart, now));
     if (firstDelivered == null

@@ -203,4 +203,37 @@ final class LostBlockDetectorTest {
     fixture.advance(A_FEW_ROUNDS.multipliedBy(2));
     assertThat(a.givenUp).containsExactly("2 to 2");
   }
+
+  @Test
+  void unverifiableHeightsDelayTheSkipOnlyUntilTheTimeToLive() {
+    a.knows(b).started();
+    a.push(8);
+
+    for (long second = 0; second < LIFETIME.toSeconds(); second++) {
+      a.blocks.heightUnverified(fixture.time.now());
+      fixture.advanceMillis(1_000);
+    }
+    assertThat(a.givenUp).isEmpty();
+
+    a.blocks.heightUnverified(fixture.time.now());
+    fixture.advance(SOON.minusSeconds(1));
+    assertThat(a.givenUp).containsExactly("0 to 7");
+  }
+
+  @Test
+  void peerThatLacksTheBlocksIsNotAwaitedAfterItLeaves() {
+    a.foreign.add(c);
+    a.statedHeights.put(c, 9L);
+    a.knows(b).started();
+    a.push(8);
+    fixture.lost = message -> message.from().equals("b");
+    fixture.advance(SOON.plus(A_FEW_ROUNDS));
+    assertThat(a.givenUp).isEmpty();
+
+    a.foreign.remove(c);
+    fixture.lost = message -> false;
+    fixture.advance(A_FEW_ROUNDS);
+
+    assertThat(a.givenUp).containsExactly("0 to 7");
+  }
 }
