@@ -65,9 +65,10 @@ final class LostBlockDetector {
   private final Map<PkiId, Long> lowestOffers = new LinkedHashMap<>();
 
   /**
-   * The peers that may have had the gap's blocks at the last check, or have pushed a block since.
+   * The peers that may have had the gap's blocks at the last check, or have pushed a block since,
+   * with the number below which they may have blocks.
    */
-  private final Set<PkiId> possibleHolders = new LinkedHashSet<>();
+  private final Map<PkiId, Long> possibleHolders = new LinkedHashMap<>();
 
   private final Map<PkiId, Long> absentSinceNanos = new LinkedHashMap<>();
 
@@ -111,7 +112,7 @@ final class LostBlockDetector {
    */
   void onPushFrom(PkiId peer) {
     if (possibleHolders.size() < MAX_PEERS) {
-      possibleHolders.add(peer);
+      possibleHolders.put(peer, HIGHEST);
     }
   }
 
@@ -184,16 +185,21 @@ final class LostBlockDetector {
   }
 
   private void updatePeers(Set<PkiId> local, Set<PkiId> alive, Now now) {
-    possibleHolders.stream()
+    possibleHolders.values().removeIf(end -> !isBelow(gapStart, end));
+    possibleHolders.keySet().stream()
         .filter(peer -> !alive.contains(peer) && absentSinceNanos.size() < MAX_PEERS)
         .forEach(peer -> absentSinceNanos.put(peer, now.elapsedNanos()));
     absentSinceNanos.keySet().removeAll(alive);
     absentSinceNanos.values().removeIf(since -> now.hasPassed(lifetime, since));
     lowestOffers.keySet().retainAll(alive);
     possibleHolders.clear();
-    alive.stream()
-        .filter(peer -> (local.contains(peer) && mayOffer(peer)) || mayServeRange(peer, now))
-        .forEach(possibleHolders::add);
+    for (PkiId peer : alive) {
+      if (local.contains(peer) && mayOffer(peer)) {
+        possibleHolders.put(peer, HIGHEST);
+      } else if (mayServeRange(peer, now)) {
+        possibleHolders.put(peer, peers.heightClaimedBy(peer));
+      }
+    }
   }
 
   /** Returns whether a peer has listed one of the gap's blocks, or has yet to send its list. */

@@ -236,4 +236,19 @@ final class LostBlockDetectorTest {
 
     assertThat(a.givenUp).containsExactly("0 to 7");
   }
+
+  @Test
+  void peerThatThisNodeHasOvertakenIsNotAwaited() {
+    a.foreign.add(c);
+    a.statedHeights.put(c, 2L);
+    fixture.lost = message -> message.from().equals("c");
+    a.knows(b).started();
+    a.push(8);
+    fixture.advance(SOON);
+
+    a.push(0, 1);
+    fixture.advance(SOON.plus(A_FEW_ROUNDS));
+
+    assertThat(a.givenUp).containsExactly("2 to 7");
+  }
 }
