@@ -71,6 +71,15 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <compilerArgs combine.children="append">
+            <!-- Newer versions of protoc generate switch statements that fall through. -->
+            <arg>-Xlint:-fallthrough</arg>
+          </compilerArgs>
+        </configuration>
+      </plugin>
+      <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <version>3.10.3</version>
@@ -106,7 +115,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>dist/bom must have the same protobuf and gRPC versions as the root pom.xml.</message>
+                  <message>dist/bom must have the same protobuf and gRPC versions as proto/pom.xml.</message>
                   <excludes>
                     <exclude>com.google.protobuf:protobuf-java</exclude>
                     <exclude>io.grpc:grpc-stub</exclude>
