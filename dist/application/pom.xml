@@ -46,6 +46,9 @@
         </includes>
         <targetPath>META-INF</targetPath>
       </resource>
+      <resource>
+        <directory>${license.directory}</directory>
+      </resource>
     </resources>
     <plugins>
       <plugin>

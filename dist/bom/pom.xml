@@ -14,6 +14,12 @@
 
   <name>Hearsay :: BOM</name>
   <description>Bill of materials for Hearsay's artifacts, gRPC, protobuf, Guice, and Guava</description>
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+    </license>
+  </licenses>
 
   <properties>
     <protobuf.version>4.36.2</protobuf.version>
@@ -211,4 +217,16 @@
       </dependency>
     </dependencies>
   </dependencyManagement>
+
+  <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <!-- Maven 3.8 would select a version that rejects the other modules' form of altDeploymentRepository. -->
+          <artifactId>maven-deploy-plugin</artifactId>
+          <version>3.2.0</version>
+        </plugin>
+      </plugins>
+    </pluginManagement>
+  </build>
 </project>

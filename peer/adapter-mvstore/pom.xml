@@ -15,6 +15,17 @@
   <artifactId>adapter-mvstore</artifactId>
   <name>Hearsay :: adapter-mvstore</name>
   <description>File-based storage for private data</description>
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+    </license>
+    <license>
+      <name>MPL-2.0</name>
+      <url>https://spdx.org/licenses/MPL-2.0.html</url>
+      <comments>Applies to the bundled copy of H2's MVStore</comments>
+    </license>
+  </licenses>
 
   <properties>
     <module.name>adapter.mvstore</module.name>
@@ -56,6 +67,16 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <!-- H2's notice has a directory of its own, so that a fat JAR does not overwrite it with another NOTICE. -->
+        <directory>src/main/resources</directory>
+        <filtering>true</filtering>
+      </resource>
+      <resource>
+        <directory>${license.directory}</directory>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
