@@ -134,6 +134,7 @@
                 <argument>${project.basedir}/src/main/page</argument>
                 <argument>${project.basedir}/../../peer/adapter-http/src/main/resources/dev/hearsay/http/map</argument>
                 <argument>${project.build.directory}/nodes</argument>
+                <argument>${license.directory}/META-INF</argument>
               </arguments>
             </configuration>
           </execution>

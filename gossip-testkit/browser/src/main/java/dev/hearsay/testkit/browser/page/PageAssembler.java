@@ -23,6 +23,7 @@ public final class PageAssembler {
   private static final Pattern STYLE = reference("<link rel=\"stylesheet\" href=", ">");
   private static final Pattern SCRIPT = reference("<script src=", "></script>");
   private static final Pattern MODULE = reference("<script type=\"module\" src=", "></script>");
+  private static final Pattern TEXT = reference("<pre data-src=", "></pre>");
 
   private final PageFiles files;
 
@@ -48,6 +49,7 @@ public final class PageAssembler {
     String page = files.text("index.html");
     page = replace(page, ICON, name -> iconTag(files.text(name)));
     page = replace(page, STYLE, name -> "<style>\n" + files.text(name) + "</style>");
+    page = replace(page, TEXT, name -> preTag(files.text(name)));
     page = replace(page, SCRIPT, name -> scriptTag(files.text(name)));
     return replace(page, MODULE, name -> scriptTag(ModuleBundle.of(name, files)));
   }
@@ -66,6 +68,10 @@ public final class PageAssembler {
       matcher.appendReplacement(replaced, Matcher.quoteReplacement(text));
     }
     return matcher.appendTail(replaced).toString();
+  }
+
+  private static String preTag(String text) {
+    return "<pre>" + text.replace("&", "&amp;").replace("<", "&lt;") + "</pre>";
   }
 
   private static String iconTag(String svg) {

@@ -39,6 +39,7 @@ final class PageAssemblerTest {
         </head>
         <body>
           <p id="text"></p>
+          <pre data-src="credits.txt"></pre>
           <script src="nodes.js"></script>
           <script type="module" src="map/main.js"></script>
         </body>
@@ -53,6 +54,7 @@ final class PageAssemblerTest {
         """);
     Files.writeString(own.resolve("text.js"), "export const text = \"" + TEXT + "\";\n");
     Files.writeString(shared.resolve("text.js"), "export const text = \"of the other folder\";\n");
+    Files.writeString(own.resolve("credits.txt"), TEXT);
     Files.writeString(shared.resolve("page.css"), "p { white-space: pre; }\n");
     Files.writeString(shared.resolve("icon.svg"), "<svg xmlns=\"http://www.w3.org/2000/svg\"/>\n");
     Files.writeString(shared.resolve("nodes.js"), "const fromScript = \"" + TEXT + "\";");
@@ -74,6 +76,7 @@ final class PageAssemblerTest {
       String text = TEXT.replace("\\n", "\n");
       assertThat(browser.evaluate("document.getElementById('text').textContent"))
           .isEqualTo(text + text);
+      assertThat(browser.evaluate("document.querySelector('pre').textContent")).isEqualTo(TEXT);
       assertThat(browser.loaded())
           .allMatch(
               address -> address.startsWith("data:") || address.equals(page.toUri().toString()));
