@@ -6,7 +6,8 @@
 ARG JDK=eclipse-temurin:25-jdk
 FROM ${JDK} AS files
 LABEL dev.hearsay=files
-COPY bootstrap/src/image bootstrap/target/hearsay.jar /program/
+# The pattern makes the list of libraries optional, because `./hearsay` does not write it.
+COPY bootstrap/src/image bootstrap/target/hearsay.jar dis[t]/licenses/target/program/THIRD-PARTY.txt /program/
 COPY bootstrap/target/lib /program/lib
 ARG JDK_MODULES
 RUN ["java", "-XX:TieredStopAtLevel=1", "/program/ImageFiles.java", "/program", "/image"]

@@ -87,7 +87,8 @@ public final class Linters {
     List<List<Path>> modules = new ArrayList<>();
     try (Stream<Path> folders = Files.find(root, 3, (path, attributes) -> path.endsWith("src"))) {
       for (Path folder : folders.sorted().toList()) {
-        if (!folder.startsWith(root.resolve("dist"))) {
+        if (!folder.startsWith(root.resolve("dist"))
+            || folder.startsWith(root.resolve("dist/licenses"))) {
           modules.add(sources(folder));
         }
       }

@@ -55,6 +55,31 @@
       <artifactId>adapter-websocket</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <!-- The SBOM must name H2, which is inside adapter-mvstore, and TeaVM's class library, which is inside the page. -->
+      <groupId>com.h2database</groupId>
+      <artifactId>h2-mvstore</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.teavm</groupId>
+      <artifactId>teavm-classlib</artifactId>
+      <version>${teavm.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- Writes the list of libraries. With this scope, it is in neither the archive nor the SBOM. -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>hearsay-licenses</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -80,6 +105,26 @@
                 <argument>generate-completion</argument>
               </arguments>
               <outputFile>${project.build.directory}/completion.sh</outputFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>third-party-list</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${distribution.skip}</skip>
+              <executable>${jdk.launcher}</executable>
+              <classpathScope>test</classpathScope>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>dev.hearsay.licenses.ArchiveList</argument>
+                <argument>${project.basedir}/../..</argument>
+                <argument>${project.build.directory}</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>
@@ -109,4 +154,35 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Adds the SBOM. The plugin does not run offline. -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.3</version>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <projectType>application</projectType>
+                  <outputFormat>json</outputFormat>
+                  <outputName>hearsay-${project.version}.cdx</outputName>
+                  <skipAttach>true</skipAttach>
+                  <skipNotDeployed>false</skipNotDeployed>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

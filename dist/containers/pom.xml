@@ -15,6 +15,45 @@
   <artifactId>gossip-testkit-containers</artifactId>
   <name>Hearsay :: gossip-testkit-containers</name>
   <description>Networks of nodes in containers, for integration tests, including the Hearsay build that the nodes run</description>
+  <!-- META-INF/hearsay/THIRD-PARTY.txt in the JAR says which bundled library has which license. -->
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+    </license>
+    <license>
+      <name>BSD-3-Clause</name>
+      <url>https://spdx.org/licenses/BSD-3-Clause.html</url>
+    </license>
+    <license>
+      <name>BSL-1.0</name>
+      <url>https://spdx.org/licenses/BSL-1.0.html</url>
+    </license>
+    <license>
+      <name>CC-BY-2.5</name>
+      <url>https://spdx.org/licenses/CC-BY-2.5.html</url>
+    </license>
+    <license>
+      <name>EPL-2.0</name>
+      <url>https://spdx.org/licenses/EPL-2.0.html</url>
+    </license>
+    <license>
+      <name>ISC</name>
+      <url>https://spdx.org/licenses/ISC.html</url>
+    </license>
+    <license>
+      <name>MIT</name>
+      <url>https://spdx.org/licenses/MIT.html</url>
+    </license>
+    <license>
+      <name>MPL-2.0</name>
+      <url>https://spdx.org/licenses/MPL-2.0.html</url>
+    </license>
+    <license>
+      <name>OpenSSL</name>
+      <url>https://spdx.org/licenses/OpenSSL.html</url>
+    </license>
+  </licenses>
 
   <properties>
     <module.name>gossip.testkit.containers</module.name>
@@ -26,9 +65,10 @@
       <artifactId>gossip-testkit-containers-core</artifactId>
     </dependency>
     <dependency>
-      <!-- Ensures that Hearsay is packaged before it is bundled. -->
+      <!-- Ensures that the files to bundle are prepared first. -->
       <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay</artifactId>
+      <artifactId>hearsay-licenses</artifactId>
+      <version>${project.version}</version>
       <scope>provided</scope>
       <exclusions>
         <exclusion>
@@ -67,20 +107,44 @@
     <resources>
       <resource>
         <!-- The JARs are resources rather than dependencies, so no build tool can replace them with other versions. -->
-        <directory>${project.basedir}/../../bootstrap/target</directory>
-        <includes>
-          <include>hearsay.jar</include>
-          <include>lib/*.jar</include>
-        </includes>
+        <directory>${project.basedir}/../licenses/target/program</directory>
         <targetPath>META-INF/hearsay</targetPath>
+      </resource>
+      <resource>
+        <directory>${license.directory}</directory>
       </resource>
     </resources>
     <plugins>
       <plugin>
+        <!-- Otherwise, the JAR would keep a library that an earlier build bundled. -->
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <?m2e ignore?>
+            <id>remove-earlier-bundle</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.outputDirectory}/META-INF/hearsay</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
         <configuration>
-          <excludeResources>true</excludeResources>
+          <excludes>
+            <exclude>**/*.jar</exclude>
+            <exclude>THIRD-PARTY.txt</exclude>
+          </excludes>
         </configuration>
       </plugin>
     </plugins>

@@ -8,6 +8,7 @@ import java.lang.module.ModuleFinder;
 import java.lang.module.ModuleReference;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -16,16 +17,22 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
@@ -33,10 +40,11 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * Lays out the files of the container image. The usage is {@code ImageFiles PROGRAM ROOT [ENV]},
- * where PROGRAM contains {@code hearsay.jar}, {@code lib} and {@code core.yaml}, ROOT becomes the
- * image's root directory, and ENV replaces {@code /usr/bin/env}. The Dockerfile runs this class
- * from source in a JDK image. Neither the JDK image nor the resulting image needs a shell. The
- * environment variable {@code JDK_MODULES} lists additional JDK modules, separated by commas.
+ * where PROGRAM contains {@code hearsay.jar}, {@code lib}, {@code core.yaml} and optionally {@code
+ * THIRD-PARTY.txt}, ROOT becomes the image's root directory, and ENV replaces {@code /usr/bin/env}.
+ * The Dockerfile runs this class from source in a JDK image. Neither the JDK image nor the
+ * resulting image needs a shell. The environment variable {@code JDK_MODULES} lists additional JDK
+ * modules, separated by commas.
  *
  * <p>ROOT inherits the JDK, {@code env}, their shared libraries, and one locale from the system on
  * which this class runs. File modes are not inherited.
@@ -136,11 +144,15 @@ public final class ImageFiles {
   private static final Path LOADER =
       Path.of(ARM ? "/lib/ld-linux-aarch64.so.1" : "/lib64/ld-linux-x86-64.so.2");
   private static final Path JDK = Path.of(System.getProperty("java.home"));
+  private static final String LIST = "THIRD-PARTY.txt";
   private static final int STICKY_AND_WRITABLE = 01777;
 
   private final Path program;
   private final Path root;
   private final Path home;
+
+  /** The originals of the files that the image inherits from this system, except for the JDK. */
+  private final Set<Path> inherited = new TreeSet<>();
 
   private ImageFiles(Path program, Path root) {
     this.program = program;
@@ -156,6 +168,7 @@ public final class ImageFiles {
       image.program();
       image.libraries(executableOf(args.length > 2 ? Path.of(args[2]) : systemEnv));
       image.system();
+      image.licenses();
       image.permissions();
     } catch (IOException | IllegalStateException e) {
       System.err.println("cannot create the image files: " + e);
@@ -297,8 +310,8 @@ public final class ImageFiles {
    * any configuration.
    */
   private void libraries(Path env) throws IOException, InterruptedException {
-    copy(env, inImage(ENV));
-    copy(LOADER, inImage(LOADER));
+    inherit(env, inImage(ENV));
+    inherit(LOADER, inImage(LOADER));
 
     // The originals are inspected, because they may locate libraries relative to their own path.
     Path runtime = home.resolve("runtime");
@@ -319,7 +332,7 @@ public final class ImageFiles {
         .forEach(name -> libraries.putIfAbsent(name, directory.resolve(name)));
     for (Map.Entry<String, Path> library : libraries.entrySet()) {
       if (!library.getValue().normalize().startsWith(JDK)) {
-        copy(library.getValue(), inImage(directory).resolve(library.getKey()));
+        inherit(library.getValue(), inImage(directory).resolve(library.getKey()));
       }
     }
   }
@@ -374,12 +387,18 @@ public final class ImageFiles {
   private void program() throws IOException, InterruptedException {
     Files.createDirectories(home.resolve("lib"));
     copyJar(program.resolve("hearsay.jar"), home.resolve("hearsay.jar"));
-    try (Stream<Path> jars = Files.list(program.resolve("lib"))) {
-      for (Path jar : jars.sorted().toList()) {
-        copyJar(jar, home.resolve("lib").resolve(jar.getFileName()));
-      }
+    for (String library : classPath()) {
+      copyJar(program.resolve(library), home.resolve(library));
     }
     command();
+  }
+
+  /** Returns the libraries in the manifest. {@code lib} may also have those of earlier builds. */
+  private List<String> classPath() throws IOException {
+    try (JarFile jar = new JarFile(program.resolve("hearsay.jar").toFile(), false)) {
+      return List.of(
+          jar.getManifest().getMainAttributes().getValue(Attributes.Name.CLASS_PATH).split(" "));
+    }
   }
 
   /**
@@ -470,10 +489,50 @@ public final class ImageFiles {
     copy(program.resolve("core.yaml"), root.resolve("etc/hearsay/core.yaml"));
     for (Path locale : LOCALES) {
       if (Files.exists(locale)) {
-        copy(locale, inImage(locale));
+        inherit(locale, inImage(locale));
         break;
       }
     }
+  }
+
+  /** Adds Hearsay's license, and the list of everything else that the image contains. */
+  private void licenses() throws IOException {
+    try (JarFile jar = new JarFile(program.resolve("hearsay.jar").toFile(), false)) {
+      ZipEntry license = jar.getEntry("META-INF/LICENSE");
+      if (license == null) {
+        warn("the image lacks Hearsay's LICENSE, because hearsay.jar does not contain it");
+      } else {
+        Files.copy(jar.getInputStream(license), home.resolve("LICENSE"));
+      }
+    }
+    Files.writeString(home.resolve(LIST), listOfLibraries() + new SystemLicenses().copyAndList());
+  }
+
+  private String listOfLibraries() throws IOException {
+    Path file = program.resolve(LIST);
+    String list = Files.exists(file) ? Files.readString(file) : "";
+    for (String library : classPath()) {
+      if (!list.contains(library) && !isHearsay(program.resolve(library))) {
+        warn(
+            "the image's "
+                + LIST
+                + " lacks "
+                + library
+                + "; run mvn package to list all libraries");
+        break;
+      }
+    }
+    return list;
+  }
+
+  private static boolean isHearsay(Path library) throws IOException {
+    try (JarFile jar = new JarFile(library.toFile(), false)) {
+      return jar.getEntry("META-INF/maven/dev.hearsay/") != null;
+    }
+  }
+
+  private static void warn(String problem) {
+    System.err.println("warning: " + problem);
   }
 
   /**
@@ -506,9 +565,136 @@ public final class ImageFiles {
     Files.writeString(target, text);
   }
 
+  private void inherit(Path from, Path to) throws IOException {
+    copy(from, to);
+    inherited.add(from);
+  }
+
   private static void copy(Path from, Path to) throws IOException {
     Files.createDirectories(to.getParent());
     Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  /**
+   * Finds the packages to which the inherited files belong, in the package database of Debian or
+   * Ubuntu, and copies their copyright files.
+   */
+  private final class SystemLicenses {
+    private static final Path DATABASE = Path.of("/var/lib/dpkg");
+    private static final Pattern CITED = Pattern.compile("/usr/share/common-licenses/[\\w.+-]*\\w");
+    private static final String HEADER =
+        """
+
+        %s
+        Java runtime and system files
+        %1$s
+
+        The JARs in this image omit unused classes, debug information and signatures.
+
+        /opt/hearsay/runtime
+          %s %s
+            License:   see /opt/hearsay/runtime/legal
+        """;
+
+    /** Returns the part of the list that describes the Java runtime and the inherited files. */
+    String copyAndList() throws IOException {
+      StringBuilder list =
+          new StringBuilder(
+              HEADER.formatted(
+                  "=".repeat(100), System.getProperty("java.vendor") + " JDK", Runtime.version()));
+      Set<Path> unlicensed = new TreeSet<>(inherited);
+      for (Map.Entry<String, List<Path>> owner : byPackage().entrySet()) {
+        Path copyright = Path.of("/usr/share/doc", owner.getKey(), "copyright");
+        if (Files.exists(copyright)) {
+          copyWithCitedTexts(copyright);
+          owner.getValue().forEach(unlicensed::remove);
+          list.append(lines(owner.getValue())).append(describe(owner.getKey(), copyright));
+        }
+      }
+      if (!unlicensed.isEmpty()) {
+        warn(
+            "the image lacks the licenses of "
+                + unlicensed
+                + ", because the base has no copyright files for them");
+        list.append(lines(unlicensed))
+            .append("  The base image has no copyright files for these.\n");
+      }
+      return list.toString();
+    }
+
+    private Map<String, List<Path>> byPackage() throws IOException {
+      Map<String, Path> originals = new TreeMap<>();
+      for (Path file : inherited) {
+        originals.put(withoutUsr(file.toRealPath().toString()), file);
+      }
+      Map<String, List<Path>> owners = new TreeMap<>();
+      if (Files.isDirectory(DATABASE.resolve("info"))) {
+        try (DirectoryStream<Path> lists =
+            Files.newDirectoryStream(DATABASE.resolve("info"), "*.list")) {
+          for (Path list : lists) {
+            String name = list.getFileName().toString().replaceFirst("(:.*)?\\.list$", "");
+            text(list)
+                .lines()
+                .map(line -> originals.get(withoutUsr(line)))
+                .filter(Objects::nonNull)
+                .forEach(
+                    file -> owners.computeIfAbsent(name, first -> new ArrayList<>()).add(file));
+          }
+        }
+      }
+      return owners;
+    }
+
+    /** The database may name a file in {@code /usr/lib} by its older path in {@code /lib}. */
+    private static String withoutUsr(String path) {
+      return path.startsWith("/usr/") ? path.substring("/usr".length()) : path;
+    }
+
+    private void copyWithCitedTexts(Path copyright) throws IOException {
+      copy(copyright, inImage(copyright));
+      for (MatchResult cited : CITED.matcher(text(copyright)).results().toList()) {
+        Path license = Path.of(cited.group());
+        if (Files.exists(license)) {
+          copy(license, inImage(license));
+        }
+      }
+    }
+
+    private static String describe(String name, Path copyright) throws IOException {
+      String status = text(DATABASE.resolve("status"));
+      String version =
+          valueOf(
+              "Version: ",
+              status.substring(Math.max(0, status.indexOf("Package: " + name + "\n"))));
+      return """
+        %s
+          Version:   %s
+          License:   see %s
+          Source:    the source package in %s
+      """
+          .formatted(
+              name, version, copyright, valueOf("PRETTY_NAME=", text(Path.of("/etc/os-release"))));
+    }
+
+    /** Returns the rest of the first line that has the prefix. */
+    private static String valueOf(String prefix, String text) {
+      return text.lines()
+          .filter(line -> line.startsWith(prefix))
+          .map(line -> line.substring(prefix.length()))
+          .findFirst()
+          .orElse("unknown");
+    }
+
+    private static String lines(Collection<Path> files) {
+      return files.stream()
+          .map(Path::toString)
+          .sorted()
+          .collect(Collectors.joining("\n", "\n", "\n"));
+    }
+
+    private static String text(Path file) throws IOException {
+      return Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+    }
   }
 
   /**

@@ -35,6 +35,22 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>../../NOTICE</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../../SECURITY.md</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../../CONTRIBUTING.md</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${project.build.directory}/THIRD-PARTY.txt</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>${project.build.directory}/completion.sh</source>
       <fileMode>0644</fileMode>
     </file>

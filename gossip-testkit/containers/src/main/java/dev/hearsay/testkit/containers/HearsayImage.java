@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -162,9 +163,10 @@ public final class HearsayImage {
   private List<String> buildWithHostJdk(String name, Path context) throws IOException {
     Path source = context.resolveSibling("program");
     copyProgram(source, source);
-    assemble(source, context.resolve("files"));
+    List<String> output = new ArrayList<>(assemble(source, context.resolve("files")));
     Files.writeString(context.resolve(DOCKERFILE), lastStage());
-    return DockerBuild.run(context, command -> configure(command, name, Map.of()));
+    output.addAll(DockerBuild.run(context, command -> configure(command, name, Map.of())));
+    return output;
   }
 
   private List<String> buildWithJdkImage(String name, Path context) throws IOException {
@@ -225,13 +227,17 @@ public final class HearsayImage {
   private void copyProgram(Path jars, Path sources) throws IOException {
     program.copyTo(jars);
     Files.createDirectories(sources);
+    program.copyListTo(sources);
     for (String resource : List.of(ASSEMBLER, CONFIGURATION)) {
       Files.writeString(sources.resolve(resource), resource(resource));
     }
   }
 
-  /** Lays out the files of the image, as the first stage of the Dockerfile does. */
-  private void assemble(Path source, Path target) throws IOException {
+  /**
+   * Lays out the files of the image, as the first stage of the Dockerfile does, and returns the
+   * output.
+   */
+  private List<String> assemble(Path source, Path target) throws IOException {
     ProcessBuilder command =
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -247,10 +253,12 @@ public final class HearsayImage {
     Path log = source.resolveSibling("output.txt");
     Process process = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {
-      if (process.waitFor() != 0) {
-        String output = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
+      int exitCode = process.waitFor();
+      String output = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
+      if (exitCode != 0) {
         throw new IllegalStateException("cannot lay out the image files: " + output.strip());
       }
+      return output.lines().toList();
     } catch (InterruptedException e) {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly();

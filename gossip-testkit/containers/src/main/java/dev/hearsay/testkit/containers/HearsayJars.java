@@ -31,6 +31,7 @@ record HearsayJars(String main) {
   /** Where the artifact {@code gossip-testkit-containers} keeps its copy of Hearsay. */
   private static final String BUNDLED = "META-INF/hearsay/hearsay.jar";
 
+  private static final String LIST = "THIRD-PARTY.txt";
   private static final String MAIN_CLASS = "dev/hearsay/bootstrap/Main.class";
   private static final String FIX =
       "add the artifact dev.hearsay:gossip-testkit-containers to your test dependencies";
@@ -68,6 +69,13 @@ record HearsayJars(String main) {
     copy(main, directory.resolve("hearsay.jar"));
     for (String library : libraries()) {
       copy(locate(library), directory.resolve(library));
+    }
+  }
+
+  /** Copies the list of libraries into a directory. Only the bundled copy of Hearsay has one. */
+  void copyListTo(Path directory) throws IOException {
+    if (main.endsWith(BUNDLED)) {
+      copy(locate(LIST), directory.resolve(LIST));
     }
   }
 

@@ -80,6 +80,15 @@ final class HearsayJarsTest {
     }
   }
 
+  @Test
+  void listOfLibrariesIsCopiedFromTheKit() throws IOException {
+    try (URLClassLoader loader = loader(kit("kit.jar", "library"))) {
+      HearsayJars.find(loader).copyListTo(folder.resolve("copy"));
+    }
+
+    assertThat(folder.resolve("copy/THIRD-PARTY.txt")).hasContent("the list");
+  }
+
   /** Creates a test kit that bundles Hearsay and one library with the given content. */
   private Path kit(String name, String library) throws IOException {
     Path bundled = folder.resolve("bundled.jar");
@@ -90,6 +99,7 @@ final class HearsayJarsTest {
         name,
         Map.of(
             "META-INF/hearsay/hearsay.jar", Files.readAllBytes(bundled),
+            "META-INF/hearsay/THIRD-PARTY.txt", text("the list"),
             "META-INF/hearsay/lib/grpc-2.0.jar", text(library)));
   }
 

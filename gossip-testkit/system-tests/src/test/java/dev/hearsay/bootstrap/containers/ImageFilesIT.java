@@ -35,30 +35,54 @@ final class ImageFilesIT {
   private static final Path BASH = Path.of("/bin/bash");
 
   @TempDir private static Path directory;
+  private static String output;
 
   @BeforeAll
   static void layOut() throws IOException {
     Path program = directory.resolve("program");
     Files.createDirectories(program.resolve("lib"));
     Files.copy(Repository.file("bootstrap/target/hearsay.jar"), program.resolve("hearsay.jar"));
+    try (Stream<Path> libraries = Files.list(Repository.file("bootstrap/target/lib"))) {
+      for (Path library : libraries.toList()) {
+        Files.createSymbolicLink(
+            program.resolve("lib").resolve(library.getFileName()), library.toAbsolutePath());
+      }
+    }
+    Files.copy(program.resolve("hearsay.jar"), program.resolve("lib/left-over-1.0.jar"));
     Files.setPosixFilePermissions(
         Files.writeString(program.resolve("core.yaml"), ""),
         PosixFilePermissions.fromString("rw-------"));
     Path multiCall = Files.createSymbolicLink(directory.resolve("coreutils"), BASH);
     Path env = Files.writeString(directory.resolve("env"), "#!" + multiCall + " --prog=env\n");
 
-    ImageUnderTest.command(
-            "sh",
-            "-c",
-            "umask 077 && exec \"$0\" -XX:TieredStopAtLevel=1 bootstrap/src/image/ImageFiles.java"
-                + " \"$@\"",
-            ChildProcess.JAVA,
-            program.toString(),
-            root().toString(),
-            env.toString())
-        .environment(Map.of("JDK_MODULES", "java.xml.crypto"))
-        .run()
-        .expectSuccess();
+    output =
+        ImageUnderTest.command(
+                "sh",
+                "-c",
+                "umask 077 && exec \"$0\" -XX:TieredStopAtLevel=1"
+                    + " bootstrap/src/image/ImageFiles.java \"$@\"",
+                ChildProcess.JAVA,
+                program.toString(),
+                root().toString(),
+                env.toString())
+            .environment(Map.of("JDK_MODULES", "java.xml.crypto"))
+            .run()
+            .expectSuccess();
+  }
+
+  @Test
+  void libraryOfAnEarlierBuildIsOmitted() throws IOException {
+    assertThat(files())
+        .map(file -> file.getFileName().toString())
+        .anyMatch(name -> name.startsWith("grpc-api"))
+        .doesNotContain("left-over-1.0.jar");
+  }
+
+  @Test
+  void missingListOfLibrariesIsOnlyAWarning() {
+    assertThat(output).contains("warning: the image's THIRD-PARTY.txt lacks");
+    assertThat(root().resolve("opt/hearsay/LICENSE"))
+        .hasSameTextualContentAs(Repository.file("LICENSE"));
   }
 
   @Test

@@ -13,6 +13,9 @@ import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.fixtures.process.ChildProcess;
 import dev.hearsay.fixtures.process.CommandResult;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,6 +43,37 @@ final class NodeImageIT {
   @Test
   void imageIsSmall() {
     assertThat(details.getSize()).isLessThan(MAX_BYTES);
+  }
+
+  @Test
+  void listsItsLibrariesAndHasTheLicensesThatTheListCites() {
+    String container = engine.createContainerCmd(image).exec().getId();
+    try {
+      String list = fileIn(container, "/opt/hearsay/THIRD-PARTY.txt");
+
+      assertThat(list).contains("lib/protobuf-java-", "H2 MVStore", "/usr/bin/env", "libc.so.6");
+      assertThat(fileIn(container, "/opt/hearsay/LICENSE")).contains("Apache License");
+      if (Files.exists(Path.of("/usr/share/doc/libc6/copyright"))) {
+        assertThat(list)
+            .contains("see /usr/share/doc/libc6/copyright")
+            .doesNotContain("has no copyright files");
+        assertThat(fileIn(container, "/usr/share/doc/coreutils/copyright"))
+            .contains("common-licenses/GPL");
+        assertThat(fileIn(container, "/usr/share/common-licenses/LGPL-2.1"))
+            .contains("LESSER GENERAL PUBLIC");
+      }
+    } finally {
+      engine.removeContainerCmd(container).exec();
+    }
+  }
+
+  /** Returns a TAR archive with the file, as text. */
+  private String fileIn(String container, String path) {
+    try (InputStream archive = engine.copyArchiveFromContainerCmd(container, path).exec()) {
+      return new String(archive.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Test
