@@ -96,6 +96,7 @@
               <includes>
                 <include>**/TestOrderer.class</include>
                 <include>**/TestOrderer$*.class</include>
+                <include>META-INF/LICENSE</include>
               </includes>
               <!-- The reactor needs this jar even when tests are skipped. -->
               <skip>false</skip>

@@ -71,6 +71,7 @@
               <includes>
                 <include>**/RunningNodes.class</include>
                 <include>**/RunningNodes$*.class</include>
+                <include>META-INF/LICENSE</include>
               </includes>
               <!-- The reactor needs this jar even when tests are skipped. -->
               <skip>false</skip>

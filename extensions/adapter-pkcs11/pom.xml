@@ -71,6 +71,7 @@
             <configuration>
               <includes>
                 <include>**/*SoftHsm*</include>
+                <include>META-INF/LICENSE</include>
               </includes>
               <!-- The reactor needs this JAR even when tests are skipped, in which case it is empty. -->
               <skip>false</skip>

@@ -79,6 +79,7 @@
             <configuration>
               <includes>
                 <include>**/*Chromium*</include>
+                <include>META-INF/LICENSE</include>
               </includes>
               <!-- The reactor needs this JAR even when tests are skipped, in which case it is empty. -->
               <skip>false</skip>

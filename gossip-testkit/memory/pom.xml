@@ -59,6 +59,7 @@
                 <include>**/KeylessChain*</include>
                 <include>**/KeylessFixture*</include>
                 <include>**/Stations*</include>
+                <include>META-INF/LICENSE</include>
               </includes>
               <!-- The reactor needs this jar even when tests are skipped. -->
               <skip>false</skip>

@@ -56,6 +56,7 @@
                 <include>**/TestAuthority*</include>
                 <include>**/KeyType*</include>
                 <include>dev/hearsay/fixtures/**</include>
+                <include>META-INF/LICENSE</include>
               </includes>
               <!-- The reactor needs this jar even when tests are skipped. -->
               <skip>false</skip>

@@ -89,6 +89,7 @@
             <configuration>
               <includes>
                 <include>dev/hearsay/fixtures/**</include>
+                <include>META-INF/LICENSE</include>
               </includes>
               <!-- The reactor needs this jar even when tests are skipped. -->
               <skip>false</skip>
