@@ -23,6 +23,12 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
+      <!-- The course's setup runs this script. -->
+      <source>../../.ci/find-jdk</source>
+      <outputDirectory>.ci</outputDirectory>
+      <fileMode>0755</fileMode>
+    </file>
+    <file>
       <source>src/README.md</source>
       <fileMode>0644</fileMode>
     </file>
