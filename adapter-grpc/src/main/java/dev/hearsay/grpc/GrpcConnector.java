@@ -94,6 +94,16 @@ final class GrpcConnector {
     }
   }
 
+  /** Names the method that a server lacks, because not every gRPC library does. */
+  private static Status namingPing(Status status) {
+    if (status.getCode() != Status.Code.UNIMPLEMENTED) {
+      return status;
+    }
+    String text = "the server has no method " + GossipMethods.PING.getFullMethodName();
+    String description = status.getDescription();
+    return status.withDescription(description == null ? text : text + ": " + description);
+  }
+
   /** An attempt to connect and then ping. Each step has its own timeout. */
   private final class Attempt implements DialLimiter.Dial {
 
@@ -165,7 +175,7 @@ final class GrpcConnector {
                 channel.enterIdle(); // The next connection uses the other TLS library.
                 var ignored = transports.schedule(Duration.ZERO, Attempt.this::start);
               } else {
-                end(resolver.explain(status));
+                end(namingPing(resolver.explain(status)));
               }
             }
           },

@@ -116,6 +116,12 @@ class ClientServicesTest {
   }
 
   @Test
+  void dialOfAServerWithOnlySuchServicesNamesTheMissingPingMethod() throws IOException {
+    assertThat(nodes.failedDial(nodes.startedPlaintext(), serveWithManualTimer()))
+        .startsWith("UNIMPLEMENTED: the server has no method gossip.Gossip/Ping");
+  }
+
+  @Test
   void requestIsNotRead() {
     GrpcLimits limits = GrpcLimits.DEFAULTS.withReceive(200_000);
     Endpoint node = nodes.startedPlaintext(settings -> settings.withLimits(limits)).endpoint();

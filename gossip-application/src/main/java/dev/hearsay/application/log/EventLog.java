@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
@@ -91,6 +92,9 @@ public final class EventLog implements InlineListener {
    */
   private final Set<ChannelId> channels = ConcurrentHashMap.newKeySet();
 
+  /** The dial that failed last. A member is declared unreachable right after such a failure. */
+  private volatile GossipEvent.@Nullable DialFailed lastFailedDial;
+
   /** The key by which repeated log lines are rate-limited. */
   private record Subject(String what, String who) {}
 
@@ -130,8 +134,10 @@ public final class EventLog implements InlineListener {
           logRateLimited(
               ERROR, "signing", "", "cannot sign with this node's key: " + printable(e.detail()));
       case GossipEvent.DialStarted e -> log(DEBUG, "dialing " + printable(e.endpoint()));
-      case GossipEvent.DialFailed e ->
-          log(DEBUG, "cannot reach " + printable(e.endpoint()) + ": " + printable(e.detail()));
+      case GossipEvent.DialFailed e -> {
+        lastFailedDial = e;
+        log(DEBUG, "cannot reach " + printable(e.endpoint()) + ": " + printable(e.detail()));
+      }
       case GossipEvent.LinkOpened e ->
           log(DEBUG, "opened link %s to %s of %s".formatted(e.link(), named(e.peer()), e.org()));
       case GossipEvent.LinkClosed e ->
@@ -258,16 +264,40 @@ public final class EventLog implements InlineListener {
     boolean again = event.cause() == GossipEvent.AliveCause.RESURRECTED;
     log(
         INFO,
-        "member %s is alive%s"
-            .formatted(at(event.peer(), event.endpoint()), again ? " again" : ""));
+        "member %s is alive%s%s"
+            .formatted(
+                at(event.peer(), event.endpoint()),
+                again ? " again" : "",
+                whyNotDialable(event.endpoint())));
+  }
+
+  /** This is no warning, because a correct heartbeat can lose its secret on the way. */
+  private static String whyNotDialable(Endpoint endpoint) {
+    if (endpoint.isNone()) {
+      return "; it has no external endpoint, and its secret is absent or is not a Secret message"
+          + " with host:port";
+    }
+    return endpoint.isDialable() ? "" : "; its endpoint is not host:port";
   }
 
   private void dead(GossipEvent.MemberDead event) {
     absences.died(event.peer());
     log(
         event.cause() == GossipEvent.DeathCause.REPORTED ? INFO : WARN,
-        "member %s is dead: %s"
-            .formatted(at(event.peer(), event.endpoint()), EnumText.of(event.cause())));
+        "member %s is dead: %s%s"
+            .formatted(
+                at(event.peer(), event.endpoint()),
+                EnumText.of(event.cause()),
+                whyUnreachable(event)));
+  }
+
+  private String whyUnreachable(GossipEvent.MemberDead event) {
+    GossipEvent.DialFailed dial = lastFailedDial;
+    return event.cause() == GossipEvent.DeathCause.UNREACHABLE
+            && dial != null
+            && dial.endpoint().equals(event.endpoint())
+        ? " (" + explanation(dial.detail()) + ")"
+        : "";
   }
 
   private void seedUnavailable(GossipEvent.SeedUnavailable event) {
@@ -316,7 +346,8 @@ public final class EventLog implements InlineListener {
   }
 
   private String at(PkiId peer, Endpoint endpoint) {
-    return "%s at %s".formatted(named(peer), printable(endpoint));
+    return named(peer)
+        + (endpoint.isNone() ? " without an endpoint" : " at " + printable(endpoint));
   }
 
   /**

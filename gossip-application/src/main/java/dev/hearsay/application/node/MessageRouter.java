@@ -38,7 +38,8 @@ final class MessageRouter implements ConnectionListener {
         isCompressedRange(message) ? List.of() : components.passThrough.offer(message);
     components.negativeAnswers.offered(message, subscribers.size());
     if (!TagRules.isLegal(message.signed().message())) {
-      reject(Rejection.ILLEGAL_TAG, message);
+      String detail = TagRules.describeIllegal(kindOf(message), message.signed().message());
+      rejections.add(Rejection.ILLEGAL_TAG, message.from(), detail);
       return;
     }
     ChannelId channel = message.signed().message().channel();
@@ -97,8 +98,12 @@ final class MessageRouter implements ConnectionListener {
 
   /** Counts a message that the node does not accept. */
   void reject(Rejection reason, ReceivedMessage message) {
-    String kind = message.content().getClass().getSimpleName();
-    rejections.add(reason, message.from(), kind + " with tag " + message.signed().message().tag());
+    rejections.add(
+        reason, message.from(), kindOf(message) + " with tag " + message.signed().message().tag());
+  }
+
+  private static String kindOf(ReceivedMessage message) {
+    return message.content().getClass().getSimpleName();
   }
 
   @Override

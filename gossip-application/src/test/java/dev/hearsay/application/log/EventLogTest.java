@@ -189,6 +189,20 @@ class EventLogTest {
   }
 
   @Test
+  void unreachableMemberIsLoggedWithTheFailureOfItsOwnDial() {
+    GossipEvent dead =
+        new GossipEvent.MemberDead(PEER, ENDPOINT, GossipEvent.DeathCause.UNREACHABLE);
+
+    log.on(new GossipEvent.DialFailed(Endpoint.parse("other:7051"), "refused"));
+    log.on(dead);
+    log.on(new GossipEvent.DialFailed(ENDPOINT, "a\nb" + "c".repeat(1_000)));
+    log.on(dead);
+
+    assertThat(lines.texts().get(1)).endsWith("is dead: unreachable");
+    assertThat(lines.texts().get(3)).contains("is dead: unreachable (a?bccc").hasSizeLessThan(300);
+  }
+
+  @Test
   void deathAndReturnOfAMemberAreNotRepeatedForItsChannels() {
     ChannelId channel = ChannelId.of("mychannel");
     GossipEvent online = new GossipEvent.ChannelPeerOnline(channel, PEER, ENDPOINT);

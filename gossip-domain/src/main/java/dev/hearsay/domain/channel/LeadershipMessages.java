@@ -86,7 +86,8 @@ final class LeadershipMessages {
         new MessageCheck(message.signed(), author.pkiId(), new Signer.Known(author)),
         from,
         now,
-        rejections.unlessFailed(from, "", (verified, later) -> apply(verified, from, later)));
+        rejections.unlessFailed(
+            from, "of " + author.pkiId(), (verified, later) -> apply(verified, from, later)));
   }
 
   private void apply(VerifiedMessage message, PkiId from, Now now) {

@@ -99,7 +99,10 @@ final class StateInfoAdmission {
     if (!(message.content() instanceof StateInfo info)) {
       rejections.add(Rejection.UNEXPECTED_ELEMENT, from, "not a state info");
     } else if (!TagRules.isLegal(message.message())) {
-      rejections.add(Rejection.ILLEGAL_TAG, from, "state info with tag " + message.message().tag());
+      rejections.add(
+          Rejection.ILLEGAL_TAG,
+          from,
+          TagRules.describeIllegal("state info of " + info.pkiId(), message.message()));
     } else if (!isOfThisChannel(info)) {
       rejections.add(Rejection.BAD_CHANNEL_MAC, from, "of " + info.pkiId());
     } else if (node.members().lookup(info.pkiId()).isEmpty()) {
@@ -204,7 +207,9 @@ final class StateInfoAdmission {
       SignedMessage message, ValidatedIdentity author, PkiId from, boolean pushed, Now now) {
     BiConsumer<VerificationResult<VerifiedMessage>, Now> onResult =
         rejections.unlessFailed(
-            from, "state info", (verified, later) -> apply(verified, from, pushed, later));
+            from,
+            "state info of " + author.pkiId(),
+            (verified, later) -> apply(verified, from, pushed, later));
     session.verify(
         new MessageCheck(message, author.pkiId(), new Signer.Reader(author, channel)),
         from,

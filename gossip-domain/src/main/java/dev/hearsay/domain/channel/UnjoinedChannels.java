@@ -106,7 +106,8 @@ final class UnjoinedChannels {
     } else {
       MessageCheck check =
           new MessageCheck(message.signed(), author.get().pkiId(), new Signer.Known(author.get()));
-      node.verifications().verify(check, from, now, rejections.unlessFailed(from, "", callback));
+      node.verifications()
+          .verify(check, from, now, rejections.unlessFailed(from, "of " + info.pkiId(), callback));
     }
   }
 

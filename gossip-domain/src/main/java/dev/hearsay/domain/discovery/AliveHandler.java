@@ -317,7 +317,9 @@ final class AliveHandler {
             origin.from(),
             now,
             rejections.unlessFailed(
-                origin.from(), "", (verified, later) -> apply(verified, alive, origin, later)));
+                origin.from(),
+                "alive message of " + alive.author(),
+                (verified, later) -> apply(verified, alive, origin, later)));
   }
 
   // ---- Application ----
@@ -480,8 +482,17 @@ final class AliveHandler {
     node.listener().unknownAuthor(alive.author(), origin.from(), now);
   }
 
+  /**
+   * Reports both timestamps, except for a forwarded duplicate. Such duplicates are the most
+   * frequent rejection in a healthy network, and say nothing about their author's timestamps.
+   */
   private void rejectStale(AliveMessage alive, Origin origin) {
-    reject(Rejection.STALE_ALIVE, origin, alive.author().toString());
+    PeerTime known = table.newestTime(alive.author()).orElse(alive.time());
+    String detail = alive.author().toString();
+    if (!known.equals(alive.time()) || origin.from().equals(alive.author())) {
+      detail += ": incarnation/sequence " + alive.time() + " is not after " + known;
+    }
+    reject(Rejection.STALE_ALIVE, origin, detail);
   }
 
   private void reject(Rejection reason, Origin origin, String detail) {

@@ -93,7 +93,8 @@ final class MembershipResponder {
       return;
     }
     if (!rateLimiter.tryTake(requester.pkiId(), now)) {
-      reject(requester, Rejection.OVERLOADED);
+      node.rejections()
+          .add(Rejection.OVERLOADED, requester.pkiId(), "too many membership requests");
       return;
     }
     Endpoint endpoint =

@@ -100,6 +100,13 @@ final class MembershipTable {
     return Optional.ofNullable(entry == null ? dead.get(member) : entry);
   }
 
+  /** Returns the timestamp of a member's newest heartbeat, even if the member was forgotten. */
+  Optional<PeerTime> newestTime(PkiId member) {
+    return find(member)
+        .or(() -> Optional.ofNullable(forgotten.get(member)).map(last -> last.member))
+        .map(MemberEntry::time);
+  }
+
   boolean isAlive(PkiId member) {
     return alive.containsKey(member);
   }

@@ -12,10 +12,10 @@ import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.AdapterException;
-import dev.hearsay.domain.port.CertificateRefusal;
 import dev.hearsay.domain.port.IdentityValidator;
 import dev.hearsay.domain.port.LinkInfo;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
+import dev.hearsay.domain.trust.SignatureFailure;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -108,6 +108,8 @@ public final class HandshakeVerifier {
     }
     return crypto.verify(peer, signature, proof.payload())
         ? new Accepted(peer, proof, probe)
-        : new Rejected(Rejection.BAD_SIGNATURE, CertificateRefusal.ofStored(peer, crypto));
+        : new Rejected(
+            Rejection.BAD_SIGNATURE,
+            "handshake of " + peer.pkiId() + ", " + SignatureFailure.of(peer, crypto));
   }
 }

@@ -130,7 +130,10 @@ public final class CertStore {
           case VerificationResult.Passed(VerifiedMessage message) -> keep(message, from, now);
           case VerificationResult.Failed(Rejection reason, String detail) -> {
             noteExpiry(reason, claimed, now);
-            rejections.add(reason, from, detail);
+            rejections.add(
+                reason,
+                from,
+                "identity message of " + claimed + (detail.isEmpty() ? "" : ", " + detail));
             yield false;
           }
         };

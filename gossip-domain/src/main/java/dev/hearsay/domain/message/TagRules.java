@@ -37,6 +37,16 @@ public final class TagRules {
     }
   }
 
+  /**
+   * Returns the rejection detail for a message that is not {@linkplain #isLegal legal}: its tag,
+   * and what would be right.
+   *
+   * @param what the name of the message
+   */
+  public static String describeIllegal(String what, GossipMessage message) {
+    return what + " with tag " + message.tag() + ": " + describeFix(message.content());
+  }
+
   private static String describeFix(Content content) {
     return requiredTag(content)
         .map(tag -> "the tag must be " + tag)

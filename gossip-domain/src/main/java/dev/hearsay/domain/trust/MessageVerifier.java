@@ -10,7 +10,6 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.Secret;
 import dev.hearsay.domain.message.SecretEnvelope;
 import dev.hearsay.domain.port.AdapterException;
-import dev.hearsay.domain.port.CertificateRefusal;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
@@ -107,7 +106,7 @@ public final class MessageVerifier {
     return crypto.verifyByChannel(
             reader.channel(), author.identity(), envelope.signature(), envelope.payload())
         ? new Passed<>(new VerifiedMessage(request.message(), author, null))
-        : new Failed<>(Rejection.READERS_RULE_NOT_MET, "channel " + reader.channel());
+        : new Failed<>(Rejection.READERS_RULE_NOT_MET, SignatureFailure.OF_READER);
   }
 
   private VerificationResult<VerifiedMessage> verifyBy(
@@ -132,7 +131,7 @@ public final class MessageVerifier {
       return verifyReader(reader, request);
     }
     if (!crypto.verify(author, envelope.signature(), envelope.payload())) {
-      return new Failed<>(Rejection.BAD_SIGNATURE, CertificateRefusal.ofStored(author, crypto));
+      return new Failed<>(Rejection.BAD_SIGNATURE, SignatureFailure.of(author, crypto));
     }
     Optional<SecretEnvelope> secret = envelope.secret();
     return secret.isPresent()
@@ -146,7 +145,7 @@ public final class MessageVerifier {
       SecretEnvelope secret,
       boolean secretVerified) {
     if (!secretVerified && !isSigned(author, secret)) {
-      return new Failed<>(Rejection.BAD_SECRET_SIGNATURE, "");
+      return new Failed<>(Rejection.BAD_SECRET_SIGNATURE, SignatureFailure.OF_SECRET);
     }
     // A secret that is correctly signed but unreadable is treated as empty. The message itself is
     // still valid.

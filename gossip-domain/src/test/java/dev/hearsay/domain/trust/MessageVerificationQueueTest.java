@@ -102,7 +102,9 @@ class MessageVerificationQueueTest {
 
     work();
 
-    assertThat(answers.get(FIRST)).isEqualTo(new Failed<>(Rejection.BAD_SIGNATURE, ""));
+    assertThat(answers.get(FIRST))
+        .isInstanceOfSatisfying(
+            Failed.class, failed -> assertThat(failed.reason()).isEqualTo(Rejection.BAD_SIGNATURE));
     assertThat(answers.get(SECOND)).isInstanceOf(Passed.class);
   }
 
@@ -135,7 +137,8 @@ class MessageVerificationQueueTest {
 
     work();
 
-    assertThat(answers.get(FIRST)).isEqualTo(new Failed<>(Rejection.BAD_SECRET_SIGNATURE, ""));
+    assertThat(answers.get(FIRST))
+        .isEqualTo(new Failed<>(Rejection.BAD_SECRET_SIGNATURE, SignatureFailure.OF_SECRET));
     assertThat(answers.get(SECOND)).isInstanceOf(Passed.class);
   }
 
@@ -189,7 +192,8 @@ class MessageVerificationQueueTest {
     ask(queue, request(signed(CountingCrypto.GOOD).withSecret(FORGED_SECRET)), SECOND);
     work();
 
-    assertThat(answers.get(SECOND)).isEqualTo(new Failed<>(Rejection.BAD_SECRET_SIGNATURE, ""));
+    assertThat(answers.get(SECOND))
+        .isEqualTo(new Failed<>(Rejection.BAD_SECRET_SIGNATURE, SignatureFailure.OF_SECRET));
   }
 
   @Test

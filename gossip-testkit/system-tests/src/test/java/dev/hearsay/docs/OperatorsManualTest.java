@@ -106,6 +106,10 @@ class OperatorsManualTest {
     Endpoint endpoint = Endpoint.parse("peer0.org1:7051");
     lines.addAll(linesOf(new GossipEvent.BlocksWaiting(channel, 1_000)));
     lines.addAll(linesOf(new GossipEvent.LeaderChanged(channel, false)));
+    lines.addAll(
+        linesOf(
+            new GossipEvent.MemberAlive(
+                GossipEvents.peer(1), Endpoint.NONE, GossipEvent.AliveCause.LEARNED)));
     for (SeedKind kind : SeedKind.values()) {
       lines.addAll(linesOf(new GossipEvent.SeedUnavailable(endpoint, kind, "refused")));
     }

@@ -307,7 +307,9 @@ final class BlockPull implements PullMediator {
       rejections.add(
           Rejection.UNEXPECTED_ELEMENT, from, "a block from a channel other than " + channel);
     } else if (!TagRules.isLegal(message.message())) {
-      rejections.add(Rejection.ILLEGAL_TAG, from, "a block with tag " + message.message().tag());
+      String block = "block " + Long.toUnsignedString(data.payload().number());
+      rejections.add(
+          Rejection.ILLEGAL_TAG, from, TagRules.describeIllegal(block, message.message()));
     } else {
       return Optional.of(new PullItem(BlockName.of(data.payload().number()), message));
     }

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** A peer that sends to a simulated node exactly what a test wants. */
 final class ScriptedPeer implements CommListener {
@@ -59,9 +60,14 @@ final class ScriptedPeer implements CommListener {
 
   /** Dials a node and sends a handshake. */
   void connect(SimulatedNode node) {
+    connect(node, UnaryOperator.identity());
+  }
+
+  /** Dials a node and sends a handshake that was changed after signing. */
+  void connect(SimulatedNode node, UnaryOperator<Envelope> change) {
     dial(node);
     Bytes tlsHash = up.map(LinkInfo::ownTlsHash).orElse(Bytes.EMPTY);
-    send(sign(HandshakeMessages.own(identity, tlsHash, false)).envelope());
+    send(change.apply(sign(HandshakeMessages.own(identity, tlsHash, false)).envelope()));
   }
 
   SignedMessage sign(GossipMessage message) {

@@ -111,6 +111,15 @@ class RejectedPeersTest {
     return argumentSet(name, reason, sender, first);
   }
 
+  @Test
+  void highSIsNamedAsACauseOfABadSignature() {
+    try (RawStream stream = node.streamOf(sender)) {
+      stream.send(SigningPeer.bytes(HighS.of(sender.handshake())));
+
+      assertThat(node.awaitRejection(Rejection.BAD_SIGNATURE).detail()).contains("high S");
+    }
+  }
+
   @ParameterizedTest
   @MethodSource({"identities", "firstMessages"})
   void invalidHandshakeEndsTheStream(Rejection reason, SigningPeer peer, Bytes first) {

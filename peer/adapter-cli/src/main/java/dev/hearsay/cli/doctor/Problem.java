@@ -57,7 +57,8 @@ enum Problem {
   OTHER_CONFIGURATION(
       "One side does not accept the other as a member, so they exchange no messages.",
       "Give both sides the latest configuration block of the same channel. If they already have it,"
-          + " compare the CAs and CRLs in their MSP directories."),
+          + " compare the CAs and CRLs in their MSP directories. A bad signature can instead be the"
+          + " signer's fault: ECDSA signatures need DER encoding and a low S."),
   SECURITY_CHECK_MISSING(
       "The node runs with weaker security than a Fabric peer.",
       "Implement the method in the crypto adapter, or select another adapter with"
