@@ -19,7 +19,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's channels, indexed by name and by MAC.
+ * A node's channels, indexed by name and by MAC (dissemination §1.1).
  *
  * <p>The index contains the MACs of all peers whose StateInfo is stored. For any other peer, the
  * MACs of all channels are computed on demand and cached for the most recent senders. Callers

@@ -9,9 +9,9 @@ import dev.hearsay.domain.id.Sha256;
 import java.security.MessageDigest;
 
 /**
- * The MAC with which a peer identifies a channel in a StateInfo. It is the SHA-256 hash of the
- * peer's PKI-ID and the channel name, so only peers that know the name can tell which channel is
- * meant.
+ * The MAC with which a peer identifies a channel in a StateInfo (wire §6). It is the SHA-256 hash
+ * of the peer's PKI-ID and the channel name, so only peers that know the name can tell which
+ * channel is meant.
  */
 @InternalApi
 public final class ChannelMac {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The live peers in one channel, meaning the members whose StateInfo is known and does not indicate
- * that they have left.
+ * that they have left (channels §3).
  *
  * <p>The lists are computed lazily and cached until a member or a StateInfo changes.
  */

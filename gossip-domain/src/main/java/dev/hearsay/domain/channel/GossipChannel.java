@@ -35,7 +35,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A single channel, from the time this node joins it until the node leaves.
+ * A single channel, from the time this node joins it until the node leaves (channels §1).
  *
  * <p>The channel rejects messages from organizations that do not belong to it. It dispatches all
  * other messages by content: StateInfos to {@link StateInfoAdmission}, blocks to {@link
@@ -148,7 +148,7 @@ final class GossipChannel implements ChannelAudience {
     scheduleTracking();
   }
 
-  /** Applies a new channel configuration. */
+  /** Applies a new channel configuration (channels §1.2). */
   void reconfigure(ChannelConfig changed, Now now) {
     config = changed;
     session.changed();
@@ -158,7 +158,7 @@ final class GossipChannel implements ChannelAudience {
     requests.onReconfigured(now);
   }
 
-  /** Leaves the channel and publishes a StateInfo that says so. */
+  /** Leaves the channel and publishes a StateInfo that says so (channels §1.3). */
   void leave(Now now) {
     session.leave();
     session.changed();
@@ -228,7 +228,7 @@ final class GossipChannel implements ChannelAudience {
 
   // ---- messages
 
-  /** Handles a message that belongs to this channel and has a legal tag. */
+  /** Handles a message that belongs to this channel and has a legal tag (channels §6). */
   void receive(ReceivedMessage message, Now now) {
     if (!admitSender(message)) {
       return;
@@ -271,10 +271,10 @@ final class GossipChannel implements ChannelAudience {
   }
 
   /**
-   * Admits a message that pulls or offers blocks. If the message is rejected, reports the rejection
-   * and returns false. The sender must be in the local organization and be allowed to read the
-   * channel. {@link StateInfoAdmission} already verified the read permission when it accepted the
-   * sender's StateInfo.
+   * Admits a message that pulls or offers blocks (channels §6.1). If the message is rejected,
+   * reports the rejection and returns false. The sender must be in the local organization and be
+   * allowed to read the channel. {@link StateInfoAdmission} already verified the read permission
+   * when it accepted the sender's StateInfo.
    *
    * <p>In contrast, ranges of blocks are served to readers from any organization, even before the
    * reader's StateInfo is known. For range requests, {@link

@@ -21,7 +21,8 @@ import dev.hearsay.domain.trust.VerifiedMessage;
 import java.util.Optional;
 
 /**
- * The leadership messages that peers in the local organization have sent in one channel.
+ * The leadership messages that peers in the local organization have sent in one channel (channels
+ * §6 and §7).
  *
  * <p>The newest message from each author is stored and passed to subscribers, but never relayed.
  * Stored messages expire, so an older message is rejected as outdated only while the newer one is

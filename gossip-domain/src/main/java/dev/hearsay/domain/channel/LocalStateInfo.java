@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * This node's StateInfo for one channel: its ledger height, its chaincodes, its visibility to
- * service discovery, and whether it has left.
+ * service discovery, and whether it has left (channels §2).
  *
  * <p>Changes are numbered, and this class tracks which change was last signed and which was last
  * published. As a result, a change that is made while an older one is being signed is never

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reports the number of peers in a channel, and which peers joined or left since the last report.
+ * Reports the number of peers in a channel, and which peers joined or left since the last report
+ * (channels §9).
  *
  * <p>A peer that reappears at the same endpoint with a new PKI-ID is not reported as joining or
  * leaving.

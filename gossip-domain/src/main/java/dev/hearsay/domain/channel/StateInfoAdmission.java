@@ -27,7 +27,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Checks a channel's incoming StateInfos and adds them to the {@link StateInfoStore}.
+ * Checks a channel's incoming StateInfos and adds them to the {@link StateInfoStore} (channels §5.1
+ * and §5.2).
  *
  * <p>Cheap checks come first. A StateInfo that is already known, is outdated, or has an unknown
  * author is rejected before its signature is verified. The author must also satisfy the channel's
@@ -70,7 +71,7 @@ final class StateInfoAdmission {
 
   // ---- arrival
 
-  /** Handles the elements of a snapshot that this node requested. */
+  /** Handles the elements of a snapshot that this node requested (channels §4). */
   void receiveSnapshot(List<Envelope> elements, PkiId from, Now now) {
     int taken = Math.min(elements.size(), node.limits().maxSnapshotElements());
     if (taken < elements.size()) {

@@ -17,7 +17,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Publishes this node's StateInfo for one channel whenever the StateInfo changes.
+ * Publishes this node's StateInfo for one channel whenever the StateInfo changes (channels §2.1).
  *
  * <p>New chaincodes are published immediately. A new ledger height is published at the end of the
  * publish interval, or earlier if the height has been stable for a short random time. Early

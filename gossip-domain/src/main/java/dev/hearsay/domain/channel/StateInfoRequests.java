@@ -16,7 +16,7 @@ import java.time.Duration;
 
 /**
  * Periodically asks a few random members of the channel's organizations for the StateInfos that
- * they have.
+ * they have (channels §4).
  *
  * <p>The response, called a snapshot, does not contain a nonce that could be used to match it to a
  * request. A snapshot is therefore accepted if its sender was asked recently, and only one is

@@ -25,8 +25,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers requests for one channel's StateInfos. Each response is a snapshot of the stored
- * StateInfos.
+ * Answers requests for one channel's StateInfos (channels §4). Each response is a snapshot of the
+ * stored StateInfos.
  *
  * <p>All organizations other than the local one are allowed to see the same StateInfos, so only two
  * snapshots are needed: one for the local organization and one for the rest. Each snapshot is

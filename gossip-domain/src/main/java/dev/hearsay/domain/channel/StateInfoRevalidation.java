@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.SequencedSet;
 
 /**
- * Reverifies the stored StateInfos after the channel's configuration changes.
+ * Reverifies the stored StateInfos after the channel's configuration changes (channels §1.2).
  *
  * <p>The caller immediately removes the StateInfos of organizations that are no longer in the
  * channel. The remaining StateInfos are verified a few at a time. They stay in the store unless

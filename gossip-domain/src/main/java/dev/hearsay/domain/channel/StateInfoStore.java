@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the newest StateInfo of each peer in one channel.
+ * Stores the newest StateInfo of each peer in one channel (channels §5).
  *
  * <p>Entries do not expire, but an entry is removed when its author is removed. A newer entry
  * replaces an older one atomically, so the peer remains eligible throughout. Both the number of

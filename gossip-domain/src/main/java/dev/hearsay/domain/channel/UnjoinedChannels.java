@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Handles StateInfos for channels that this node has not joined. The StateInfos are relayed within
- * the local organization so that they reach the members of those channels.
+ * Handles StateInfos for channels that this node has not joined (channels §10). The StateInfos are
+ * relayed within the local organization so that they reach the members of those channels.
  *
  * <p>These StateInfos are accepted only from peers in the local organization. The signature is
  * verified, but the author's right to read the channel is not, because this node does not know the

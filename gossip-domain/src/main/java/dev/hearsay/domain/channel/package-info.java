@@ -28,6 +28,15 @@
  * <p>Other packages read a channel's state through a {@link
  * dev.hearsay.domain.channel.ChannelView}. {@link dev.hearsay.domain.routing.ChannelAudience}
  * determines the peers to which this node may push a message.
+ *
+ * <p>Departures from Fabric:
+ *
+ * <ul>
+ *   <li>Joining, leaving and rejoining: {@code docs/differences.md#the-gossip-service-api}
+ *   <li>Hiding from service discovery: {@code docs/differences.md#messages-and-connections}
+ *   <li>Fingerprints in StateInfo requests: {@code docs/protocol/extensions.md#fingerprints}
+ *   <li>Flags in StateInfos: {@code docs/protocol/extensions.md#feature-flags}
+ * </ul>
  */
 @NullMarked
 package dev.hearsay.domain.channel;

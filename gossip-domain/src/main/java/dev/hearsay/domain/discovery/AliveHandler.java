@@ -23,8 +23,8 @@ import dev.hearsay.domain.trust.VerifiedMessage;
 import java.util.Optional;
 
 /**
- * The handler for heartbeats (alive messages) from other nodes. It covers every step from a
- * heartbeat's arrival to the update of the membership table.
+ * The handler for heartbeats (alive messages) from other nodes (discovery §5 and §6). It covers
+ * every step from a heartbeat's arrival to the update of the membership table.
  *
  * <p>A heartbeat can arrive in a push, in a membership request (where it introduces the sender), or
  * in the member lists of a membership response. Each heartbeat goes through three steps:
@@ -32,7 +32,7 @@ import java.util.Optional;
  * <ol>
  *   <li><b>Admission</b> rejects stale and malformed heartbeats. Most heartbeats arrive several
  *       times, so this step precedes the expensive signature check.
- *   <li><b>Verification</b> of the signature runs outside the node loop.
+ *   <li><b>Verification</b> of the signature (discovery §5.1) runs outside the node loop.
  *   <li><b>Applying</b> the heartbeat starts with another freshness check, because a newer
  *       heartbeat may have arrived in the meantime. The handler then updates the table. If the
  *       heartbeat was pushed, the handler forwards it. If it came in a request, the handler sends a
@@ -120,8 +120,8 @@ final class AliveHandler {
   }
 
   /**
-   * Handles a membership request. The response is sent once the sender's heartbeat has been
-   * verified.
+   * Handles a membership request (discovery §5.3). The response is sent once the sender's heartbeat
+   * has been verified.
    */
   void receive(MembershipRequest request, ConnectionInfo from, long nonce, Now now) {
     if (from.peer().isExpiredAt(now.wall())) {
@@ -147,8 +147,8 @@ final class AliveHandler {
   }
 
   /**
-   * Handles a membership response that this node requested. An invalid element does not affect the
-   * others.
+   * Handles a membership response that this node requested (discovery §5.4). An invalid element
+   * does not affect the others.
    */
   void receive(MembershipResponse response, PkiId from, Now now) {
     response.alive().forEach(element -> decode(element, new Origin.ListedAlive(from), now));
@@ -450,7 +450,7 @@ final class AliveHandler {
 
   /**
    * Forwards a pushed heartbeat if it is the newest one from its author and has not been forwarded
-   * before.
+   * before (discovery §5.2).
    *
    * @return whether this call forwarded the heartbeat
    */

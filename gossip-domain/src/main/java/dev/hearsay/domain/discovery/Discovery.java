@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One node's view of the network's membership: which peers are alive and which are dead.
+ * One node's view of the network's membership: which peers are alive and which are dead (discovery
+ * §1).
  *
  * <p>Discovery sends and receives heartbeats, asks peers for the members they know, and connects to
  * bootstrap and anchor peers. It knows nothing about channels. It does know about organizations,

@@ -22,8 +22,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The source of this node's heartbeats. It pushes a heartbeat to random peers every {@code
- * aliveTimeInterval}, and also creates the heartbeats for membership requests and responses.
+ * The source of this node's heartbeats (discovery §4). It pushes a heartbeat to random peers every
+ * {@code aliveTimeInterval}, and also creates the heartbeats for membership requests and responses.
  *
  * <p>A heartbeat's timestamp has two parts: the incarnation, which is the wall-clock time at
  * startup, and a sequence number that increases with each message. Peers that have seen a higher

@@ -17,8 +17,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The component that decides when a member is alive, dead or forgotten (removed from the table). It
- * owns the {@link MembershipTable}.
+ * The component that decides when a member is alive, dead or forgotten (removed from the table)
+ * (discovery §1). It owns the {@link MembershipTable}.
+ *
+ * <pre>
+ *              heartbeat             newer heartbeat
+ *   UNKNOWN ───────────────→ ALIVE ←─────────────────┐
+ *    ↑   │                    │  ↑                   │
+ *    │   │          silent or │  │ newer             │
+ *    │   │        unreachable │  │ heartbeat         │
+ *    │   │  reported dead     ↓  │    expired        │
+ *    │   └──────────────────→ DEAD ─────────────→ FORGOTTEN
+ *    │                             or displaced      │
+ *    └───────────────────────────────────────────────┘
+ *                    tombstone dropped
+ * </pre>
+ *
+ * <p>The diagram omits rare transitions. A live or dead member is forgotten immediately if its
+ * identity is removed, and a report with a newer heartbeat brings a forgotten member back as dead.
  *
  * <p>A member is alive from its first verified heartbeat until it becomes unreachable or has been
  * silent for longer than {@code aliveExpirationTimeout}. A dead member is revived only when it
@@ -91,7 +107,10 @@ final class MemberLifecycle {
 
   // ---- Heartbeats ----
 
-  /** Compares a heartbeat, which need not be verified, with what is known about its author. */
+  /**
+   * Compares a heartbeat, which need not be verified, with what is known about its author
+   * (discovery §2).
+   */
   Freshness freshness(PkiId author, PeerTime time, Envelope envelope) {
     Optional<MemberEntry> known = table.find(author);
     if (known.isPresent()) {
@@ -112,7 +131,7 @@ final class MemberLifecycle {
     return addsSecret ? Freshness.ADDS_SECRET : Freshness.KNOWN;
   }
 
-  /** Applies a verified heartbeat. */
+  /** Applies a verified heartbeat (discovery §6). */
   Outcome applyUpdate(MemberEntry.Update update, HeartbeatPath path, Now now) {
     Optional<MemberEntry> known = table.find(update.author());
     return switch (freshness(update.author(), update.time(), update.envelope())) {
@@ -162,8 +181,8 @@ final class MemberLifecycle {
   }
 
   /**
-   * Adds an unknown member that a peer reported as dead. The member's heartbeat must already have
-   * been verified. Known members are left unchanged.
+   * Adds an unknown member that a peer reported as dead (discovery §5.4). The member's heartbeat
+   * must already have been verified. Known members are left unchanged.
    *
    * @return false if the member is new and there is no room for it
    */
@@ -226,10 +245,10 @@ final class MemberLifecycle {
   // ---- Declaring members dead ----
 
   /**
-   * Declares members dead if they have not sent a heartbeat within {@code aliveExpirationTimeout}.
-   * The progress of a large message counts as a heartbeat, because heartbeats wait behind it. The
-   * check is skipped if this process has just resumed from a pause, because heartbeats that arrived
-   * during the pause may still be waiting to be read.
+   * Declares members dead if they have not sent a heartbeat within {@code aliveExpirationTimeout}
+   * (discovery §11). The progress of a large message counts as a heartbeat, because heartbeats wait
+   * behind it. The check is skipped if this process has just resumed from a pause, because
+   * heartbeats that arrived during the pause may still be waiting to be read.
    *
    * @return the members that were declared dead
    */
@@ -269,7 +288,7 @@ final class MemberLifecycle {
   }
 
   /**
-   * Declares an unreachable member dead.
+   * Declares an unreachable member dead (discovery §11).
    *
    * @return the member, or empty if it was not alive
    */
@@ -291,10 +310,10 @@ final class MemberLifecycle {
   // ---- Forgetting members ----
 
   /**
-   * Forgets members that have been silent for too long. Members at seed endpoints are kept, and
-   * their identities are marked as used. Otherwise, those identities would eventually be removed as
-   * unused, and the members would be forgotten along with them. The sweep is skipped if this
-   * process has just resumed from a pause.
+   * Forgets members that have been silent for too long (discovery §8). Members at seed endpoints
+   * are kept, and their identities are marked as used. Otherwise, those identities would eventually
+   * be removed as unused, and the members would be forgotten along with them. The sweep is skipped
+   * if this process has just resumed from a pause.
    */
   void forgetExpiredMembers(Now now) {
     boolean wasPaused = sweepPauses.isOverdue(now);
@@ -320,7 +339,7 @@ final class MemberLifecycle {
     table.dropForgotten(retention.multipliedBy(2), now);
   }
 
-  /** Forgets a member whose identity was removed. */
+  /** Forgets a member whose identity was removed (discovery §13). */
   void purge(PkiId member, Now now) {
     table.find(member).ifPresent(entry -> forget(entry, ForgetCause.IDENTITY_PURGED, now));
   }

@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * The component that responds to membership requests. Each response lists the members that the
- * requester is allowed to know about.
+ * The component that responds to membership requests (discovery §5.3 and §7). Each response lists
+ * the members that the requester is allowed to know about.
  *
  * <p>Responses are rate-limited per peer. The list of live members depends only on the requester's
  * organization, so it is cached until the membership table changes.

@@ -24,8 +24,8 @@ import java.util.function.BiConsumer;
 
 /**
  * The component that periodically asks other peers which members they know, and accepts their
- * responses. It asks a few random peers every {@code pullInterval}. In this way, the node discovers
- * members whose heartbeats did not reach it.
+ * responses (discovery §10.6). It asks a few random peers every {@code pullInterval}. In this way,
+ * the node discovers members whose heartbeats did not reach it.
  *
  * <p>A response is accepted only once, only from the peer that was asked, and only with the
  * request's nonce. Requests expire after a while. When too many requests are outstanding, the

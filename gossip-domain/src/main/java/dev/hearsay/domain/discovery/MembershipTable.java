@@ -24,8 +24,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of known members, both alive and dead. It also holds the last heartbeats of forgotten
- * members. It does not include the local node.
+ * The table of known members, both alive and dead (discovery §1). It also holds the last heartbeats
+ * of forgotten members. It does not include the local node.
  *
  * <p>Owned by {@link MemberLifecycle}, which makes every change; other classes only read the table.
  * Members are listed in PKI-ID order. {@link DiscoveryLimits} bounds the number of members per

@@ -12,9 +12,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tracker for the newest heartbeat that has this node's PKI-ID but was not sent by this node.
- * Such a heartbeat comes from an earlier run, or from another node that was started with the same
- * identity.
+ * A tracker for the newest heartbeat that has this node's PKI-ID but was not sent by this node
+ * (discovery §2). Such a heartbeat comes from an earlier run, or from another node that was started
+ * with the same identity.
  *
  * <p>Peers accept only the highest incarnation of an identity. The highest incarnation belongs to
  * the process whose clock showed the latest time at startup. If another process has the highest

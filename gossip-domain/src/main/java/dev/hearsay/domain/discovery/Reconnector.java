@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 
 /**
  * The component that probes dead members every {@code reconnectInterval}, so that a partitioned
- * network merges again once connectivity is restored.
+ * network merges again once connectivity is restored (discovery §10.5).
  *
  * <p>A member that answers the probe is sent a membership request with a fresh heartbeat. The probe
  * alone does not revive the member; that happens when a newer heartbeat from the member arrives.

@@ -23,7 +23,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The component that connects to bootstrap and anchor peers, for which only an endpoint is known.
+ * The component that connects to bootstrap and anchor peers, for which only an endpoint is known
+ * (discovery §10.1 to §10.4).
  *
  * <p>Each attempt identifies the peer at the endpoint, sends it a membership request, and waits for
  * the response. Failed attempts are retried for as long as the seed is configured, because a node

@@ -20,6 +20,15 @@
  *   <li>{@code SeedConnector} connects to bootstrap and anchor peers, and {@code Reconnector} tries
  *       to reconnect to dead members.
  * </ul>
+ *
+ * <p>Departures from Fabric:
+ *
+ * <ul>
+ *   <li>Expiration, seeds, responses and incarnations: {@code docs/differences.md#membership}
+ *   <li>Fingerprints in membership requests: {@code docs/protocol/extensions.md#fingerprints}
+ *   <li>Flags in heartbeats: {@code docs/protocol/extensions.md#feature-flags}
+ *   <li>Large messages as a sign of life: {@code docs/differences.md#slow-links}
+ * </ul>
  */
 @NullMarked
 package dev.hearsay.domain.discovery;

@@ -7,8 +7,8 @@ import dev.hearsay.domain.message.Content.LeadershipMessage;
 import java.util.Set;
 
 /**
- * The local node's view of the other candidates in a {@link LeaderElection}. {@code
- * ChannelCandidate} implements this interface.
+ * The local node's view of the other candidates in a {@link LeaderElection} (election and state
+ * transfer §A.1). {@code ChannelCandidate} implements this interface.
  */
 @InternalApi
 public interface ElectionPeers {

@@ -153,8 +153,8 @@ public final class LeaderElection {
   }
 
   /**
-   * Handles a proposal or declaration from a peer. The message is ignored unless the peer is alive
-   * and in the channel.
+   * Handles a proposal or declaration from a peer (election and state transfer §A.1). The message
+   * is ignored unless the peer is alive and in the channel.
    */
   public void receive(LeadershipMessage message) {
     if (state == State.STOPPED || !peers.alive().contains(message.pkiId())) {
@@ -315,9 +315,10 @@ public final class LeaderElection {
   }
 
   /**
-   * Steps down as the leader. Called when this node is not receiving blocks. The node does not
-   * propose itself again until another peer has become the leader or a timeout has elapsed (one
-   * minute with the default settings). Has no effect unless this node is the leader.
+   * Steps down as the leader (election and state transfer §A.1). Called when this node is not
+   * receiving blocks. The node does not propose itself again until another peer has become the
+   * leader or a timeout has elapsed (one minute with the default settings). Has no effect unless
+   * this node is the leader.
    */
   public void yieldLeadership() {
     if (leading) {

@@ -5,6 +5,13 @@
  * blocks from the orderers. {@link dev.hearsay.domain.election.LeaderElection} represents one
  * candidate, and {@link dev.hearsay.domain.election.Standby} decides when a follower fetches blocks
  * in place of a failed leader.
+ *
+ * <p>Departures from Fabric:
+ *
+ * <ul>
+ *   <li>Succession, answers to proposals, and standbys: {@code docs/differences.md#blocks}
+ *   <li>The resignation message: {@code docs/protocol/extensions.md#resignation}
+ * </ul>
  */
 @NullMarked
 package dev.hearsay.domain.election;

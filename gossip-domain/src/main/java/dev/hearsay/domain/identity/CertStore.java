@@ -34,7 +34,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The component that exchanges peer identities using the pull protocol.
+ * The component that exchanges peer identities using the pull protocol (identities §9).
  *
  * <p>Each peer signs one message that contains its identity, and all other peers forward that
  * message's original bytes. A node offers its own message and the messages it has pulled, for as
@@ -97,7 +97,7 @@ public final class CertStore {
   }
 
   /**
-   * Starts offering this node's own identity.
+   * Starts offering this node's own identity (identities §9.1).
    *
    * @param identityMessage the signed message that contains the identity
    * @throws IllegalArgumentException if the message contains a different identity
@@ -119,7 +119,7 @@ public final class CertStore {
   }
 
   /**
-   * Handles the result of a verification.
+   * Handles the result of a verification (identities §9.4).
    *
    * @param claimed the peer whose identity the message claims to contain
    * @param from the peer that sent the message

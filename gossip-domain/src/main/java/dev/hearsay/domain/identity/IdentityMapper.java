@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The known identities, indexed by PKI-ID.
+ * The known identities, indexed by PKI-ID (identities §8).
  *
  * <p>The mapper stores only {@link ValidatedIdentity} instances, which the crypto service has
  * already validated.

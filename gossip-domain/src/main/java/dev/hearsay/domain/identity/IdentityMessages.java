@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The signed identity messages that this node offers. The first valid message from each peer is
- * kept.
+ * The signed identity messages that this node offers (identities §9.4). The first valid message
+ * from each peer is kept.
  *
  * <p>This class also temporarily remembers which identities had already expired when they arrived,
  * so that they are not fetched and verified again in every round.

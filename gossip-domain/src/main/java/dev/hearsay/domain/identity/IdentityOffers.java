@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The identities that this node offers to the peers of each organization.
+ * The identities that this node offers to the peers of each organization (identities §9.3).
  *
  * <p>The digests are cached until an identity or a member changes.
  */

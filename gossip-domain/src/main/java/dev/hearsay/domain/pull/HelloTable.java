@@ -9,8 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The {@code hello} messages that this node answered recently. A hello is the first message of a
- * pull, and entitles its sender to make a few requests.
+ * The {@code hello} messages that this node answered recently (dissemination §6.2). A hello is the
+ * first message of a pull, and entitles its sender to make a few requests.
  */
 final class HelloTable {
 

@@ -27,7 +27,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches items that did not arrive by push, and serves items to other peers.
+ * Fetches items that did not arrive by push, and serves items to other peers (dissemination §6).
  *
  * <pre>
  *   initiator:  hello →          request →

@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The responding side of a pull. It answers {@code hello} messages with digests, and answers
- * requests with items.
+ * The responding side of a pull (dissemination §6.2). It answers {@code hello} messages with
+ * digests, and answers requests with items.
  */
 final class PullResponder {
 

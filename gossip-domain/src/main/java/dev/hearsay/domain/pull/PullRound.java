@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one pull round: which peers were asked, which peers have each item (its
- * <em>owners</em>), and which items are still missing.
+ * <em>owners</em>), and which items are still missing (dissemination §6.1).
  *
  * <pre>
  *   MISSING → REQUESTED → ARRIVED → removed (accepted)

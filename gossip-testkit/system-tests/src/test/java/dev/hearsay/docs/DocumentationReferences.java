@@ -18,6 +18,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What sources and documentation refer to: types, the targets of links, and sections of the
@@ -42,6 +43,8 @@ final class DocumentationReferences {
   private static final Pattern LINE_BREAK = Pattern.compile("\\s*\\n\\s*(?:\\*|//)?\\s*");
   private static final Pattern LINK_MARKS = Pattern.compile("]\\([^)\\s]+\\)|\\[");
   private static final Pattern OTHER_STANDARD = Pattern.compile("RFC \\d+ §[\\d.]+");
+  private static final Pattern PAGE_IN_SOURCE =
+      Pattern.compile("\\{@code (docs/[\\w/.-]+\\.md)(?:#([\\w-]+))?}");
   private static final Pattern OTHER_SITE = Pattern.compile("[a-z][a-z0-9+.-]*:.*");
 
   private final Path root;
@@ -101,6 +104,24 @@ final class DocumentationReferences {
                 .filter(link -> !leadsSomewhere(link, page.getKey()))
                 .map(link -> SourceTree.unixPath(page.getKey()) + ": " + link.target()))
         .toList();
+  }
+
+  /** The pages and headings that Javadoc names but that do not exist, each with its source file. */
+  List<String> brokenLinksInSources() {
+    return texts.entrySet().stream()
+        .filter(
+            file -> file.getKey().toString().endsWith(".java") && file.getValue().contains("docs/"))
+        .flatMap(file ->
+            PAGE_IN_SOURCE
+                .matcher(LINE_BREAK.matcher(file.getValue()).replaceAll(" "))
+                .results()
+                .filter(link -> !hasHeading(Path.of(link.group(1)), link.group(2)))
+                .map(link -> SourceTree.unixPath(file.getKey()) + ": " + link.group()))
+        .toList();
+  }
+
+  private boolean hasHeading(Path file, @Nullable String anchor) {
+    return pages.containsKey(file) && (anchor == null || page(file).anchors().contains(anchor));
   }
 
   /** The texts of all pages and sources whose paths contain {@code part}. */

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every section, file, type and test that the documentation cites exists. */
 class DocumentationReferencesTest {
@@ -44,9 +46,28 @@ class DocumentationReferencesTest {
       assertThat(references.brokenCitations()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+      "discovery, discovery §",
+      "identity, identities §",
+      "pull, dissemination §",
+      "channel, channels §",
+      "election, state transfer §"
+    })
+    void protocolPackageCitesItsPageAndLinksItsDepartures(String name, String citation) {
+      String directory = "src/main/java/dev/hearsay/domain/" + name + "/";
+
+      assertThat(references.textsOf(directory)).anyMatch(text -> text.contains(citation));
+      assertThat(references.textsOf(directory + "package-info.java"))
+          .singleElement()
+          .asString()
+          .contains("Departures from Fabric", "docs/differences.md#");
+    }
+
     @Test
     void everyLinkLeadsToAFileAndHeading() {
       assertThat(references.brokenLinks()).isEmpty();
+      assertThat(references.brokenLinksInSources()).isEmpty();
     }
 
     @Test
@@ -222,6 +243,18 @@ class DocumentationReferencesTest {
               "docs/page.md: protocol/greeting.md#3-this-is-an-example",
               "docs/page.md: #top",
               "docs/page.md: protocol#greeting");
+    }
+
+    @Test
+    void missingPagesAndHeadingsInJavadocAreFound() throws IOException {
+      write("a/Good.java", "// {@code docs/protocol/greeting.md#2-hello}");
+      write("a/Heading.java", "/**\n * {@code\n * docs/protocol/greeting.md#parting}\n */");
+      write("a/Page.java", "// {@code docs/missing.md}");
+
+      assertThat(references().brokenLinksInSources())
+          .containsExactly(
+              "a/Heading.java: {@code docs/protocol/greeting.md#parting}",
+              "a/Page.java: {@code docs/missing.md}");
     }
 
     @Test
