@@ -19,7 +19,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -34,12 +36,18 @@ final class RawStream implements AutoCloseable {
   private final ManagedChannel channel;
   private final ClientCall<byte[], byte[]> call;
   private final CompletableFuture<Status> ended = new CompletableFuture<>();
+  private final Queue<Bytes> received = new ConcurrentLinkedQueue<>();
 
   private RawStream(int port, ChannelCredentials credentials) {
     channel = Grpc.newChannelBuilderForAddress("localhost", port, credentials).build();
     call = channel.newCall(GOSSIP_STREAM, CallOptions.DEFAULT);
     call.start(
         new ClientCall.Listener<>() {
+          @Override
+          public void onMessage(byte[] message) {
+            received.add(Bytes.wrap(message));
+          }
+
           @Override
           public void onClose(Status status, Metadata trailers) {
             ended.complete(status);
@@ -67,6 +75,11 @@ final class RawStream implements AutoCloseable {
   /** Sends these bytes as one message. */
   void send(Bytes message) {
     call.sendMessage(message.toArray());
+  }
+
+  /** Removes and returns the oldest message that has arrived, or returns null if there is none. */
+  @Nullable Bytes poll() {
+    return received.poll();
   }
 
   /** Waits for the end of the stream and returns its status. */
