@@ -38,7 +38,8 @@ public record BcCrypto(
   private static final Logger LOG = LoggerFactory.getLogger(BcCrypto.class);
 
   /**
-   * Loads and validates the MSP directories. Logs a warning for each expired CA certificate.
+   * Loads and validates the MSP directories. Logs a warning for each expired CA certificate, and
+   * for each CRL that is skipped.
    *
    * @param settings the MSP directories to load
    * @param provider the provider that creates keys; it may be shared by many nodes
@@ -90,6 +91,8 @@ public record BcCrypto(
         settings.trusted().stream()
             .map(org -> Msp.of(MspFolder.organization(org.folder(), org.mspId()), provider))
             .toList();
+    CrlWarnings.ofDirectories(Stream.concat(Stream.of(own), direct.stream()))
+        .forEach(line -> LOG.warn("{}", line));
     return of(
         self,
         new TrustRegistry(own, direct, provider, settings.maxCachedMembers()),

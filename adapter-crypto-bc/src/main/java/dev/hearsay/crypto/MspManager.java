@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * The MSPs of several organizations, with one cache for valid peer identities and another for other
@@ -122,6 +123,10 @@ final class MspManager {
     return shared != null
         && (shared.known(identity.identity().serialized()).isPresent()
             || shared.msp().canDeserialize(identity));
+  }
+
+  Stream<Msp> all() {
+    return msps.values().stream().map(SharedMsp::msp);
   }
 
   /** Returns whether one of the MSPs belongs to this organization. */

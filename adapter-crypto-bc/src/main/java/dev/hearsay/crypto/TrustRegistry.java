@@ -9,6 +9,7 @@ import dev.hearsay.crypto.msp.MspValidation.Step;
 import dev.hearsay.crypto.msp.ParsedIdentity;
 import dev.hearsay.crypto.msp.PemIdentity;
 import dev.hearsay.crypto.signature.SignatureProvider;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
@@ -101,7 +102,12 @@ public final class TrustRegistry implements ChannelConfigurations {
   @Override
   public void accept(ChannelConfig config) {
     ChannelMspManager manager = managerOf(config);
+    List<Msp> unchanged =
+        channel(config.channel()).stream().flatMap(old -> old.msps().all()).toList();
     update(updated -> updated.put(config.channel(), manager));
+    CrlWarnings.ofChannel(
+            config.channel(), manager.msps().all().filter(msp -> !unchanged.contains(msp)))
+        .forEach(line -> LOG.warn("{}", line));
     Optional<ParsedIdentity> own = Optional.ofNullable(pemIdentity).flatMap(ParsedIdentity::parse);
     if (own.isPresent() && manager.msps().validate(own.get()) instanceof Rejected rejected) {
       LOG.warn(
@@ -110,6 +116,17 @@ public final class TrustRegistry implements ChannelConfigurations {
           config.channel(),
           rejected.detail());
     }
+  }
+
+  /** Returns the warnings about the CRLs in the MSP directories and the current configurations. */
+  @InternalApi
+  public List<String> crlWarnings() {
+    return Stream.concat(
+            CrlWarnings.ofDirectories(Stream.concat(localMsps.all(), direct.all())),
+            channels.get().entrySet().stream()
+                .flatMap(
+                    each -> CrlWarnings.ofChannel(each.getKey(), each.getValue().msps().all())))
+        .toList();
   }
 
   /** Returns the MSPs and policies of a configuration, which does not have to be in effect. */

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * The membership service provider (MSP) of one organization. It validates the identities of the
@@ -57,6 +58,7 @@ public final class Msp {
   private final HashFunction identityHash;
   private final OrganizationalUnitRules units;
   private final HashFamily hashFamily;
+  private final List<CrlProblem> crlProblems;
 
   /**
    * The admin certificates that the configuration lists, with their signatures normalized to low S.
@@ -67,7 +69,7 @@ public final class Msp {
       MspConfiguration configuration,
       ChannelLevel level,
       SignatureProvider provider,
-      BiFunction<Authorities, MspAuthorities.Revocations, MspAuthorities> caRules) {
+      BiFunction<Authorities, Revocations, MspAuthorities> caRules) {
     String where = "MSP " + configuration.mspId();
     if (configuration.mspId().isEmpty()) {
       throw new CryptoConfigurationException(
@@ -81,11 +83,13 @@ public final class Msp {
     this.provider = provider;
     this.level = level;
     var signatures = new CertificateSignatureVerifier(provider);
-    var revocations = MspAuthorities.Revocations.parse(configuration.revocations(), signatures);
+    var revocations = Revocations.parse(configuration.revocations(), signatures);
     this.authorities = caRules.apply(configuration.authorities(), revocations);
-    var ignored =
-        MspAuthorities.of(
-            configuration.tlsAuthorities(), revocations); // Only validates the TLS CAs.
+    MspAuthorities tls = MspAuthorities.of(configuration.tlsAuthorities(), revocations);
+    this.crlProblems =
+        revocations.problems(
+            configuration.revocations(),
+            Stream.concat(authorities.all().stream(), tls.all().stream()).toList());
     this.identityHash = identityHash(configuration.hashes().identity(), where);
     this.units = new OrganizationalUnitRules(configuration.units(), authorities, identityHash);
     this.hashFamily = hashFamily(configuration.hashes().signatureFamily(), where);
@@ -175,6 +179,15 @@ public final class Msp {
     return hashFamily;
   }
 
+  /**
+   * Returns the CRLs that do not work as intended. This class logs nothing, because it also serves
+   * other channels and the history of ledgers.
+   */
+  @InternalApi
+  public List<CrlProblem> crlProblems() {
+    return crlProblems;
+  }
+
   // ---- validation
 
   /**
@@ -194,7 +207,7 @@ public final class Msp {
       case Deserialization.Failed(Rejected rejected) -> rejected;
       case Deserialization.Done done ->
           isCanonical(identity, done.certificate())
-              ? validateWithSubjects(identity, done)
+              ? validateLive(identity, done)
               : new Rejected(
                   Step.FORMAT,
                   Rejection.INVALID_IDENTITY,
@@ -213,13 +226,14 @@ public final class Msp {
   public MspValidation validateSigner(ParsedIdentity identity) {
     return switch (deserialize(identity)) {
       case Deserialization.Failed(Rejected rejected) -> rejected;
-      case Deserialization.Done done -> validateWithSubjects(identity, done);
+      case Deserialization.Done done -> validateLive(identity, done);
     };
   }
 
   /**
-   * Works like {@link #validateSigner}, but does not apply name constraints to subjects. Ledgers
-   * can contain signatures of forbidden subjects, and must remain readable.
+   * Works like {@link #validateSigner}, but omits the rules for live identities: some name
+   * constraints, and CRLs with weaker signatures. Ledgers can contain signatures that break those
+   * rules, and must remain readable.
    */
   @InternalApi
   public MspValidation validatePastSigner(ParsedIdentity identity) {
@@ -279,12 +293,14 @@ public final class Msp {
         .isPresent();
   }
 
-  private MspValidation validateWithSubjects(ParsedIdentity identity, Deserialization.Done done) {
-    Optional<String> problem =
+  private MspValidation validateLive(ParsedIdentity identity, Deserialization.Done done) {
+    Optional<Rejected> rejection =
         done.chain() instanceof ChainVerifier.Valid(List<Certificate> chain)
-            ? ChainVerifier.problemWithSubjects(chain)
+            ? ChainVerifier.problemWithLiveNames(chain)
+                .map(Rejected::invalid)
+                .or(() -> authorities.checkRevocationOfLiveChain(chain))
             : Optional.empty();
-    return problem.isPresent() ? Rejected.invalid(problem.get()) : validate(identity, done);
+    return rejection.isPresent() ? rejection.get() : validate(identity, done);
   }
 
   private MspValidation validate(ParsedIdentity identity, Deserialization.Done done) {
@@ -373,8 +389,8 @@ public final class Msp {
 
   /**
    * Checks one admin certificate. If roles are enforced, the certificate needs a suitable role but
-   * does not otherwise have to be valid. A forbidden subject cannot sign, but leaves the
-   * configuration usable.
+   * does not otherwise have to be valid. An admin that breaks only the rules for live identities
+   * cannot sign, but leaves the configuration usable.
    */
   private void checkAdmin(MspPart admin) {
     if (validatePastSigner(ParsedIdentity.of(org, admin.content())) instanceof Rejected rejected

@@ -4,11 +4,8 @@ package dev.hearsay.crypto.msp;
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.msp.MspConfiguration.Authorities;
 import dev.hearsay.crypto.x509.Certificate;
-import dev.hearsay.crypto.x509.CertificateSignatureVerifier;
 import dev.hearsay.crypto.x509.ChainVerifier;
-import dev.hearsay.crypto.x509.RevocationList;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.wire.HashFunction;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -151,6 +148,16 @@ final class MspAuthorities {
     return revocations.check(certificate, issuer);
   }
 
+  /** See {@link Revocations#checkLiveChain}. */
+  Optional<MspValidation.Rejected> checkRevocationOfLiveChain(List<Certificate> chain) {
+    return revocations.checkLiveChain(chain);
+  }
+
+  /** Returns the roots and the intermediates, or nothing for a CA bundle. */
+  List<Certificate> all() {
+    return certificates;
+  }
+
   /**
    * Returns a CA's certifiers identifier, which is a hash of the CA's certificate chain, including
    * its own certificate. All certificates that the CA issues share this identifier.
@@ -177,50 +184,5 @@ final class MspAuthorities {
    */
   static Bytes certifiersIdentifier(List<Certificate> issuers, HashFunction hash) {
     return hash.hash(issuers.stream().map(Certificate::encoded).toArray(Bytes[]::new));
-  }
-
-  /** The organization's CRLs. */
-  record Revocations(List<RevocationList> lists, CertificateSignatureVerifier signatures) {
-
-    /**
-     * Parses the CRLs of a configuration.
-     *
-     * @throws CryptoConfigurationException if one of them is malformed
-     */
-    static Revocations parse(List<MspPart> parts, CertificateSignatureVerifier signatures) {
-      return new Revocations(parts.stream().map(Revocations::parse).toList(), signatures);
-    }
-
-    private static RevocationList parse(MspPart part) {
-      return RevocationList.parse(part.content())
-          .orElseThrow(() ->
-              part.unusable(
-                  "contains no valid revocation list",
-                  "provide one X.509 CRL in PEM or DER format, or remove the file"));
-    }
-
-    /**
-     * Checks a certificate against the CRLs. A CRL applies if it refers to the key of {@code
-     * issuer} and is signed with that key. As in Fabric, a CRL without an authority key identifier
-     * invalidates all of the organization's identities.
-     */
-    private Optional<MspValidation.Rejected> check(Certificate certificate, Certificate issuer) {
-      for (RevocationList list : lists) {
-        if (list.authorityKeyIdentifier().isEmpty()) {
-          return Optional.of(
-              MspValidation.Rejected.invalid("a revocation list has no authority key identifier"));
-        }
-        if (list.authorityKeyIdentifier().equals(issuer.subjectKeyIdentifier())
-            && list.revokes(certificate.serial())
-            && list.isSignedBy(issuer, signatures)) {
-          return Optional.of(
-              new MspValidation.Rejected(
-                  MspValidation.Step.VALIDATION,
-                  Rejection.REVOKED_IDENTITY,
-                  certificate + " was revoked by " + issuer));
-        }
-      }
-      return Optional.empty();
-    }
   }
 }

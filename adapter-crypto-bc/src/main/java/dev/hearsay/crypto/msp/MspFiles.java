@@ -122,6 +122,9 @@ record MspFiles(Path folder) {
       throw part.unusable(
           "contains no valid certificate", "provide one PEM block of type CERTIFICATE");
     }
+    if (RevocationList.countIn(part.content()) > 0) {
+      LOG.warn("{}: the CRL in this file is ignored; move it to the crls directory", part.origin());
+    }
     return part;
   }
 

@@ -6,9 +6,11 @@ import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.msp.MspConfiguration.Authorities;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.crypto.signature.SigningKey;
+import dev.hearsay.crypto.x509.RevocationList;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.SigningService.CertificateDates.Validity;
 import dev.hearsay.wire.der.PemBlock;
+import dev.hearsay.wire.der.PemFile;
 import dev.hearsay.wire.tls.ChainExpiry;
 import dev.hearsay.wire.tls.TlsFileReader;
 import java.nio.file.Path;
@@ -16,8 +18,11 @@ import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.stream.Stream;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A node's identity and its organization, read from the three files that it also uses for TLS.
@@ -27,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 @InternalApi
 public record PemIdentity(Msp msp, SigningIdentity self, @Nullable Validity earlierCa) {
+  private static final Logger LOG = LoggerFactory.getLogger(PemIdentity.class);
 
   /** Reads the files as {@link dev.hearsay.crypto.BcCrypto#fromPem} describes. */
   public static PemIdentity read(
@@ -39,6 +45,7 @@ public record PemIdentity(Msp msp, SigningIdentity self, @Nullable Validity earl
     TlsFileReader.CertifiedKey pair = TlsFileReader.certifiedKey(certificate, key);
     List<MspPart> chain = parts(certificate, pair.chain());
     List<X509Certificate> bundle = TlsFileReader.certificates(caBundle);
+    Stream.of(certificate, caBundle).distinct().forEach(PemIdentity::warnAboutCrl);
     List<MspPart> anchors = parts(caBundle, bundle);
     Msp msp =
         Msp.ofBundle(
@@ -64,6 +71,15 @@ public record PemIdentity(Msp msp, SigningIdentity self, @Nullable Validity earl
         msp,
         new SigningIdentity(member.identity(), signer),
         ChainExpiry.earlierCa(pair.chain(), bundle).orElse(null));
+  }
+
+  private static void warnAboutCrl(Path file) {
+    if (RevocationList.countIn(PemFile.read(file)) > 0) {
+      LOG.warn(
+          "{}: the CRL in this file is ignored, because PEM files have no revocation; use an MSP"
+              + " directory, or replace the CA",
+          file);
+    }
   }
 
   private static List<MspPart> parts(Path file, List<X509Certificate> certificates) {

@@ -5,6 +5,7 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.wire.der.Der;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,6 +36,22 @@ public record EcdsaSignature(BigInteger r, BigInteger s) {
     }
     return Der.positiveInteger(elements.getFirst())
         .flatMap(r -> Der.positiveInteger(elements.getLast()).map(s -> new EcdsaSignature(r, s)));
+  }
+
+  /**
+   * Parses a signature, and ignores whatever follows its two integers or its sequence. Use this
+   * only where Fabric does, and where a changed signature does no harm.
+   */
+  public static Optional<EcdsaSignature> parsePrefix(Bytes encoded) {
+    Der.Reader values =
+        new Der.Reader(Bytes.wrap(Der.primitive(Der.SEQUENCE, encoded.toArray())), Der.SEQUENCE);
+    Der.Reader fields =
+        new Der.Reader(values.hasNext() ? values.next() : Bytes.EMPTY, Der.SEQUENCE);
+    List<byte[]> integers = new ArrayList<>();
+    while (integers.size() < 2 && fields.hasNext()) {
+      integers.add(fields.next().toArray());
+    }
+    return parse(Bytes.wrap(Der.constructed(Der.SEQUENCE, integers)));
   }
 
   /** Returns the canonical encoding. */

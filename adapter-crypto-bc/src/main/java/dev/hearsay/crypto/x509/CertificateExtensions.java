@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.bouncycastle.asn1.ASN1IA5String;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
@@ -37,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param encodedNames the DER-encoded subject alternative names, or empty if there are none
  * @param encodedConstraints the DER-encoded name constraints, or empty if there are none
  * @param hasCriticalConstraints whether the name constraints are marked as critical
+ * @param policies the extensions that affect the processing of certificate policies
  * @param unknownCritical the OID of the first unsupported critical extension, or an empty string
  */
 record CertificateExtensions(
@@ -48,6 +51,7 @@ record CertificateExtensions(
     Bytes encodedNames,
     Bytes encodedConstraints,
     boolean hasCriticalConstraints,
+    PolicyExtensions policies,
     String unknownCritical) {
 
   private static final int MAX_COMPARISONS = 250_000;
@@ -71,7 +75,7 @@ record CertificateExtensions(
   static CertificateExtensions of(@Nullable Extensions extensions) throws IOException {
     if (extensions == null) {
       return new CertificateExtensions(
-          false, -1, true, true, null, Bytes.EMPTY, Bytes.EMPTY, false, "");
+          false, -1, true, true, null, Bytes.EMPTY, Bytes.EMPTY, false, PolicyExtensions.NONE, "");
     }
     BasicConstraints basic = BasicConstraints.fromExtensions(extensions);
     KeyUsage usage = KeyUsage.fromExtensions(extensions);
@@ -92,7 +96,10 @@ record CertificateExtensions(
             ? Bytes.EMPTY
             : Bytes.wrap(constraints.getEncoded()),
         constraints != null && extensions.getExtension(Extension.nameConstraints).isCritical(),
-        ids(extensions.getCriticalExtensionOIDs()).stream()
+        PolicyExtensions.of(extensions),
+        Arrays.stream(extensions.getCriticalExtensionOIDs())
+            .filter(id -> !PolicyExtensions.TYPES.contains(id))
+            .map(ASN1ObjectIdentifier::getId)
             .filter(id -> !KNOWN.contains(id))
             .findFirst()
             .map(PrintableText::name)
@@ -122,10 +129,6 @@ record CertificateExtensions(
     return subtrees == null ? List.of() : List.of(subtrees);
   }
 
-  private static List<String> ids(ASN1ObjectIdentifier[] oids) {
-    return Arrays.stream(oids).map(ASN1ObjectIdentifier::getId).toList();
-  }
-
   boolean hasNameConstraints() {
     return !encodedConstraints.isEmpty();
   }
@@ -148,16 +151,18 @@ record CertificateExtensions(
     }
     try {
       NameConstraints constraints = NameConstraints.getInstance(encodedConstraints.toArray());
-      List<GeneralName> names =
-          chain.stream()
-              .flatMap(certificate -> certificate.extensions().alternativeNames().stream())
-              .toList();
+      List<GeneralName> names = namesOf(chain);
       if ((long) count(constraints) * names.size() > MAX_COMPARISONS) {
         return false;
       }
       PKIXNameConstraintValidator validator = new PKIXNameConstraintValidator();
-      if (!subtrees(constraints.getPermittedSubtrees()).isEmpty()) {
-        validator.intersectPermittedSubtree(constraints.getPermittedSubtrees());
+      Set<Integer> unrestricted = typesMatchedWholly(constraints.getPermittedSubtrees());
+      GeneralSubtree[] permitted =
+          subtrees(constraints.getPermittedSubtrees()).stream()
+              .filter(subtree -> !unrestricted.contains(subtree.getBase().getTagNo()))
+              .toArray(GeneralSubtree[]::new);
+      if (permitted.length > 0) {
+        validator.intersectPermittedSubtree(permitted);
       }
       subtrees(constraints.getExcludedSubtrees()).forEach(validator::addExcludedSubtree);
       for (GeneralName name : names) {
@@ -168,5 +173,35 @@ record CertificateExtensions(
     } catch (NameConstraintValidatorException | RuntimeException forbidden) {
       return false;
     }
+  }
+
+  /** Returns whether an empty excluded subtree forbids an alternative name in {@code chain}. */
+  boolean excludesAllNamesOfATypeIn(List<Certificate> chain) {
+    if (!hasNameConstraints()) {
+      return false;
+    }
+    Set<Integer> excluded =
+        typesMatchedWholly(
+            NameConstraints.getInstance(encodedConstraints.toArray()).getExcludedSubtrees());
+    return !excluded.isEmpty()
+        && namesOf(chain).stream().anyMatch(name -> excluded.contains(name.getTagNo()));
+  }
+
+  /**
+   * Returns the types of names for which there is an empty constraint. In Fabric, an empty DNS
+   * name, email address or URI matches every name of its type. In Bouncy Castle, it matches none.
+   */
+  private static Set<Integer> typesMatchedWholly(GeneralSubtree @Nullable [] subtrees) {
+    return subtrees(subtrees).stream()
+        .map(GeneralSubtree::getBase)
+        .filter(base -> base.getName() instanceof ASN1IA5String text && text.getString().isEmpty())
+        .map(GeneralName::getTagNo)
+        .collect(Collectors.toSet());
+  }
+
+  private static List<GeneralName> namesOf(List<Certificate> chain) {
+    return chain.stream()
+        .flatMap(certificate -> certificate.extensions().alternativeNames().stream())
+        .toList();
   }
 }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.edec.EdECObjectIdentifiers;
+import org.bouncycastle.asn1.oiw.OIWObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
@@ -28,8 +29,8 @@ import org.bouncycastle.operator.jcajce.JcaContentVerifierProviderBuilder;
 
 /**
  * A verifier for CA signatures on certificates and CRLs. It supports ECDSA, RSA and Ed25519 with
- * SHA-256 or a longer hash, plus any algorithms added with {@link SignatureProvider#with}.
- * Thread-safe.
+ * SHA-256 or a longer hash, plus any algorithms added with {@link SignatureProvider#with}. As in
+ * Fabric, only a CRL may use SHA-1. Thread-safe.
  */
 public final class CertificateSignatureVerifier {
 
@@ -46,6 +47,9 @@ public final class CertificateSignatureVerifier {
           PKCSObjectIdentifiers.sha384WithRSAEncryption, "SHA384withRSA",
           PKCSObjectIdentifiers.sha512WithRSAEncryption, "SHA512withRSA",
           PKCSObjectIdentifiers.id_RSASSA_PSS, "RSASSA-PSS");
+
+  private static final Set<ASN1ObjectIdentifier> RSA_WITH_SHA1 =
+      Set.of(PKCSObjectIdentifiers.sha1WithRSAEncryption, OIWObjectIdentifiers.sha1WithRSA);
 
   /** The algorithm that nearly all CAs in Fabric networks use. */
   private static final AlgorithmIdentifier ECDSA_WITH_SHA256 =
@@ -111,6 +115,32 @@ public final class CertificateSignatureVerifier {
         .orElseGet(() -> verifyStandard(key, algorithm, message, signature));
   }
 
+  static boolean usesSha1(AlgorithmIdentifier algorithm) {
+    ASN1ObjectIdentifier id = algorithm.getAlgorithm();
+    return RSA_WITH_SHA1.contains(id) || id.equals(X9ObjectIdentifiers.ecdsa_with_SHA1);
+  }
+
+  /**
+   * Works like {@link #verify}, but also accepts what Fabric accepts only on a CRL: SHA-1, and
+   * other bytes after the two integers of an ECDSA signature.
+   */
+  boolean verifyLeniently(
+      SubjectPublicKeyInfo key, AlgorithmIdentifier algorithm, Bytes message, Bytes signature) {
+    if (verify(key, algorithm, message, signature)) {
+      return true;
+    }
+    ASN1ObjectIdentifier id = algorithm.getAlgorithm();
+    if (RSA_WITH_SHA1.contains(id)) {
+      return verifyRsa("SHA1withRSA", key, algorithm, message, signature);
+    }
+    return (ECDSA.contains(id) || usesSha1(algorithm))
+        && libraries.supports(key)
+        && EcdsaSignature.parsePrefix(signature)
+            .filter(parsed ->
+                verifyWithBouncyCastle(key, new AlgorithmIdentifier(id), message, parsed.encode()))
+            .isPresent();
+  }
+
   /**
    * Verifies a signature that uses a standard algorithm. Only supported keys are passed to a
    * library, because others, such as keys with explicit curve parameters, can take arbitrarily long
@@ -119,8 +149,9 @@ public final class CertificateSignatureVerifier {
   private boolean verifyStandard(
       SubjectPublicKeyInfo key, AlgorithmIdentifier algorithm, Bytes message, Bytes signature) {
     ASN1ObjectIdentifier id = algorithm.getAlgorithm();
-    if (RSA.containsKey(id)) {
-      return verifyRsa(key, algorithm, message, signature);
+    String rsa = RSA.get(id);
+    if (rsa != null) {
+      return verifyRsa(rsa, key, algorithm, message, signature);
     }
     if (algorithm.equals(ECDSA_WITH_SHA256) && verifyEcdsaWithSha256(key, message, signature)) {
       return true;
@@ -140,9 +171,13 @@ public final class CertificateSignatureVerifier {
    * allocate as much memory for the salt as the sender's PSS parameters specify.
    */
   private static boolean verifyRsa(
-      SubjectPublicKeyInfo key, AlgorithmIdentifier algorithm, Bytes message, Bytes signature) {
+      String name,
+      SubjectPublicKeyInfo key,
+      AlgorithmIdentifier algorithm,
+      Bytes message,
+      Bytes signature) {
     try {
-      Signature verifier = Signature.getInstance(RSA.get(algorithm.getAlgorithm()));
+      Signature verifier = Signature.getInstance(name);
       if (algorithm.getAlgorithm().equals(PKCSObjectIdentifiers.id_RSASSA_PSS)) {
         AlgorithmParameters parameters = AlgorithmParameters.getInstance(verifier.getAlgorithm());
         parameters.init(algorithm.getParameters().toASN1Primitive().getEncoded());

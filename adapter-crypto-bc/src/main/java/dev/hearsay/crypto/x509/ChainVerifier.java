@@ -7,12 +7,9 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
-import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
 /**
  * A verifier that builds and checks the chain from a certificate to a root CA, following the rules
@@ -20,15 +17,13 @@ import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
  * periods are checked not against the current time but against the leaf certificate's {@code
  * notBefore} time plus one second. Second, a certificate with more than one chain is invalid.
  *
- * <p>An MSP checks revocation and {@link #problemWithSubjects} afterward. The search for a chain
+ * <p>An MSP checks revocation and {@link #problemWithLiveNames} afterward. The search for a chain
  * verifies at most {@value #MAX_SIGNATURES} signatures, so CAs that certify each other in a cycle
  * cannot slow down a node. Immutable and thread-safe.
  */
 public final class ChainVerifier {
 
   private static final int MAX_SIGNATURES = 100;
-  private static final Set<ASN1ObjectIdentifier> SHA1 =
-      Set.of(X9ObjectIdentifiers.ecdsa_with_SHA1, PKCSObjectIdentifiers.sha1WithRSAEncryption);
 
   /**
    * Matches a host name. The quantifiers are possessive, because the regex engine recurses on a
@@ -139,19 +134,33 @@ public final class ChainVerifier {
   }
 
   /**
-   * Applies the critical name constraints in a valid chain to its subjects. Fabric ignores the
-   * non-critical ones. For an MSP, this check is not part of {@link #verify}, because a forbidden
-   * subject must invalidate neither a configuration nor the history of a ledger.
+   * Applies the remaining name constraints to a valid chain: the critical ones for subjects (Fabric
+   * ignores the others), and the ones that exclude every name of a type. For an MSP, this check is
+   * not part of {@link #verify}, because it must invalidate neither a configuration nor the history
+   * of a ledger.
    *
    * @return a one-line description of a violation, or empty if there is none
    */
   @InternalApi
-  public static Optional<String> problemWithSubjects(List<Certificate> chain) {
+  public static Optional<String> problemWithLiveNames(List<Certificate> chain) {
     return IntStream.range(1, chain.size())
-        .filter(ca -> chain.get(ca).extensions().hasCriticalConstraints())
-        .mapToObj(ca -> SubjectConstraints.problem(chain.get(ca), chain.subList(0, ca)))
+        .mapToObj(ca -> problemWithLiveNames(chain.get(ca), chain.subList(0, ca)))
         .flatMap(Optional::stream)
         .findFirst();
+  }
+
+  private static Optional<String> problemWithLiveNames(
+      Certificate authority, List<Certificate> below) {
+    if (authority.extensions().excludesAllNamesOfATypeIn(below)) {
+      return Optional.of(forbiddenNames(authority));
+    }
+    return authority.extensions().hasCriticalConstraints()
+        ? SubjectConstraints.problem(authority, below)
+        : Optional.empty();
+  }
+
+  private static String forbiddenNames(Certificate authority) {
+    return authority + " must not issue certificates with these names";
   }
 
   /** A depth-first search for all chains. */
@@ -216,7 +225,7 @@ public final class ChainVerifier {
             .getAlgorithm()
             .equals(PKCSObjectIdentifiers.id_RSASSA_PSS)) {
           reason = authority + " has an RSA-PSS key, which is not supported";
-        } else if (SHA1.contains(last.signatureAlgorithm().getAlgorithm())) {
+        } else if (CertificateSignatureVerifier.usesSha1(last.signatureAlgorithm())) {
           reason = last + " is signed with SHA-1, which is not supported";
         }
         return false;
@@ -231,7 +240,7 @@ public final class ChainVerifier {
     }
 
     private void add(List<Certificate> chain) {
-      Optional<String> problem = problemWithKeyUsage(chain);
+      Optional<String> problem = problemWithKeyUsage(chain).or(() -> problemWithPolicies(chain));
       if (problem.isEmpty()) {
         chains.add(chain);
       } else {
@@ -285,7 +294,7 @@ public final class ChainVerifier {
       return Optional.of(authority + " has too many CAs below it");
     }
     if (!extensions.permitsNamesOf(chain)) {
-      return Optional.of(authority + " must not issue certificates with these names");
+      return Optional.of(forbiddenNames(authority));
     }
     return problemOf(authority, time);
   }
@@ -299,6 +308,14 @@ public final class ChainVerifier {
         .filter(certificate -> !certificate.extensions().permitsServerAuthentication())
         .findFirst()
         .map(found -> found + " has an extended key usage without server authentication");
+  }
+
+  private static Optional<String> problemWithPolicies(List<Certificate> chain) {
+    return PolicyExtensions.needEvaluation(chain)
+        ? Optional.of(
+            "its chain requires an explicit certificate policy or maps anyPolicy, and Hearsay does"
+                + " not evaluate certificate policies")
+        : Optional.empty();
   }
 
   /**

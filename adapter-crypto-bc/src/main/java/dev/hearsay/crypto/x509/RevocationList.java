@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.bouncycastle.asn1.BERTags;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
@@ -28,6 +29,9 @@ public final class RevocationList {
   /** The size of the shortest encoded time: a tag, a length and {@code YYMMDDhhmmZ}. */
   private static final int MIN_TIME_BYTES = 13;
 
+  private static final Pattern BEGIN = Pattern.compile("-----BEGIN X509 CRL-----");
+
+  private final boolean hasAuthorityExtension;
   private final @Nullable Bytes authorityKeyId;
   private final Serials serials;
   private final Bytes signed;
@@ -48,6 +52,13 @@ public final class RevocationList {
     } catch (IOException | RuntimeException malformed) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * Returns the number of PEM-encoded CRLs in a file. {@link #parse} reads only the first block.
+   */
+  public static long countIn(Bytes file) {
+    return BEGIN.matcher(file.toUtf8()).results().count();
   }
 
   /**
@@ -81,7 +92,12 @@ public final class RevocationList {
       throw new IOException("entries in an unexpected place, where they would revoke nothing");
     }
     Certificate.requireSmall(list.getSignatureAlgorithm());
-    this.authorityKeyId = authorityKeyId(list.getTBSCertList().getExtensions());
+    Extensions extensions = list.getTBSCertList().getExtensions();
+    AuthorityKeyIdentifier authority =
+        extensions == null ? null : AuthorityKeyIdentifier.fromExtensions(extensions);
+    byte[] keyId = authority == null ? null : authority.getKeyIdentifierOctets();
+    this.hasAuthorityExtension = authority != null;
+    this.authorityKeyId = keyId == null ? null : Bytes.wrap(keyId);
     this.serials = serials;
     this.signed = signed;
     this.algorithm = list.getSignatureAlgorithm();
@@ -148,14 +164,12 @@ public final class RevocationList {
         && value.length() >= MIN_TIME_BYTES;
   }
 
-  private static @Nullable Bytes authorityKeyId(@Nullable Extensions extensions) {
-    if (extensions == null) {
-      return null;
-    }
-    AuthorityKeyIdentifier id = AuthorityKeyIdentifier.fromExtensions(extensions);
-    return id == null || id.getKeyIdentifierOctets() == null
-        ? null
-        : Bytes.wrap(id.getKeyIdentifierOctets());
+  /**
+   * Returns whether this CRL has the authority key identifier extension. The extension may name the
+   * CA only by its issuer and serial number, without an {@link #authorityKeyIdentifier}.
+   */
+  public boolean hasAuthorityExtension() {
+    return hasAuthorityExtension;
   }
 
   /**
@@ -166,6 +180,11 @@ public final class RevocationList {
     return Optional.ofNullable(authorityKeyId);
   }
 
+  /** Returns whether this CRL has the key identifier of a CA. */
+  public boolean refersTo(Certificate issuer) {
+    return authorityKeyId != null && authorityKeyIdentifier().equals(issuer.subjectKeyIdentifier());
+  }
+
   /** Returns whether this CRL revokes the certificate with the given serial number. */
   public boolean revokes(BigInteger serial) {
     return serials.contains(serial);
@@ -174,5 +193,10 @@ public final class RevocationList {
   /** Returns whether {@code issuer} signed this CRL. */
   public boolean isSignedBy(Certificate issuer, CertificateSignatureVerifier signatures) {
     return signatures.verify(issuer.publicKey(), algorithm, signed, signature);
+  }
+
+  /** Works like {@link #isSignedBy}, but also accepts the signatures that only a CRL may have. */
+  public boolean isLenientlySignedBy(Certificate issuer, CertificateSignatureVerifier signatures) {
+    return signatures.verifyLeniently(issuer.publicKey(), algorithm, signed, signature);
   }
 }

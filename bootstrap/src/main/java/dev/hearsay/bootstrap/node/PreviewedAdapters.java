@@ -6,16 +6,19 @@ import com.google.inject.Injector;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.service.GuardedAdvisor;
 import dev.hearsay.cli.node.NodePreview;
+import dev.hearsay.crypto.TrustRegistry;
 import dev.hearsay.crypto.msp.ChannelOrganizations;
 import dev.hearsay.crypto.msp.ParsedIdentity;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.port.AdapterException;
+import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.provider.TransportAdapter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -64,6 +67,13 @@ record PreviewedAdapters(
   @Override
   public ChannelLevel requiredLevel() {
     return ChannelOrganizations.requiredLevel(mspFolder);
+  }
+
+  @Override
+  public List<String> crlWarnings() {
+    return node.getInstance(ChannelConfigurations.class) instanceof TrustRegistry trust
+        ? trust.crlWarnings()
+        : List.of();
   }
 
   @Override

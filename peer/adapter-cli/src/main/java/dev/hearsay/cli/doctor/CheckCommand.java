@@ -72,6 +72,7 @@ public final class CheckCommand extends BaseCommand {
     if (node.channels().isEmpty()) {
       line("channel", "none");
     }
+    node.adapters().crlWarnings().forEach(warning -> line("warning", warning));
   }
 
   private void line(String subject, Object text) {

@@ -70,9 +70,14 @@ public final class DoctorCommand extends BaseCommand {
    * @param node a human-readable description of the node
    * @param listing whether Fabric's service discovery lists the node
    * @param contacts the addresses that were contacted
+   * @param notes the warnings about CRLs
    */
   private record Result(
-      String node, Listing listing, List<String> contacts, List<Finding> findings) {
+      String node,
+      Listing listing,
+      List<String> contacts,
+      List<Finding> findings,
+      List<String> notes) {
     Map<String, @Nullable Object> toJson(Optional<String> jdkBugs) {
       Map<String, @Nullable Object> fields = new LinkedHashMap<>();
       fields.put("contacts", contacts);
@@ -108,7 +113,8 @@ public final class DoctorCommand extends BaseCommand {
     files.checkCertificates();
     Listing listing = Listing.of(settings.endpoints());
     if (hasExpiredIdentity(settings)) {
-      return new Result("a node that cannot start", listing, List.of(), files.findings());
+      return new Result(
+          "a node that cannot start", listing, List.of(), files.findings(), List.of());
     }
     try (NodePreview node = definition.preview(channels)) {
       PeerChecks peers = new PeerChecks(node, clock);
@@ -119,7 +125,12 @@ public final class DoctorCommand extends BaseCommand {
           .forEach(findings::addAll);
       List<String> contacts = new ArrayList<>(peers.contacts());
       contacts.addAll(orderers.contacts());
-      return new Result(CheckCommand.name(node.crypto()), listing, contacts, findings);
+      return new Result(
+          CheckCommand.name(node.crypto()),
+          listing,
+          contacts,
+          findings,
+          node.adapters().crlWarnings());
     }
   }
 
@@ -134,8 +145,8 @@ public final class DoctorCommand extends BaseCommand {
   }
 
   /**
-   * Prints the result. JDK bugs, block gossip and the node's listing are reported but do not affect
-   * the exit code, because they are not configuration problems.
+   * Prints the result. JDK bugs, block gossip, notes and the node's listing are reported but do not
+   * affect the exit code, because they are not configuration problems.
    */
   private static void print(
       Result result, DeliveryClientSettings delivery, Optional<String> jdkBugs, PrintWriter out) {
@@ -151,6 +162,7 @@ public final class DoctorCommand extends BaseCommand {
               + " them down: set peer.deliveryclient.blockGossipEnabled to false");
     }
     jdkBugs.ifPresent(bugs -> out.println("update Java: " + bugs));
+    result.notes().forEach(note -> out.println("note: " + note));
     for (Finding finding : result.findings()) {
       out.println();
       out.println(finding.problem().key());

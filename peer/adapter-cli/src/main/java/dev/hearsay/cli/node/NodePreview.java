@@ -62,6 +62,11 @@ public record NodePreview(
     /** Returns the capability level that a channel needs to support the node's keys. */
     ChannelLevel requiredLevel();
 
+    /**
+     * Returns one line for each CRL that does not work as intended, if the crypto adapter can tell.
+     */
+    List<String> crlWarnings();
+
     @Override
     void close();
   }
