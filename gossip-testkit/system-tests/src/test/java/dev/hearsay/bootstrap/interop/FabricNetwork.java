@@ -297,6 +297,11 @@ final class FabricNetwork implements NetworkPerClass.TestNetwork {
         .until(() -> peer(2, 1).members().getOrDefault(node.endpoint(), 0L) == height());
   }
 
+  /** Counts the block of an envelope that the orderer has accepted from {@link #send}. */
+  void countBlock() {
+    ordering.countBlock();
+  }
+
   /** The number of blocks in the channel. */
   long height() {
     return ordering.height();
