@@ -45,7 +45,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>Only the first three ways from Reading to Waiting are reported as failures. {@link Suspicion}
- * leaves an orderer alone while a large block is making {@link Progress}.
+ * leaves an orderer alone while a large block is making {@link Progress}. A failure ends when an
+ * orderer is reached, unless it keeps losing the connection in the same {@link BrokenBlock}.
  *
  * <p>The stream does not keep a position of its own. It uses the ledger height, which also advances
  * when blocks arrive from other peers.
@@ -81,6 +82,10 @@ public final class BlockStream {
 
   private static final int MAX_DOUBLINGS = 5;
 
+  private static final String BROKEN_BLOCK =
+      "block %s keeps breaking off, this time after %s KB; check whether a proxy or firewall limits"
+          + " the size or lifetime of connections (%s)";
+
   private final ChannelId channel;
   private final DeliverySettings settings;
   private final boolean isStatic;
@@ -88,6 +93,7 @@ public final class BlockStream {
   private final DeliveryPorts ports;
   private final OrdererSelector selector;
   private final Suspicion suspicion;
+  private final BrokenBlock brokenBlock = new BrokenBlock();
   private final Map<DeliveryEnd, Long> ends = new EnumMap<>(DeliveryEnd.class);
   private OrderingService orderers = OrderingService.NONE;
   private @Nullable Source source;
@@ -319,7 +325,7 @@ public final class BlockStream {
   private void check(Source current, Now now) {
     boolean isReached = isReached(current, now);
     if (isReached) {
-      problem = "";
+      problem = keepsBreaking(current) ? problem : "";
       selector.reached(current.orderer);
     }
     if (current.progress.isArriving(now) || !current.maySend) {
@@ -387,7 +393,17 @@ public final class BlockStream {
       return;
     }
     source = null;
-    if (cause == DeliveryEnd.CONNECTION_LOST && isListed(ended) && hasServed(ended, now)) {
+    long bytes = ended.progress.incompleteBytes();
+    if (cause != DeliveryEnd.CONNECTION_LOST) {
+      brokenBlock.unavailable(ended.orderer.endpoint());
+    } else if (bytes > 0) {
+      brokenBlock.brokeOff(ended.next, ended.orderer.endpoint(), bytes);
+    }
+    if (keepsBreaking(ended)) {
+      suspicion.cancelRequests();
+      String block = Long.toUnsignedString(ended.next);
+      failed(ended, cause, BROKEN_BLOCK.formatted(block, bytes / 1000, detail), now);
+    } else if (cause == DeliveryEnd.CONNECTION_LOST && isListed(ended) && hasServed(ended, now)) {
       problem = "";
       selector.served(ended.orderer);
       open(
@@ -399,6 +415,13 @@ public final class BlockStream {
       failed(ended, cause, detail, now);
     }
     proceed(now);
+  }
+
+  /** Returns whether the ledger needs a block that this orderer has repeatedly failed to finish. */
+  private boolean keepsBreaking(Source from) {
+    return !isBelow(from.next, owner.height())
+        && brokenBlock.keepsBreaking(
+            from.next, from.orderer.endpoint(), from.progress.incompleteBytes());
   }
 
   /**
