@@ -4,8 +4,12 @@ package dev.hearsay.crypto.x509;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.limit.PrintableText;
 import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bouncycastle.asn1.ASN1IA5String;
@@ -23,6 +27,7 @@ import org.bouncycastle.asn1.x509.NameConstraintValidatorException;
 import org.bouncycastle.asn1.x509.NameConstraints;
 import org.bouncycastle.asn1.x509.PKIXNameConstraintValidator;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.util.IPAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -157,6 +162,10 @@ record CertificateExtensions(
       }
       PKIXNameConstraintValidator validator = new PKIXNameConstraintValidator();
       Set<Integer> unrestricted = typesMatchedWholly(constraints.getPermittedSubtrees());
+      names.stream()
+          .filter(name -> unrestricted.contains(name.getTagNo()) && !isComparable(name))
+          .toList()
+          .forEach(name -> unrestricted.remove(name.getTagNo()));
       GeneralSubtree[] permitted =
           subtrees(constraints.getPermittedSubtrees()).stream()
               .filter(subtree -> !unrestricted.contains(subtree.getBase().getTagNo()))
@@ -196,7 +205,34 @@ record CertificateExtensions(
         .map(GeneralSubtree::getBase)
         .filter(base -> base.getName() instanceof ASN1IA5String text && text.getString().isEmpty())
         .map(GeneralName::getTagNo)
-        .collect(Collectors.toSet());
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /**
+   * Returns whether Fabric can compare a DNS name, email address or URI with a constraint. That
+   * requires a domain name without empty labels. Not even an empty constraint permits other names.
+   */
+  private static boolean isComparable(GeneralName name) {
+    String text = ASN1IA5String.getInstance(name.getName()).getString();
+    String domain =
+        switch (name.getTagNo()) {
+          case GeneralName.rfc822Name ->
+              text.indexOf('@') > 0 ? text.substring(text.indexOf('@') + 1) : "";
+          case GeneralName.uniformResourceIdentifier -> domainOf(text);
+          default -> text;
+        };
+    return !("." + domain + ".").contains("..");
+  }
+
+  /** Returns a URI's host, or an empty string if there is none or it is an IP address. */
+  private static String domainOf(String uri) {
+    try {
+      String authority = Objects.requireNonNullElse(new URI(uri).getAuthority(), "");
+      String host = authority.substring(authority.indexOf('@') + 1).split(":", -1)[0];
+      return IPAddress.isValidIPv4(host) || host.startsWith("[") ? "" : host;
+    } catch (URISyntaxException malformed) {
+      return "";
+    }
   }
 
   private static List<GeneralName> namesOf(List<Certificate> chain) {

@@ -42,6 +42,8 @@ import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ChainVerifierTest {
 
@@ -193,6 +195,27 @@ final class ChainVerifierTest {
         .contains("must not issue certificates with these names");
   }
 
+  /** The types of names are 1 for an email address, 2 for a DNS name, and 6 for a URI. */
+  @ParameterizedTest
+  @CsvSource({
+    "1, peer@org.example, true",
+    "1, nobody, false",
+    "2, peer.org.example, true",
+    "2, a..example, false",
+    "6, https://org.example:443/x, true",
+    "6, urn:x:y, false",
+    "6, https://127.0.0.1/x, false",
+    "6, https://[::1]/x, false"
+  })
+  void emptyConstraintPermitsEveryWellFormedName(int type, String name, boolean isValid) {
+    GeneralNames names = new GeneralNames(new GeneralName(type, name));
+    CertificateRequest leaf =
+        request.with(extension(Extension.subjectAlternativeName, false, names));
+
+    assertThat(through(constrainedTo(new GeneralName(type, "")), leaf))
+        .isInstanceOf(isValid ? ChainVerifier.Valid.class : ChainVerifier.Invalid.class);
+  }
+
   @Test
   void hostNameAsCommonNameIsRejectedBelowNameConstraints() {
     CertificateAuthority constrained = constrainedTo("org1.example.com");
@@ -247,7 +270,11 @@ final class ChainVerifierTest {
   }
 
   private CertificateAuthority constrainedTo(String domain) {
-    GeneralSubtree permitted = new GeneralSubtree(new GeneralName(GeneralName.dNSName, domain));
+    return constrainedTo(new GeneralName(GeneralName.dNSName, domain));
+  }
+
+  private CertificateAuthority constrainedTo(GeneralName name) {
+    GeneralSubtree permitted = new GeneralSubtree(name);
     CertificateRequest self =
         TestOrg.authority("constrained", keys)
             .with(
