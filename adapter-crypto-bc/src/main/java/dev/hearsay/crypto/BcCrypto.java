@@ -92,7 +92,7 @@ public record BcCrypto(
             .map(org -> Msp.of(MspFolder.organization(org.folder(), org.mspId()), provider))
             .toList();
     CrlWarnings.ofDirectories(Stream.concat(Stream.of(own), direct.stream()))
-        .forEach(line -> LOG.warn("{}", line));
+        .forEach(line -> LOG.warn("check the CRL in {}", line));
     return of(
         self,
         new TrustRegistry(own, direct, provider, settings.maxCachedMembers()),

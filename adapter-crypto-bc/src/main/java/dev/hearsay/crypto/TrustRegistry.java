@@ -107,7 +107,7 @@ public final class TrustRegistry implements ChannelConfigurations {
     update(updated -> updated.put(config.channel(), manager));
     CrlWarnings.ofChannel(
             config.channel(), manager.msps().all().filter(msp -> !unchanged.contains(msp)))
-        .forEach(line -> LOG.warn("{}", line));
+        .forEach(line -> LOG.warn("check the CRL in {}", line));
     Optional<ParsedIdentity> own = Optional.ofNullable(pemIdentity).flatMap(ParsedIdentity::parse);
     if (own.isPresent() && manager.msps().validate(own.get()) instanceof Rejected rejected) {
       LOG.warn(

@@ -126,6 +126,7 @@ record Revocations(List<RevocationList> lists, CertificateSignatureVerifier sign
     }
     return named.stream().anyMatch(authority -> list.isLenientlySignedBy(authority, signatures))
         ? Optional.empty()
-        : Optional.of(NO_CA.formatted("its signature does not verify with the CA's key"));
+        : Optional.of(
+            NO_CA.formatted("its signature does not verify or has an unsupported algorithm"));
   }
 }
