@@ -82,10 +82,6 @@ public final class BlockStream {
 
   private static final int MAX_DOUBLINGS = 5;
 
-  private static final String BROKEN_BLOCK =
-      "block %s keeps breaking off, this time after %s KB; check whether a proxy or firewall limits"
-          + " the size or lifetime of connections (%s)";
-
   private final ChannelId channel;
   private final DeliverySettings settings;
   private final boolean isStatic;
@@ -401,8 +397,10 @@ public final class BlockStream {
     }
     if (keepsBreaking(ended)) {
       suspicion.cancelRequests();
-      String block = Long.toUnsignedString(ended.next);
-      failed(ended, cause, BROKEN_BLOCK.formatted(block, bytes / 1000, detail), now);
+      String advice =
+          "block %s keeps breaking off, this time after %s KB; check whether a proxy or firewall limits the size or lifetime of connections (%s)"
+              .formatted(Long.toUnsignedString(ended.next), bytes / 1000, detail);
+      failed(ended, cause, advice, now);
     } else if (cause == DeliveryEnd.CONNECTION_LOST && isListed(ended) && hasServed(ended, now)) {
       problem = "";
       selector.served(ended.orderer);

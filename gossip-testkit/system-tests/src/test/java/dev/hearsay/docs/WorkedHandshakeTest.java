@@ -39,6 +39,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -102,11 +103,11 @@ final class WorkedHandshakeTest {
     assertStored("identity", identity);
     assertStored("payload", payload);
     assertStored("digest", digest);
-    assertStored("n", "%064x".formatted(n));
-    assertStored("k", "%064x".formatted(k));
-    assertStored("r", "%064x".formatted(r));
-    assertStored("high_s", "%064x".formatted(s));
-    assertStored("low_s", "%064x".formatted(n.subtract(s)));
+    assertStored("n", String.format(Locale.ROOT, "%064x", n));
+    assertStored("k", String.format(Locale.ROOT, "%064x", k));
+    assertStored("r", String.format(Locale.ROOT, "%064x", r));
+    assertStored("high_s", String.format(Locale.ROOT, "%064x", s));
+    assertStored("low_s", String.format(Locale.ROOT, "%064x", n.subtract(s)));
     assertStored("high_s_signature", signature(r, s));
     assertStored("signature", signature);
     assertStored("envelope", field(1, payload) + field(2, signature));
@@ -316,17 +317,17 @@ final class WorkedHandshakeTest {
 
   private static String varint(int value) {
     return value < 128
-        ? "%02x".formatted(value)
-        : "%02x".formatted((value & 127) | 128) + varint(value >> 7);
+        ? String.format(Locale.ROOT, "%02x", value)
+        : String.format(Locale.ROOT, "%02x", (value & 127) | 128) + varint(value >> 7);
   }
 
   private static String signature(BigInteger r, BigInteger s) {
     String integers = integer(r) + integer(s);
-    return "30%02x%s".formatted(integers.length() / 2, integers);
+    return String.format(Locale.ROOT, "30%02x%s", integers.length() / 2, integers);
   }
 
   private static String integer(BigInteger value) {
     byte[] bytes = value.toByteArray();
-    return "02%02x%s".formatted(bytes.length, HEX.formatHex(bytes));
+    return String.format(Locale.ROOT, "02%02x%s", bytes.length, HEX.formatHex(bytes));
   }
 }

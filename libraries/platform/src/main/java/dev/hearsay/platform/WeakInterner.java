@@ -40,7 +40,8 @@ public final class WeakInterner<K, V> {
 
   /** Returns the shared value with this key, or empty if there is none. */
   public synchronized Optional<V> find(K key) {
-    return Optional.ofNullable(values.get(key)).map(WeakReference::get).filter(isUsable);
+    WeakReference<V> shared = values.get(key);
+    return Optional.ofNullable(shared == null ? null : shared.get()).filter(isUsable);
   }
 
   /** Returns the shared value that has the same key. If there is none, shares {@code value}. */

@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.regex.MatchResult;
@@ -165,7 +166,8 @@ class ImplementANodePageTest {
     // The header is the first field, and each of its two hashes follows a tag and a length.
     String previous = block.block().slice(6, 32).toHex();
     String data = block.block().slice(40, 32).toHex();
-    String der = "30470201%02x0420%s0420%s".formatted(block.number(), previous, data);
+    String der =
+        String.format(Locale.ROOT, "30470201%02x0420%s0420%s", block.number(), previous, data);
     return HexFormat.of().formatHex(Sha256.digest().digest(Bytes.hex(der).toArray()));
   }
 

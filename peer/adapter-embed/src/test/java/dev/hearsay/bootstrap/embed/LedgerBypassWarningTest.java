@@ -103,7 +103,7 @@ class LedgerBypassWarningTest {
     GossipService service = node.service();
     Content leadership =
         new Content.LeadershipMessage(
-            service.selfMembershipInfo().pkiId(), new PeerTime(1, 1), /* isDeclaration= */ false);
+            service.selfMembershipInfo().pkiId(), new PeerTime(1, 1), /* declaration= */ false);
 
     service
         .gossip(new GossipMessage(0, CHANNEL, Tag.CHAN_AND_ORG, leadership))

@@ -172,7 +172,7 @@ class BackfillTest extends ChannelFixture {
     int last = 2_000;
     Chain chain = Chain.of("C" + ".".repeat(last - 1) + "C");
     ledger.store(chain, last);
-    for (long number = last - 1; number >= 0; number--) {
+    for (long number = last - 1L; number >= 0; number--) {
       ledger.prepend(number, chain.block(number));
     }
     AtomicInteger failures = new AtomicInteger();
