@@ -4,6 +4,7 @@ package dev.hearsay.grpc;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.net.DialOrder;
 import dev.hearsay.net.NameLookups;
+import dev.hearsay.wire.tls.FailureText;
 import dev.hearsay.wire.tls.TlsName;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
@@ -11,10 +12,12 @@ import io.grpc.Status;
 import io.grpc.StatusOr;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.grpc.netty.shaded.io.netty.channel.ChannelPipeline;
 import io.grpc.netty.shaded.io.netty.channel.ChannelPromise;
 import io.grpc.netty.shaded.io.netty.channel.ConnectTimeoutException;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.handler.proxy.ProxyHandler;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -57,6 +60,9 @@ final class EndpointResolver extends NameResolver {
 
   /** The latest address that accepted a connection. */
   private volatile @Nullable SocketAddress connected;
+
+  /** The handlers of the latest socket that has connected. */
+  private volatile @Nullable ChannelPipeline handlers;
 
   private volatile boolean hasSkippedSilence;
 
@@ -127,6 +133,7 @@ final class EndpointResolver extends NameResolver {
                 if (connect.isSuccess()) {
                   transports.silentAddresses().answered(remote);
                   connected = remote;
+                  handlers = context.pipeline();
                 } else if (connect.cause() instanceof ConnectTimeoutException) {
                   transports.silentAddresses().timedOut(remote);
                   hasSkippedSilence = true;
@@ -208,7 +215,17 @@ final class EndpointResolver extends NameResolver {
       return NameLookups.unfinished(next.host(), timeout);
     }
     String reason = "no connection within " + timeout.toMillis() + " ms";
-    return isLookupSlow ? reason + ", after a slow DNS lookup of " + next.host() : reason;
+    if (isLookupSlow) { // The lookup may have left too little time for the TLS handshake.
+      return reason + ", after a slow DNS lookup of " + next.host();
+    }
+    return isInTlsHandshake() ? FailureText.HANDSHAKE_TIMEOUT : reason;
+  }
+
+  /** gRPC adds the TLS handler once the socket, and the tunnel of a proxy, have connected. */
+  private boolean isInTlsHandshake() {
+    ChannelPipeline latest = handlers;
+    SslHandler tls = latest == null ? null : latest.get(SslHandler.class);
+    return tls != null && !tls.handshakeFuture().isDone();
   }
 
   private StatusOr<List<EquivalentAddressGroup>> resolved(InetAddress[] found) {

@@ -4,6 +4,7 @@ package dev.hearsay.grpc;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.net.HealthChecks;
 import dev.hearsay.net.RejectionListener;
+import dev.hearsay.wire.tls.FailureText;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiator;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiators;
@@ -144,8 +145,10 @@ final class ServerTlsNegotiator implements InternalProtocolNegotiator.ProtocolNe
         if (isGrpcClient) {
           rejections.rejected(Rejection.NO_TLS_CERTIFICATE, host, "");
         }
-      } else if (stalled || !HealthChecks.isDisconnect(failure)) {
+      } else if (!HealthChecks.isDisconnect(failure)) {
         rejections.rejected(Rejection.TLS_HANDSHAKE_FAILED, host, StatusText.of(failure));
+      } else if (stalled) {
+        rejections.rejected(Rejection.TLS_HANDSHAKE_FAILED, host, FailureText.HANDSHAKE_TIMEOUT);
       }
     }
   }

@@ -105,7 +105,7 @@ class GrpcOrdererClientTest {
 
   @Test
   void whoeverAcceptsAConnectionButSaysNothingIsNotReached() throws IOException {
-    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+    try (ServerSocket silent = new ServerSocket(0, 200, InetAddress.getLoopbackAddress())) {
       Orderer orderer =
           new Orderer(Endpoint.of(TestNodes.HOST, silent.getLocalPort()), orderers.tlsRoots());
       GrpcOrdererClient client =
@@ -115,8 +115,14 @@ class GrpcOrdererClientTest {
               InstantSource.system());
 
       Ended end = endOf(client, orderer);
+      // On a slow machine, a delivery can time out before it has connected.
+      for (long next = 2; next < 100 && end.detail().equals("no connection within 50 ms"); next++) {
+        client.deliver(next, orderer, new DeliverRequest(CHANNEL, 0, Content.BLOCKS));
+        end = recorder.awaitEnd(next);
+      }
 
-      assertThat(end).isEqualTo(new Ended(DeliveryEnd.UNREACHABLE, "no connection within 50 ms"));
+      assertThat(end.cause()).isEqualTo(DeliveryEnd.UNREACHABLE);
+      assertThat(end.detail()).contains("TLS handshake timed out", "MTU");
     }
   }
 

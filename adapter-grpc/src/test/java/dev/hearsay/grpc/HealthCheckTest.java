@@ -92,6 +92,9 @@ class HealthCheckTest {
 
     try (Socket socket = new LoadBalancer(node.endpoint().port()).stall()) {
       assertThat(awaitRefused(node).reason()).isEqualTo(Rejection.TLS_HANDSHAKE_FAILED);
+      assertThat(awaitRefused(node).detail())
+          .contains("TLS handshake timed out", "MTU")
+          .doesNotContain("Exception");
     }
   }
 

@@ -6,6 +6,7 @@ import dev.hearsay.socket.StreamTransport.Connection;
 import dev.hearsay.wire.tls.FailureText;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Optional;
@@ -26,6 +27,11 @@ final class Session {
     void run() throws IOException, InterruptedException;
   }
 
+  /** A TLS handshake, as the client or as the server. */
+  interface TlsHandshake {
+    Socket run() throws IOException;
+  }
+
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
 
@@ -33,6 +39,7 @@ final class Session {
   private @Nullable ChannelSocket socket;
   private volatile @Nullable String endDetail;
   private volatile @Nullable TlsFailure tlsFailure;
+  private volatile boolean isInTlsHandshake;
 
   /**
    * The deadline is {@code timeout} after the {@link System#nanoTime} that {@code since} returns.
@@ -165,6 +172,16 @@ final class Session {
     throw new IOException("the session has ended");
   }
 
+  /** Runs the TLS handshake, which is named as the cause if the deadline passes meanwhile. */
+  Socket secure(TlsHandshake handshake) throws IOException {
+    isInTlsHandshake = true;
+    try {
+      return handshake.run();
+    } finally {
+      isInTlsHandshake = false;
+    }
+  }
+
   /** Waits until the session ends, and then closes the connection or interrupts the dial. */
   void supervise() {
     ChannelSocket open = awaitEnd();
@@ -183,7 +200,10 @@ final class Session {
       while (endDetail == null) {
         long remaining = timeout.toNanos() - (System.nanoTime() - since.getAsLong());
         if (remaining <= 0) {
-          end("timeout after " + timeout.toMillis() + " ms");
+          end(
+              isInTlsHandshake
+                  ? FailureText.HANDSHAKE_TIMEOUT
+                  : "timeout after " + timeout.toMillis() + " ms");
         } else {
           changed.awaitNanos(remaining);
         }

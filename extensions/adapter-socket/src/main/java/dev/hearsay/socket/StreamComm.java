@@ -217,8 +217,8 @@ public final class StreamComm implements Comm, Comm.Resolver, TlsTrust {
       Session session, Connection connection, Endpoint endpoint, Signal purpose)
       throws IOException {
     Socket socket = session.attach(connection);
-    Established established =
-        establish(session, tls == null ? socket : tls.connect(socket, endpoint), connection);
+    Socket secured = tls == null ? socket : session.secure(() -> tls.connect(socket, endpoint));
+    Established established = establish(session, secured, connection);
     established.stream().write(purpose);
     established.stream().flush();
     try {
@@ -243,8 +243,8 @@ public final class StreamComm implements Comm, Comm.Resolver, TlsTrust {
     Rejection reason = tls == null ? Rejection.HANDSHAKE_EXPECTED : Rejection.TLS_HANDSHAKE_FAILED;
     try {
       Socket socket = session.attach(connection);
-      Established established =
-          establish(session, tls == null ? socket : tls.accept(socket), connection);
+      Socket secured = tls == null ? socket : session.secure(() -> tls.accept(socket));
+      Established established = establish(session, secured, connection);
       reason = Rejection.HANDSHAKE_EXPECTED;
       FrameStream stream = established.stream();
       Signal purpose = stream.readOffer();

@@ -15,7 +15,10 @@ import dev.hearsay.testkit.contracts.CommStation;
 import dev.hearsay.testkit.contracts.TlsAuthority;
 import dev.hearsay.wire.der.Der;
 import dev.hearsay.wire.der.PemBlock;
+import dev.hearsay.wire.tls.FailureText;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,7 +112,28 @@ class StreamTlsTest {
 
     assertThat(TestNodes.awaitRefused(server))
         .isEqualTo(
-            new CommReport.Refused(Rejection.TLS_HANDSHAKE_FAILED, HOST, "timeout after 200 ms"));
+            new CommReport.Refused(
+                Rejection.TLS_HANDSHAKE_FAILED, HOST, FailureText.HANDSHAKE_TIMEOUT));
+  }
+
+  @Test
+  void dialThatStallsInTheTlsHandshakeNamesTheMtu() throws IOException {
+    CommStation client =
+        nodes.start(
+            new TcpTransport(),
+            authority.issue(HOST, authority),
+            values -> values.openTimeout = Duration.ofMillis(200));
+
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getByName(HOST))) {
+      String detail;
+      do { // On a slow machine, a dial can time out before it has connected.
+        LinkId link = LinkId.outbound(++dials);
+        client.comm().dial(link, Endpoint.of(HOST, silent.getLocalPort()));
+        detail = client.recorder().awaitDown(link).detail();
+      } while (dials < 25 && detail.equals("timeout after 200 ms"));
+
+      assertThat(detail).contains("TLS handshake timed out", "MTU");
+    }
   }
 
   @Test

@@ -15,6 +15,11 @@ import org.jspecify.annotations.Nullable;
 /** A formatter that describes connection failures, especially TLS failures, for the log. */
 public final class FailureText {
 
+  /** Describes a TLS handshake that did not finish in time on an open connection. */
+  public static final String HANDSHAKE_TIMEOUT =
+      "TCP connected, but the TLS handshake timed out; the other side may be overloaded or paused,"
+          + " or the network may drop large packets (check the MTU)";
+
   private static final int MAX_LENGTH = 300;
   private static final int MAX_CAUSES = 10;
   private static final String NO_IPV6 = "IPv6 is not available on this host or in this JVM";
@@ -40,6 +45,9 @@ public final class FailureText {
   /** Matches the alert for an internal error on the remote side, as both libraries print it. */
   private static final Pattern INTERNAL_ERROR =
       Pattern.compile("alert.{0,80}internal_error", Pattern.CASE_INSENSITIVE);
+
+  /** Matches the error of Netty's own timer for TLS handshakes. */
+  private static final Pattern TIMED_OUT = Pattern.compile("handshake timed out after \\d+ms");
 
   private FailureText() {}
 
@@ -93,6 +101,9 @@ public final class FailureText {
   private static String explained(String message) {
     if (NOT_TLS.matcher(message).lookingAt()) {
       return "the other side does not use TLS";
+    }
+    if (TIMED_OUT.matcher(message).matches()) {
+      return HANDSHAKE_TIMEOUT;
     }
     if (UNKNOWN_AUTHORITY.matcher(message).find()) {
       return "the other side's TLS certificate was not issued by a CA that this node trusts";
