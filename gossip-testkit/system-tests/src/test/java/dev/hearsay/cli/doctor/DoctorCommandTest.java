@@ -22,10 +22,13 @@ import dev.hearsay.testkit.memory.RecordingMetrics;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -249,7 +252,34 @@ class DoctorCommandTest {
     String closed = "localhost:" + TestPorts.next();
     configuration().with("peer.gossip.bootstrap", closed);
 
-    examineWithoutChannel().assertFound(Problem.PEER_UNREACHABLE, closed);
+    Diagnosis diagnosis = examineWithoutChannel();
+
+    diagnosis.assertFound(Problem.PEER_UNREACHABLE, closed);
+    assertThat(diagnosis.text()).doesNotContain("MTU");
+  }
+
+  @Test
+  void blamesNoSettingIfTlsHandshakesTimeOut() throws IOException {
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+      String address = "127.0.0.1:" + silent.getLocalPort();
+      configuration()
+          .with("peer.gossip.bootstrap", address)
+          .with("peer.gossip.orgLeader", "true")
+          .with(
+              "peer.deliveryclient.addressOverrides",
+              "[{from: 'orderer0.orderer:7050', to: '" + address + "'}]");
+
+      Diagnosis diagnosis = network.examine(channel);
+
+      assertThat(diagnosis.mistakes()).containsExactly("no-gossip-peer", "orderers-unreachable");
+      assertThat(List.of(diagnosis.text(), diagnosis.json()))
+          .allSatisfy(output ->
+              assertThat(output)
+                  .containsSubsequence(
+                      "bootstrap peer: ", "TLS handshake timed out", "lower the MTU")
+                  .containsSubsequence("mychannel: ", "TLS handshake timed out", "lower the MTU")
+                  .doesNotContain("peer.tls.enabled", "addressOverrides"));
+    }
   }
 
   @Test

@@ -189,7 +189,7 @@ final class TwoOrganizations implements AutoCloseable {
       assertThat(exitCode).isEqualTo(1);
     }
 
-    private List<String> mistakes() {
+    List<String> mistakes() {
       try {
         Object findings = Objects.requireNonNull(JSON.std.mapFrom(json).get("findings"));
         return ((List<?>) findings)

@@ -168,7 +168,7 @@ public final class DoctorCommand extends BaseCommand {
       out.println(finding.problem().key());
       out.println("  seen:        " + finding.evidence());
       out.println("  consequence: " + finding.problem().consequence());
-      out.println("  remedy:      " + finding.problem().remedy());
+      out.println("  remedy:      " + finding.remedy());
     }
     out.flush();
   }

@@ -227,13 +227,28 @@ final class OrdererChecks {
     return problems.stream()
         .map(Finding::problem)
         .max(Comparator.naturalOrder())
-        .map(last -> new Finding(last, "channel %s: %s".formatted(channel.channel(), evidence)));
+        .map(last ->
+            new Finding(
+                last,
+                "channel %s: %s".formatted(channel.channel(), evidence),
+                remediesFor(last, problems)));
+  }
+
+  private static String remediesFor(Problem problem, List<Finding> findings) {
+    return findings.stream()
+        .filter(finding -> finding.problem() == problem)
+        .map(Finding::remedy)
+        .distinct()
+        .collect(Collectors.joining(" "));
   }
 
   /** Returns the problem with an orderer, or empty if it sends blocks that the node accepts. */
   private Optional<Finding> check(Orderer orderer, JoinBlock channel, LedgerInfo end)
       throws InterruptedException {
     return switch (ask(orderer, channel, end.height())) {
+      case Failure failure when !isReached(failure) ->
+          Optional.of(
+              Finding.unconnected(problemFor(failure), orderer.endpoint(), failure.detail()));
       case Failure failure ->
           Optional.of(
               new Finding(problemFor(failure), orderer.endpoint() + ": " + failure.detail()));

@@ -135,10 +135,11 @@ final class PeerChecks {
     } else if (finding != null) {
       switch (finding.problem()) {
         case PEER_UNREACHABLE, NO_GOSSIP_PEER ->
-            add(
-                Problem.OWN_ENDPOINT_UNREACHABLE,
-                "a process is listening on %s, but the node is not reachable at its endpoint %s"
-                    .formatted(node.settings().listen(), finding.evidence()));
+            findings.add(
+                finding.restated(
+                    Problem.OWN_ENDPOINT_UNREACHABLE,
+                    "a process is listening on %s, but the node is not reachable at its endpoint %s"
+                        .formatted(node.settings().listen(), finding.evidence())));
         case ENDPOINT_NOT_IN_CERTIFICATE, CERTIFICATE_ENDS, CLOCK_OFF -> {
           // FileChecks has already reported these problems.
         }
@@ -173,7 +174,7 @@ final class PeerChecks {
   private void report(Endpoint endpoint, String role, Contact contact) {
     Finding finding = contact.finding();
     if (reported.add(endpoint) && finding != null) {
-      add(finding.problem(), role + ": " + finding.evidence());
+      findings.add(finding.restated(finding.problem(), role + ": " + finding.evidence()));
     }
   }
 

@@ -275,7 +275,9 @@ final class PeerDiagnosis {
   }
 
   private Contact failed(Problem problem, Failed failure) {
-    return failed(problem, endpoint + ": " + failure.detail());
+    return failure.connected()
+        ? failed(problem, endpoint + ": " + failure.detail())
+        : new Contact(null, false, Finding.unconnected(problem, endpoint, failure.detail()));
   }
 
   private static Contact failed(Problem problem, String evidence) {
