@@ -223,6 +223,7 @@ public final class PrometheusGossipMetrics implements InlineListener, Metric.Sin
       new EnumMap<>(PrivateDataStep.class);
 
   private final Map<Metric, Gauge> gauges = new EnumMap<>(Metric.class);
+  private final Map<Metric, Counter> counters = new EnumMap<>(Metric.class);
 
   private volatile List<Stall> stalls = List.of();
 
@@ -247,7 +248,11 @@ public final class PrometheusGossipMetrics implements InlineListener, Metric.Sin
       privateDataDurations.put(step, histogram(name, helpOf(step), CHANNEL));
     }
     for (Metric metric : Metric.values()) {
-      gauges.put(metric, gauge(metric.seriesName(), metric.help(), CHANNEL));
+      if (metric.isCounter()) {
+        counters.put(metric, counter(metric.seriesName(), metric.help(), CHANNEL));
+      } else {
+        gauges.put(metric, gauge(metric.seriesName(), metric.help(), CHANNEL));
+      }
     }
     for (Queue queue : Queue.values()) {
       initDrops(queue);
@@ -421,8 +426,11 @@ public final class PrometheusGossipMetrics implements InlineListener, Metric.Sin
   @Override
   public void measured(Metric metric, ChannelId id, long value) {
     mayBeWrapped.set(false);
-    Gauge gauge = requireNonNull(gauges.get(metric));
-    ifConfigured(id, channel -> gauge.labelValues(channel).set(unsigned(value)));
+    if (metric.isCounter()) {
+      add(requireNonNull(counters.get(metric)), id, unsigned(value));
+    } else {
+      set(requireNonNull(gauges.get(metric)), id, unsigned(value));
+    }
   }
 
   /**
@@ -470,6 +478,7 @@ public final class PrometheusGossipMetrics implements InlineListener, Metric.Sin
           backfillRemaining.initLabelValues(channel);
           leader.initLabelValues(channel);
           gauges.values().forEach(gauge -> gauge.initLabelValues(channel));
+          counters.values().forEach(counter -> counter.initLabelValues(channel));
           commitDuration.initLabelValues(channel);
           blockCopiesPushed.initLabelValues(channel);
           blocksSkipped.initLabelValues(channel);

@@ -74,8 +74,8 @@ class PrometheusGossipMetricsTest extends GossipMetricsContract {
   }
 
   @ParameterizedTest
-  @EnumSource
-  void metricStartsAtZeroAndFollowsItsReports(Metric metric) {
+  @EnumSource(names = "UNREADABLE_BLOCKS", mode = EnumSource.Mode.EXCLUDE)
+  void gaugeStartsAtZeroAndFollowsItsReports(Metric metric) {
     String series = metric.seriesName() + "{channel=\"mychannel\"}";
     metrics.on(new GossipEvent.ChannelConfigured(CHANNEL, 0));
     assertThat(value(series)).isZero();
@@ -85,6 +85,19 @@ class PrometheusGossipMetricsTest extends GossipMetricsContract {
     metrics.on(new GossipEvent.ChannelConfigured(CHANNEL, 1));
 
     assertThat(value(series)).isEqualTo(3);
+  }
+
+  @Test
+  void unreadableBlocksStartAtZeroAndAddUp() {
+    String series = "gossip_state_unreadable_blocks_total{channel=\"mychannel\"}";
+    metrics.on(new GossipEvent.ChannelConfigured(CHANNEL, 0));
+    assertThat(value(series)).isZero();
+
+    Metric.UNREADABLE_BLOCKS.report(metrics, CHANNEL, 1);
+    Metric.UNREADABLE_BLOCKS.report(metrics, CHANNEL, 1);
+    metrics.on(new GossipEvent.ChannelConfigured(CHANNEL, 1));
+
+    assertThat(value(series)).isEqualTo(2);
   }
 
   @Test

@@ -5,6 +5,8 @@ import dev.hearsay.application.log.RepeatFilter;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockReader;
+import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.Metric;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.Map;
@@ -23,9 +25,11 @@ final class Ledgers {
   private final Map<ChannelId, BlockReader> readers = new ConcurrentHashMap<>();
   private final RepeatFilter<ChannelId> warnings = new RepeatFilter<>(Duration.ofMinutes(1), 100);
   private final Supplier<Now> clock;
+  private final GossipMetrics metrics;
 
-  Ledgers(Supplier<Now> clock) {
+  Ledgers(Supplier<Now> clock, GossipMetrics metrics) {
     this.clock = clock;
+    this.metrics = metrics;
   }
 
   void put(ChannelId channel, BlockReader ledger) {
@@ -45,6 +49,7 @@ final class Ledgers {
     try {
       return Objects.requireNonNull(ledger.read(number), "the ledger returned null");
     } catch (Throwable unreadable) {
+      Metric.UNREADABLE_BLOCKS.report(metrics, channel, 1);
       if (warnings.tryPass(channel, clock.get().elapsedNanos()).isPresent()) {
         LOG.warn(
             "cannot serve block {} of channel '{}' to a peer because the block cannot be read",

@@ -76,7 +76,7 @@ abstract class NodeApi implements GossipService, CommitService {
 
   NodeApi(NodeSettings settings, NodePorts ports, Supplier<Now> clock) {
     this.ports = ports;
-    this.ledgers = new Ledgers(clock);
+    this.ledgers = new Ledgers(clock, ports.metrics());
     this.deliverCalls = new DeliverCallLog(clock);
     this.sending = new DirectMessages(ports, commands, this::members);
     this.publishing = new MessagePublisher(ports, commands, settings.service().unpushed().bytes());

@@ -31,8 +31,9 @@ import java.util.List;
  *
  * <p>A wrapper also hides a listener's other interfaces. A {@code CommitListener} is then not
  * notified, a plugin's {@link AutoCloseable} listener is not closed, and {@code
- * gossip_leader_election_standing_in}, {@code gossip_orderer_watching} and {@code
- * gossip_private_data_crypto_failure_timestamp_seconds} stay at 0.
+ * gossip_leader_election_standing_in}, {@code gossip_orderer_watching}, {@code
+ * gossip_private_data_crypto_failure_timestamp_seconds} and {@code
+ * gossip_state_unreadable_blocks_total} stay at 0.
  */
 @FunctionalInterface
 public interface GossipMetrics {

@@ -5,8 +5,8 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.ChannelId;
 
 /**
- * The per-channel gauges that have no event. A metrics adapter exports every constant, so a new
- * metric needs only a constant, a call to {@link #report}, and a row in {@code
+ * The per-channel gauges and counters that have no event. A metrics adapter exports every constant,
+ * so a new metric needs only a constant, a call to {@link #report}, and a row in {@code
  * docs/reference/metrics.md}.
  */
 @InternalApi
@@ -18,7 +18,9 @@ public enum Metric {
       "1 if this follower is connected to an orderer that has no new block"),
   PRIVATE_DATA_CRYPTO_FAILURE(
       "gossip_private_data_crypto_failure_timestamp_seconds",
-      "when the crypto adapter's failure last made this node refuse private data, or 0");
+      "when the crypto adapter's failure last made this node refuse private data, or 0"),
+  UNREADABLE_BLOCKS(
+      "gossip_state_unreadable_blocks_total", "failed attempts to read a block for a peer");
 
   /** An optional capability of a {@link GossipMetrics} listener, with the same threading rules. */
   public interface Sink {
@@ -46,7 +48,12 @@ public enum Metric {
     return help;
   }
 
-  /** Sets the gauge of a channel to an unsigned value. */
+  /** Returns whether this is a counter rather than a gauge, as the name's suffix shows. */
+  public boolean isCounter() {
+    return seriesName.endsWith("_total");
+  }
+
+  /** Sets the gauge of a channel to an unsigned value, or adds the value to its counter. */
   public void report(GossipMetrics metrics, ChannelId channel, long value) {
     if (metrics instanceof Sink sink) {
       sink.measured(this, channel, value);

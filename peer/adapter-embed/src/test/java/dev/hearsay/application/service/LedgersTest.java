@@ -3,18 +3,57 @@ package dev.hearsay.application.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.Metric;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.fixtures.LogCapture;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class LedgersTest {
 
   private Duration elapsed = Duration.ZERO;
-  private final Ledgers ledgers = new Ledgers(() -> new Now(elapsed.toNanos(), Instant.EPOCH));
+  private final Reports reports = new Reports();
+  private final Ledgers ledgers =
+      new Ledgers(() -> new Now(elapsed.toNanos(), Instant.EPOCH), reports);
+
+  private static final class Reports implements GossipMetrics, Metric.Sink {
+    final List<String> received = new ArrayList<>();
+
+    @Override
+    public void on(GossipEvent event) {}
+
+    @Override
+    public void measured(Metric metric, ChannelId channel, long value) {
+      received.add(metric + " " + channel + " " + value);
+    }
+  }
+
+  @Test
+  void everyFailedReadIsCountedButAMissingBlockIsNot() {
+    ChannelId channel = ChannelId.of("one");
+    ledgers.put(
+        channel,
+        number -> {
+          if (number == 7) {
+            throw new IllegalStateException("timeout");
+          }
+          return Optional.empty();
+        });
+
+    for (long number : List.of(7, 8, 7)) {
+      assertThat(ledgers.of(channel).read(number)).isEmpty();
+    }
+
+    assertThat(reports.received)
+        .containsExactly("UNREADABLE_BLOCKS one 1", "UNREADABLE_BLOCKS one 1");
+  }
 
   @Test
   void unreadableLedgerIsReportedAgainAfterAMinute() {
