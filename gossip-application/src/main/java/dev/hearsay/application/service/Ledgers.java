@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
+import dev.hearsay.application.base.BlockLogReadException;
 import dev.hearsay.application.log.RepeatFilter;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -51,13 +52,27 @@ final class Ledgers {
     } catch (Throwable unreadable) {
       Metric.UNREADABLE_BLOCKS.report(metrics, channel, 1);
       if (warnings.tryPass(channel, clock.get().elapsedNanos()).isPresent()) {
-        LOG.warn(
-            "cannot serve block {} of channel '{}' to a peer because the block cannot be read",
-            Long.toUnsignedString(number),
-            channel,
-            CallbackFailure.printable(unreadable));
+        warn(channel, number, unreadable);
       }
       return Optional.empty();
+    }
+  }
+
+  private static void warn(ChannelId channel, long number, Throwable failure) {
+    if (failure instanceof BlockLogReadException known) {
+      LOG.warn(
+          "cannot serve block {} of channel '{}' to a peer because the block cannot be read ({}):"
+              + " check the disk; {}",
+          Long.toUnsignedString(number),
+          channel,
+          known.getMessage(),
+          known.repair());
+    } else {
+      LOG.warn(
+          "cannot serve block {} of channel '{}' to a peer because the block cannot be read",
+          Long.toUnsignedString(number),
+          channel,
+          CallbackFailure.printable(failure));
     }
   }
 }

@@ -33,6 +33,11 @@ public final class BlockLogDirectory implements LedgerStore {
   /** The file name suffix of the block logs. */
   public static final String SUFFIX = ".blocks";
 
+  /** At the next start, a {@link GaplessLedger} keeps only the blocks before the damage. */
+  private static final String REPAIR =
+      "if a peer or orderer has this block and all later blocks, restart the node, which then"
+          + " fetches them again; otherwise, stop the node and replace the log with an intact copy";
+
   private final Path directory;
   private final CryptoAdapter crypto;
   private final BlockFormat format;
@@ -56,7 +61,7 @@ public final class BlockLogDirectory implements LedgerStore {
     }
     Path file = fileOf(channel);
     return new BlockLogOrigin("hearsay.ledger", file, channel, crypto, format)
-        .open(configures -> new GaplessLedger(file, channel.block(), format, configures));
+        .open(REPAIR, configures -> new GaplessLedger(file, channel.block(), format, configures));
   }
 
   @Override

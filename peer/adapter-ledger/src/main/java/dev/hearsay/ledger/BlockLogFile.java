@@ -23,6 +23,9 @@ import java.nio.file.Path;
 public record BlockLogFile(Path file, String option, CryptoAdapter crypto, BlockFormat format)
     implements LedgerStore {
 
+  /** A restart alone would fail, because a file that the user specifies is never replaced. */
+  private static final String REPAIR = "stop the node and replace the log with an intact copy";
+
   /**
    * Deletes a closed block log together with its backfilled blocks.
    *
@@ -37,6 +40,6 @@ public record BlockLogFile(Path file, String option, CryptoAdapter crypto, Block
   @Override
   public Ledger open(JoinBlock channel) {
     BlockLogOrigin origin = new BlockLogOrigin(option, file, channel, crypto, format);
-    return origin.open(configures -> BlockLog.openLedger(file, origin.next(), configures));
+    return origin.open(REPAIR, configures -> BlockLog.openLedger(file, origin.next(), configures));
   }
 }

@@ -75,11 +75,12 @@ final class BlockLogOrigin {
   /**
    * Opens the log together with its backfilled history, and checks both.
    *
+   * @param repair what the operator should do if a block in the open log cannot be read
    * @param log a function that opens the log. Its argument is the predicate that {@link
    *     BlockLog#openLedger} needs in order to recognize configuration blocks
    * @throws SetupException if the log is unusable, or belongs to another channel or network
    */
-  Ledger open(Function<BiPredicate<Ledger, Bytes>, Ledger> log) {
+  Ledger open(String repair, Function<BiPredicate<Ledger, Bytes>, Ledger> log) {
     StoredBlocks blocks = new StoredBlocks(format);
     try {
       Ledger ledger =
@@ -89,7 +90,7 @@ final class BlockLogOrigin {
           });
       try {
         check(ledger);
-        return withHistory(ledger);
+        return withHistory(ledger, repair);
       } catch (Throwable unusable) {
         Closer.closeAfter(unusable, ledger);
         throw unusable;
@@ -99,11 +100,11 @@ final class BlockLogOrigin {
     }
   }
 
-  private Ledger withHistory(Ledger log) {
+  private Ledger withHistory(Ledger log, String repair) {
     long first = log.first();
     Predicate<Bytes> precedesLog = block -> precedes(linkOf(block).hash(), log, first);
     return new LedgerWithHistory(
-        name(), log, new HistoryLog(blockLog, first, precedesLog, DiskReserve.DEFAULT));
+        name(), repair, log, new HistoryLog(blockLog, first, precedesLog, DiskReserve.DEFAULT));
   }
 
   /** Returns whether the block with this hash precedes the first block of a log. */

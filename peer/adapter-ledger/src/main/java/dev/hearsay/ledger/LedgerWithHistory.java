@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.ledger;
 
+import dev.hearsay.application.base.BlockLogReadException;
 import dev.hearsay.application.commit.AppendedBlocks;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BackfillableLedger;
+import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.Ledger;
+import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -19,7 +22,12 @@ final class LedgerWithHistory implements BackfillableLedger, AppendedBlocks {
 
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
+  /** The next start discards a damaged history, wherever the block log is. */
+  private static final String HISTORY_REPAIR =
+      "if a peer or orderer has the old blocks, restart the node, which then backfills them again";
+
   private final String name;
+  private final String repair;
   private final Ledger recent;
   private final HistoryLog history;
 
@@ -30,9 +38,11 @@ final class LedgerWithHistory implements BackfillableLedger, AppendedBlocks {
    * Combines two open logs.
    *
    * @param name describes the block log in messages for the operator
+   * @param repair what the operator should do if a block in {@code recent} cannot be read
    */
-  LedgerWithHistory(String name, Ledger recent, HistoryLog history) {
+  LedgerWithHistory(String name, String repair, Ledger recent, HistoryLog history) {
     this.name = name;
+    this.repair = repair;
     this.recent = recent;
     this.history = history;
   }
@@ -71,7 +81,15 @@ final class LedgerWithHistory implements BackfillableLedger, AppendedBlocks {
 
   @Override
   public Optional<Bytes> read(long number) {
-    return recent.read(number).or(() -> history.read(number));
+    return read(recent, number, repair).or(() -> read(history::read, number, HISTORY_REPAIR));
+  }
+
+  private static Optional<Bytes> read(BlockReader log, long number, String repair) {
+    try {
+      return log.read(number);
+    } catch (UncheckedIOException failure) {
+      throw new BlockLogReadException(failure, repair);
+    }
   }
 
   @Override

@@ -5,6 +5,7 @@ package dev.hearsay.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.application.base.BlockLogReadException;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.CommitPorts;
 import dev.hearsay.application.commit.Committer;
@@ -13,6 +14,7 @@ import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.wire.config.FabricBlockFormat;
@@ -20,6 +22,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +102,64 @@ class BlockLogDirectoryTest {
           .isEqualTo(new Committer.Position(1, genesis.headline().hash(), 0));
     }
     assertThat(aside()).hasBinaryContent(bytes);
+  }
+
+  @Test
+  void damagedOldBlockAdvisesARestartWhichResumesBeforeThatBlock() throws IOException {
+    damage(storeOrdinaryBlocks().get(2));
+
+    try (Committer ledger = open()) {
+      assertThatThrownBy(() -> ledger.verified().read(3))
+          .isInstanceOfSatisfying(
+              BlockLogReadException.class,
+              failure -> assertThat(failure.repair()).contains("restart", "otherwise", "copy"))
+          .hasMessageContainingAll(log.toString(), "damaged at byte");
+    }
+
+    try (Committer restarted = open()) {
+      assertThat(restarted.position().height()).isEqualTo(3);
+    }
+  }
+
+  @Test
+  void damagedOldBlockInASpecifiedLogAdvisesACopyBecauseARestartFails() throws IOException {
+    Bytes block = storeOrdinaryBlocks().get(2);
+    byte[] copy = Files.readAllBytes(log);
+    damage(block);
+    BlockLogFile store = new BlockLogFile(log, "--block-log", crypto, new FabricBlockFormat());
+
+    try (Ledger ledger = store.open(genesis)) {
+      assertThatThrownBy(() -> ledger.read(3))
+          .isInstanceOfSatisfying(
+              BlockLogReadException.class,
+              failure -> assertThat(failure.repair()).contains("copy").doesNotContain("restart"));
+    }
+    assertThatThrownBy(() -> store.open(genesis)).hasMessageContaining("damaged at byte");
+
+    Files.write(log, copy);
+    try (Ledger repaired = store.open(genesis)) {
+      assertThat(repaired.read(3)).contains(block);
+    }
+  }
+
+  /** Replaces the log with one that has blocks 0 to 5, and returns blocks 1 to 5. */
+  private List<Bytes> storeOrdinaryBlocks() {
+    BlockLog.delete(log);
+    BlockMaker orderer =
+        network.blockMaker(ChannelId.of("mychannel")).after(0, genesis.headline().hash(), 0);
+    List<Bytes> blocks = Stream.generate(() -> orderer.next(10).serialized()).limit(5).toList();
+    try (Ledger ledger =
+        new BlockLogDirectory(folder, crypto, new FabricBlockFormat()).open(genesis)) {
+      blocks.forEach(block -> ledger.append(ledger.height(), block, false));
+      ledger.force();
+    }
+    return blocks;
+  }
+
+  private void damage(Bytes block) throws IOException {
+    byte[] bytes = Files.readAllBytes(log);
+    bytes[text(bytes).indexOf(text(block.toArray())) + 5] ^= 1;
+    Files.write(log, bytes);
   }
 
   private static String text(byte[] bytes) {

@@ -4,6 +4,7 @@ package dev.hearsay.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.application.base.BlockLogReadException;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BackfillableLedger;
@@ -65,7 +66,10 @@ final class LedgerWithHistoryTest extends BackfillableLedgerContract {
         BlockLog.openLedger(log(), 0, (ledger, block) -> configuration.equals(Optional.of(block)));
     DiskReserve reserve = ignored -> DiskReserve.require(isDiskLow ? 1 : 100, 100);
     return new LedgerWithHistory(
-        "blocks", recent, new HistoryLog(log(), recent.first(), ignored -> precedesLog, reserve));
+        "blocks",
+        "use a copy",
+        recent,
+        new HistoryLog(log(), recent.first(), ignored -> precedesLog, reserve));
   }
 
   /** Stores block 10, and backfills blocks 9 to 5. */
@@ -119,6 +123,23 @@ final class LedgerWithHistoryTest extends BackfillableLedgerContract {
 
     assertStartsOver();
     assertThat(directory.resolve("blocks.history.old-1")).hasContent("something else");
+  }
+
+  @Test
+  void damagedBackfilledBlockAdvisesARestartWhichBackfillsAgain() throws IOException {
+    backfillHalfway();
+    byte[] bytes = Files.readAllBytes(history());
+    bytes[bytes.length / 2] ^= 1;
+    Files.write(history(), bytes);
+
+    try (BackfillableLedger ledger = open()) {
+      assertThatThrownBy(() -> ledger.read(7))
+          .isInstanceOfSatisfying(
+              BlockLogReadException.class,
+              failure -> assertThat(failure.repair()).contains("restart", "backfills"));
+    }
+
+    assertStartsOver();
   }
 
   @Test

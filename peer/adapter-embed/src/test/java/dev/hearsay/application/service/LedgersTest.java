@@ -3,12 +3,15 @@ package dev.hearsay.application.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.application.base.BlockLogReadException;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.Metric;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.fixtures.LogCapture;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,6 +56,31 @@ class LedgersTest {
 
     assertThat(reports.received)
         .containsExactly("UNREADABLE_BLOCKS one 1", "UNREADABLE_BLOCKS one 1");
+  }
+
+  @Test
+  void repairIsAdvisedForABlockLogButNotForTheLedgerOfAnApplication() {
+    UncheckedIOException failure = new UncheckedIOException("bad sector", new IOException());
+    ledgers.put(
+        ChannelId.of("file"),
+        number -> {
+          throw new BlockLogReadException(failure, "restart the node");
+        });
+    ledgers.put(
+        ChannelId.of("database"),
+        number -> {
+          throw failure;
+        });
+
+    try (LogCapture log = new LogCapture(Ledgers.class.getName())) {
+      assertThat(ledgers.of(ChannelId.of("file")).read(7)).isEmpty();
+      assertThat(ledgers.of(ChannelId.of("database")).read(7)).isEmpty();
+
+      assertThat(log.lines())
+          .satisfiesExactly(
+              line -> assertThat(line).endsWith("(bad sector): check the disk; restart the node"),
+              line -> assertThat(line).contains("'database'").doesNotContain("disk", "restart"));
+    }
   }
 
   @Test
