@@ -58,6 +58,7 @@ public final class CatchUp implements FetchTarget {
   private static final Bytes PROBE = Bytes.utf8("hearsay: is this node a reader?");
 
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
+  private static final int MAX_NAMED_PEERS = 3;
 
   /**
    * The states of a ledger that lacks its next block, by the time since that block last made
@@ -238,7 +239,8 @@ public final class CatchUp implements FetchTarget {
         return "its source has a different chain, so check whether the channel was restored or"
             + " re-created, or has two publishers";
       }
-      return "if no peer or orderer has it, or this node cannot verify it, pass a newer"
+      return peerLogAdvice()
+          + "if no peer or orderer has it, or this node cannot verify it, pass a newer"
           + " configuration block to 'hearsay channel join' or, in an application, to"
           + " NodeBuilder.channel; if the log reports an oversized message, increase the heap";
     }
@@ -253,6 +255,24 @@ public final class CatchUp implements FetchTarget {
         + (hasLateStart
             ? "; if that source is gone for good, restart the node"
             : "; to start at the join block instead, stop the node and move the block log aside");
+  }
+
+  /**
+   * Points to the peers whose height includes the next block. A peer that cannot read a block
+   * answers as if it lacked the block, so only its own log shows the difference.
+   */
+  private String peerLogAdvice() {
+    List<String> peers =
+        sources.peersAbove(height).stream().map(PeerSource::nameOf).sorted().toList();
+    if (peers.isEmpty()) {
+      return "";
+    }
+    int named = Math.min(peers.size(), MAX_NAMED_PEERS);
+    return "first check the log of %s%s for 'cannot serve block', because %s a greater height; "
+        .formatted(
+            String.join(", ", peers.subList(0, named)),
+            named < peers.size() ? " and " + (peers.size() - named) + " more" : "",
+            peers.size() == 1 ? "that peer reports" : "those peers report");
   }
 
   private void inspected(long number, Reply reply) {

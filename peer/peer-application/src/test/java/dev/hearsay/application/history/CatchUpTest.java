@@ -9,6 +9,7 @@ import dev.hearsay.application.testing.Chain;
 import dev.hearsay.application.testing.ChannelFixture;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,11 +138,31 @@ class CatchUpTest extends ChannelFixture {
     loop.advance(29);
     assertThat(channel.waiting()).isEmpty();
     loop.advance(1);
-    assertThat(channel.waiting()).contains("block 1 ", "'hearsay channel join'");
+    assertThat(channel.waiting())
+        .contains("block 1 ", "'hearsay channel join'")
+        .doesNotContain("first check");
 
     deliver(CHAIN, 1);
     loop.advance(2);
     assertThat(channel.waiting()).isEmpty();
+  }
+
+  @Test
+  void stalledChannelFirstPointsToThePeersThatReportTheBlock() {
+    gossip.peer("behind", 0, 1, CHAIN::block);
+    gossip.peer("damaged", 2, 4, CHAIN::block);
+    ChannelLifecycle channel = join(CHAIN, 0);
+
+    loop.advance(40);
+    assertThat(channel.waiting())
+        .containsSubsequence("block 1 ", "first check the log of peer damaged", "channel join")
+        .doesNotContain("behind");
+
+    for (String name : List.of("e", "f", "g", "h")) {
+      gossip.peer(name, 2, 4, CHAIN::block);
+    }
+    loop.advance(2);
+    assertThat(channel.waiting()).contains("peer f", "and 2 more").doesNotContain("peer g");
   }
 
   @Test
