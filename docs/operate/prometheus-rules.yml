@@ -36,6 +36,15 @@ groups:
           summary: "{{ $labels.instance }} has vanished from the targets of {{ $labels.job }}"
           runbook: docs/howto/operate.md#hearsaynodegone
 
+      - alert: HearsayCrashLoop
+        # Every start resets the "for" of the other alerts. One successful scrape is enough to count a start, and a node
+        # that is hardly ever scraped fires HearsayNodeDown. Renewing a certificate does not change the start time.
+        expr: changes(gossip_start_time_seconds[30m]) > 3
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has restarted at least {{ $value }} times in 30 minutes"
+          runbook: docs/howto/operate.md#hearsaycrashloop
+
       - alert: HearsayChannelStalled
         expr: gossip_channel_stalled == 1
         for: 5m

@@ -445,3 +445,23 @@ tests:
           - {labels: '{alertname="HearsayIdentityUsedTwice", severity="critical"}', value: 1}
           - {labels: '{alertname="HearsayCannotSign", severity="critical"}', value: 1}
           - {labels: '{alertname="HearsayMessagesDropped", severity="warning"}', value: 1}
+
+  - name: 24 crashes in half an hour are a crash loop, even if 19 of 20 scrapes fail, but planned restarts are not
+    interval: 15s
+    input_series:
+      - series: 'gossip_start_time_seconds{job="a", instance="crashing"}'
+        values: >-
+          0x4 75x4 150x4 225x4 300x4 375x4 450x4 525x4 600x4 675x4 750x4 825x4
+          900x4 975x4 1050x4 1125x4 1200x4 1275x4 1350x4 1425x4 1500x4 1575x4 1650x4 1725x4
+      - series: 'gossip_start_time_seconds{job="a", instance="rarely-scraped"}'
+        values: '0 stale _x18 300 stale _x18 600 stale _x18 900 stale _x18 1200 stale _x18 1500 stale _x18'
+      - {series: 'gossip_start_time_seconds{job="a", instance="restarted"}', values: '0x40 stale _x3 660x200'}
+      - {series: 'gossip_start_time_seconds{job="a", instance="upgraded-reverted-upgraded"}', values: '0x20 stale 320x20 stale 650x20 stale 980x200'}
+      - {series: 'gossip_start_time_seconds{job="a", instance="renewed"}', values: '0x240'}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (count_over_time(ALERTS{alertstate="firing"}[1h]))
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="HearsayCrashLoop", instance="crashing"}', value: 1}
+          - {labels: '{alertname="HearsayCrashLoop", instance="rarely-scraped"}', value: 1}
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 1h}
