@@ -154,6 +154,17 @@ groups:
           summary: "{{ $labels.instance }} is lagging behind on channel {{ $labels.channel }}, at height {{ $value }}"
           runbook: docs/howto/operate.md#hearsayledgerbehind
 
+      - alert: HearsayUnreadableBlocks
+        # A peer that needs a block asks again within two minutes, whereas a database timeout is counted only once.
+        expr: >-
+          increase(gossip_state_unreadable_blocks_total[3m]) > 0
+          or irate(gossip_state_unreadable_blocks_total[10m]) > 0 and gossip_state_unreadable_blocks_total
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot read blocks of channel {{ $labels.channel }} that its peers request"
+          runbook: docs/howto/operate.md#hearsayunreadableblocks
+
       - alert: HearsayNoOrderer
         # A node stays connected to a working orderer, so repeated failures mean that it has not found one.
         # A lagging orderer counts as connected until the node leaves it, so only arriving blocks clear that cause.

@@ -465,3 +465,31 @@ tests:
           - {labels: '{alertname="HearsayCrashLoop", instance="crashing"}', value: 1}
           - {labels: '{alertname="HearsayCrashLoop", instance="rarely-scraped"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 1h}
+
+  - name: failed reads fire an alert only while they recur
+    interval: 15s
+    input_series:
+      - {series: 'gossip_state_unreadable_blocks_total{job="a", instance="damaged", channel="c"}', values: '0x20 1+1x59 60x40'}
+      - {series: 'gossip_state_unreadable_blocks_total{job="a", instance="one-timeout", channel="c"}', values: '0x20 1x100'}
+      - {series: 'gossip_state_unreadable_blocks_total{job="a", instance="backfilled", channel="c"}', values: '0x20 1x8 2x8 3x8 4x8 5x8 6x60'}
+      - {series: 'gossip_state_unreadable_blocks_total{job="a", instance="brief-outage", channel="c"}', values: '0x20 5+5x3 20x100'}
+      - {series: 'gossip_state_unreadable_blocks_total{job="a", instance="rare-timeouts", channel="c"}', values: '0x20 1x20 2x20 3x20 4x40'}
+    promql_expr_test:
+      - expr: count by (alertname, instance, channel, severity) (count_over_time(ALERTS{alertstate="firing"}[1h]))
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="HearsayUnreadableBlocks", instance="damaged", channel="c", severity="warning"}', value: 1}
+          - {labels: '{alertname="HearsayUnreadableBlocks", instance="backfilled", channel="c", severity="warning"}', value: 1}
+      - {expr: 'count(ALERTS{alertstate="firing"})', eval_time: 16m, exp_samples: [{labels: '{}', value: 2}]}
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 24m}
+
+  - name: with scrapes every 2m, failed reads fire an alert only if they recur
+    interval: 2m
+    input_series:
+      - {series: 'gossip_state_unreadable_blocks_total{job="a", instance="damaged", channel="c"}', values: '0x2 10+10x15'}
+      - {series: 'gossip_state_unreadable_blocks_total{job="a", instance="one-timeout", channel="c"}', values: '0x2 1x15'}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (count_over_time(ALERTS{alertstate="firing"}[1h]))
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="HearsayUnreadableBlocks", instance="damaged"}', value: 1}
