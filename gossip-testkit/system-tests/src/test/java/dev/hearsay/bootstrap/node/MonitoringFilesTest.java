@@ -4,7 +4,6 @@ package dev.hearsay.bootstrap.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hearsay.application.log.EventLog;
@@ -13,16 +12,16 @@ import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
 import dev.hearsay.bootstrap.node.PromQuery.Selector;
 import dev.hearsay.cli.node.NodeOptions;
+import dev.hearsay.domain.delivery.Stall;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.fixtures.LogCapture;
-import dev.hearsay.fixtures.process.ChildProcess;
 import dev.hearsay.grpc.TestOrderer;
 import dev.hearsay.ledger.ChannelFile;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +34,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -57,8 +59,6 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 @Tag("slow")
 class MonitoringFilesTest {
   private static final Path FOLDER = Repository.file("docs/operate");
-  private static final String RULES = "prometheus-rules.yml";
-  private static final String RULES_TEST = "prometheus-rules-test.yml";
 
   /**
    * Prometheus itself knows whether it could scrape a target, and adds labels to all series, the
@@ -72,6 +72,7 @@ class MonitoringFilesTest {
   private static final Pattern LABEL_IN_LEGEND = Pattern.compile("\\{\\{(\\w+)}}");
   private static final Pattern LABEL_IN_SUMMARY = Pattern.compile("\\$labels\\.(\\w+)");
   private static final Pattern LABEL_VALUES = Pattern.compile("label_values\\((.+), (\\w+)\\)");
+  private static final Pattern PANEL_IN_TEST = Pattern.compile("expr: panel\\((.+)\\)");
   private static final Pattern DROPPED =
       Pattern.compile("regex: \"(gossip_[^\"]+)\", action: drop");
 
@@ -129,7 +130,7 @@ class MonitoringFilesTest {
         .matchers()
         .forEach((label, pattern) -> {
           if (!pattern.contains("$") && !TARGET_LABELS.contains(label)) {
-            assertThat(metrics.valuesOf(selector.metric(), label)).contains(pattern.split("\\|"));
+            assertThat(valuesOf(selector.metric(), label)).contains(pattern.split("\\|"));
           }
         });
     labels.addAll(TARGET_LABELS);
@@ -138,6 +139,13 @@ class MonitoringFilesTest {
       labels.add("le");
     }
     return labels;
+  }
+
+  /** A node exposes only its current causes of stalls. {@link StalledChannelTest} sees them all. */
+  private Set<String> valuesOf(String metric, String label) {
+    return metric.equals("gossip_channel_stalled") && label.equals("cause")
+        ? Stream.of(Stall.Cause.values()).map(Enum::name).collect(Collectors.toSet())
+        : metrics.valuesOf(metric, label);
   }
 
   static Stream<Arguments> queries() throws IOException {
@@ -197,24 +205,72 @@ class MonitoringFilesTest {
 
   @Test
   void prometheusAcceptsTheRulesAndRaisesTheAlerts(@TempDir Path folder) throws Exception {
-    assumeTrue(
-        Stream.of(System.getenv("PATH").split(File.pathSeparator))
-            .anyMatch(path -> Files.isExecutable(Path.of(path, "promtool"))),
-        "there is no promtool on the PATH; the Debian package prometheus has it");
-    Files.copy(FOLDER.resolve(RULES), folder.resolve(RULES));
-    try (InputStream test = getClass().getResourceAsStream(RULES_TEST)) {
-      Files.copy(Objects.requireNonNull(test), folder.resolve(RULES_TEST));
-    }
+    Promtool promtool = new Promtool(folder);
 
-    assertPromtool(folder, "check", "rules", RULES);
-    assertPromtool(folder, "test", "rules", RULES_TEST);
-  }
-
-  private static void assertPromtool(Path folder, String... arguments) {
-    ChildProcess.of("promtool").arguments(arguments).directory(folder).run().expectSuccess();
+    promtool.checkRules();
+    promtool.test(resource("prometheus-rules-test.yml"));
   }
 
   // ---- dashboard
+
+  @Test
+  void panelsShowTheNodeThatHasTheProblem(@TempDir Path folder) throws IOException {
+    Map<String, Map<?, ?>> panels = panelsByTitle();
+    String tests =
+        PANEL_IN_TEST
+            .matcher(resource("dashboard-test.yml"))
+            .replaceAll(title -> {
+              assertThat(panels).containsKey(title.group(1));
+              String query = queryOf(Objects.requireNonNull(panels.get(title.group(1))));
+              return Matcher.quoteReplacement("expr: '" + query + "'");
+            });
+
+    new Promtool(folder).test(tests);
+  }
+
+  @Test
+  void prometheusAcceptsTheQueriesOfEveryPanel(@TempDir Path folder) throws IOException {
+    String queries =
+        panelsByTitle().values().stream()
+            .map(panel -> "{expr: '" + queryOf(panel) + "'}")
+            .collect(Collectors.joining(", "));
+
+    new Promtool(folder).test("tests: [{interval: 1m, promql_expr_test: [" + queries + "]}]");
+  }
+
+  /** Returns the union of a panel's queries, with all jobs, nodes and channels selected. */
+  private static String queryOf(Map<?, ?> panel) {
+    return maps(panel, "targets").stream()
+        .map(target -> "(" + text(target, "expr") + ")")
+        .collect(Collectors.joining(" or "))
+        .replace("$__rate_interval", "1m")
+        .replaceAll(VARIABLE.pattern(), ".*");
+  }
+
+  @Test
+  void stalledChannelsAndNodesThatAreDownComeFirst() throws IOException {
+    assertThat(maps(dashboard(), "panels"))
+        .filteredOn(panel -> value(map(panel, "gridPos"), "y").equals(0))
+        .extracting(panel -> text(panel, "title"))
+        .containsExactly("Stalled channels", "Nodes down");
+  }
+
+  /** Grafana's unit {@code short} shows both 1,040 and 1,460 as "1 K". */
+  @ParameterizedTest
+  @ValueSource(strings = {"Ledger height", "Ledger lag"})
+  void numbersOfBlocksAreNotAbbreviated(String title) throws IOException {
+    Map<?, ?> panel = Objects.requireNonNull(panelsByTitle().get(title));
+
+    assertThat(text(map(map(panel, "fieldConfig"), "defaults"), "unit")).isEqualTo("none");
+  }
+
+  @Test
+  void legendNamesTheNodeIfTheQueryGroupsByIt() throws IOException {
+    assertThat(maps(dashboard(), "panels").stream().flatMap(p -> maps(p, "targets").stream()))
+        .filteredOn(target -> text(target, "expr").matches("\\w+ by \\([^)]*instance.*"))
+        .isNotEmpty()
+        .allSatisfy(target -> assertThat(text(target, "legendFormat")).contains("{{instance}}"));
+  }
 
   @Test
   void everyPanelHasAUniqueIdAndADescription() throws IOException {
@@ -270,7 +326,7 @@ class MonitoringFilesTest {
   private static List<Map<?, ?>> rules() throws IOException {
     Object content =
         new Load(LoadSettings.builder().build())
-            .loadFromString(Files.readString(FOLDER.resolve(RULES)));
+            .loadFromString(Files.readString(FOLDER.resolve(Promtool.RULES)));
     return maps((Map<?, ?>) content, "groups").stream()
         .flatMap(group -> maps(group, "rules").stream())
         .toList();
@@ -278,6 +334,17 @@ class MonitoringFilesTest {
 
   private static Map<?, ?> dashboard() throws IOException {
     return JSON.std.mapFrom(Files.readString(FOLDER.resolve("grafana-dashboard.json")));
+  }
+
+  private static Map<String, Map<?, ?>> panelsByTitle() throws IOException {
+    return maps(dashboard(), "panels").stream()
+        .collect(Collectors.toMap(panel -> text(panel, "title"), panel -> panel));
+  }
+
+  private static String resource(String name) throws IOException {
+    try (InputStream content = MonitoringFilesTest.class.getResourceAsStream(name)) {
+      return new String(Objects.requireNonNull(content).readAllBytes(), StandardCharsets.UTF_8);
+    }
   }
 
   private static List<Map<?, ?>> variables(String type) throws IOException {
