@@ -88,6 +88,18 @@ final class ScrapedMetrics {
     return series(metric).values().stream().mapToDouble(Double::doubleValue).sum();
   }
 
+  /** Returns all values by series, in the notation of PromQL and with a target's labels added. */
+  Map<String, Double> samples(String targetLabels) {
+    Map<String, Double> samples = new LinkedHashMap<>();
+    metrics.forEach((metric, series) ->
+        series.forEach((labels, value) -> {
+          StringBuilder name = new StringBuilder(metric + "{" + targetLabels);
+          labels.forEach((label, text) -> name.append(", %s=\"%s\"".formatted(label, text)));
+          samples.put(name + "}", value);
+        }));
+    return samples;
+  }
+
   private Map<Map<String, String>, Double> series(String metric) {
     Map<Map<String, String>, Double> series = metrics.get(metric);
     if (series == null) {
