@@ -390,12 +390,13 @@ public final class BlockStream {
     }
     source = null;
     long bytes = ended.progress.incompleteBytes();
-    if (cause != DeliveryEnd.CONNECTION_LOST) {
+    boolean isBreak = cause == DeliveryEnd.CONNECTION_LOST && bytes > 0;
+    if (!isBreak) {
       brokenBlock.unavailable(ended.orderer.endpoint());
-    } else if (bytes > 0) {
-      brokenBlock.brokeOff(ended.next, ended.orderer.endpoint(), bytes);
     }
-    if (keepsBreaking(ended)) {
+    if (isBreak
+        && needsNext(ended)
+        && brokenBlock.brokeOff(ended.next, ended.orderer.endpoint(), bytes)) {
       suspicion.cancelRequests();
       String advice =
           "block %s keeps breaking off, this time after %s KB; check whether a proxy or firewall limits the size or lifetime of connections (%s)"
@@ -415,10 +416,14 @@ public final class BlockStream {
     proceed(now);
   }
 
+  private boolean needsNext(Source from) {
+    return !isBelow(from.next, owner.height());
+  }
+
   /** Returns whether the ledger needs a block that this orderer has repeatedly failed to finish. */
   private boolean keepsBreaking(Source from) {
-    return !isBelow(from.next, owner.height())
-        && brokenBlock.keepsBreaking(
+    return needsNext(from)
+        && brokenBlock.isLikelyToBreak(
             from.next, from.orderer.endpoint(), from.progress.incompleteBytes());
   }
 

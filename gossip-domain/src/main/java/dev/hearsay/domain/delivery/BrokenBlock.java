@@ -13,41 +13,53 @@ import java.util.Map;
  */
 final class BrokenBlock {
 
-  /** The most bytes that were reported before a break, by orderer. */
-  private final Map<Endpoint, Long> farthestBreaks = new HashMap<>();
+  /** The breaks of one orderer, and the most bytes that were reported before one of them. */
+  private record Breaks(long count, long farthest) {
+    Breaks plus(Breaks more) {
+      return new Breaks(count + more.count, Math.max(farthest, more.farthest));
+    }
+  }
 
+  private final Map<Endpoint, Breaks> breaks = new HashMap<>();
   private long number;
-  private long breaks;
 
-  /** Records that a download broke off. A break in another block starts a new count. */
-  void brokeOff(long block, Endpoint orderer, long bytes) {
+  /**
+   * Records that a download broke off. A break in another block starts a new count.
+   *
+   * @return whether the block has broken off before
+   */
+  boolean brokeOff(long block, Endpoint orderer, long bytes) {
     if (block != number) {
       number = block;
-      breaks = 0;
-      farthestBreaks.clear();
+      breaks.clear();
     }
-    breaks++;
-    farthestBreaks.merge(orderer, bytes, Math::max);
+    breaks.merge(orderer, new Breaks(1, bytes), Breaks::plus);
+    return count() > 1;
   }
 
   /**
    * Records that an orderer is unavailable, for example because it is restarting. That explains its
-   * breaks, so there is no reason to doubt its next download.
+   * breaks, so they no longer count.
    */
   void unavailable(Endpoint orderer) {
-    farthestBreaks.remove(orderer);
+    breaks.remove(orderer);
   }
 
   /**
-   * Returns whether a block has broken off more than once, and a download from the given orderer
-   * has not passed that orderer's farthest break. A break can be up to one {@linkplain
-   * Progress#STEP_BYTES step} beyond the last progress report.
+   * Returns whether a download is expected to break off too, because it has not passed its
+   * orderer's farthest break. Two breaks are not enough evidence, since a load balancer hides the
+   * restarts of its orderers. A break can be up to one {@linkplain Progress#STEP_BYTES step} beyond
+   * the last progress report.
    */
-  boolean keepsBreaking(long block, Endpoint orderer, long bytes) {
-    Long farthest = farthestBreaks.get(orderer);
+  boolean isLikelyToBreak(long block, Endpoint orderer, long bytes) {
+    Breaks earlier = breaks.get(orderer);
     return block == number
-        && breaks > 1
-        && farthest != null
-        && bytes < farthest + Progress.STEP_BYTES;
+        && count() > 2
+        && earlier != null
+        && bytes < earlier.farthest() + Progress.STEP_BYTES;
+  }
+
+  private long count() {
+    return breaks.values().stream().mapToLong(Breaks::count).sum();
   }
 }

@@ -6,6 +6,7 @@ import static dev.hearsay.domain.port.DeliveryEnd.CONNECTION_LOST;
 import static dev.hearsay.domain.port.DeliveryEnd.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.time.Progress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a leader reports when its connection is lost in the middle of a block. */
@@ -136,7 +138,7 @@ class BrokenBlockTest {
         leader.end(UNREACHABLE);
       } else {
         int seconds = breakAfter(leader, 10);
-        healthy += i < 5 ? 0 : seconds;
+        healthy += i < 8 ? 0 : seconds;
       }
     }
 
@@ -162,6 +164,7 @@ class BrokenBlockTest {
     DeliveryFixture leader = leader(1);
     breakAfter(leader, 20);
     breakAfter(leader, 10);
+    breakAfter(leader, 10);
 
     assertThat(download(leader, 20)).isZero();
     assertThat(download(leader, 5)).isEqualTo(5);
@@ -170,6 +173,7 @@ class BrokenBlockTest {
   @Test
   void failureEndsWhenAPeerSuppliesTheBlock() {
     DeliveryFixture leader = leader(1);
+    breakAfter(leader, 20);
     breakAfter(leader, 20);
     breakAfter(leader, 20);
     assertThat(download(leader, 10)).isZero();
@@ -187,5 +191,31 @@ class BrokenBlockTest {
     restartAfter(leader, second);
 
     assertThat(download(leader, 100)).isGreaterThanOrEqualTo(100 - SECONDS_TO_REACH);
+  }
+
+  @ParameterizedTest
+  @MethodSource("breaks")
+  void twoRestartsBehindALoadBalancerAreNoLastingFailure(int orderers, int first, int second) {
+    DeliveryFixture leader = leader(orderers);
+    breakAfter(leader, first);
+    breakAfter(leader, second);
+
+    assertThat(download(leader, 100)).isGreaterThanOrEqualTo(100 - SECONDS_TO_REACH);
+  }
+
+  /** A proxy may accept connections while its orderer is down, and then close them. */
+  @ParameterizedTest
+  @EnumSource(names = {"UNREACHABLE", "SERVICE_UNAVAILABLE", "CONNECTION_LOST"})
+  void breakAfterAnOutageInheritsNoBackoffAndBlamesNoProxy(DeliveryEnd outage) {
+    DeliveryFixture leader = leader(1);
+    breakAfter(leader, 30);
+    leader.failFor(Duration.ofSeconds(10), outage);
+    download(leader, 30);
+    int requests = leader.requests.size();
+
+    leader.end(CONNECTION_LOST);
+
+    assertThat(leader.requests).hasSize(requests + 1);
+    assertThat(leader.stream.view().problem()).isEmpty();
   }
 }
