@@ -37,7 +37,7 @@ class StalledHandshakeTest {
   StalledHandshakeTest(@TempDir Path directory) throws IOException {
     TestAuthority authority = new TestAuthority(directory, "authority");
     settings = TestNodes.settings(TestNodes.tls(authority.issue("node", HOST), authority.root()));
-    silent = new ServerSocket(0, 100, InetAddress.getByName(HOST));
+    silent = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
   }
 
   @Test

@@ -124,7 +124,7 @@ class StreamTlsTest {
             authority.issue(HOST, authority),
             values -> values.openTimeout = Duration.ofMillis(200));
 
-    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getByName(HOST))) {
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       String detail;
       do { // On a slow machine, a dial can time out before it has connected.
         LinkId link = LinkId.outbound(++dials);

@@ -260,7 +260,7 @@ class DoctorCommandTest {
 
   @Test
   void blamesNoSettingIfTlsHandshakesTimeOut() throws IOException {
-    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       String address = "127.0.0.1:" + silent.getLocalPort();
       configuration()
           .with("peer.gossip.bootstrap", address)
