@@ -11,6 +11,7 @@ import dev.hearsay.application.testing.FakeGossip;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
+import dev.hearsay.domain.port.DeliveryEnd;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -221,5 +222,54 @@ class ChannelLifecycleTest extends ChannelFixture {
     loop.block(Duration.ofSeconds(30));
 
     assertThat(channel.obstacle()).contains("the block consumer or the ledger has not returned");
+  }
+
+  @Test
+  void obstacleIsTheMostImportantOfTheReasonsThatApply() {
+    ChannelLifecycle channel = join(CHAIN, 0);
+    assertThat(channel.obstacle()).contains("no peer in the channel is reachable");
+
+    gossip.peer("peer", 0, 1, CHAIN::block);
+    assertThat(channel.obstacle()).isEmpty();
+
+    await(gossip.leave());
+    assertThat(channel.obstacle()).contains("the node has left the channel");
+
+    loop.block(Duration.ofSeconds(30));
+    assertThat(channel.obstacle()).contains("the block consumer or the ledger has not returned");
+  }
+
+  @Test
+  void failureIsTheFirstObstacle() {
+    ChannelLifecycle channel = fillDisk();
+    loop.block(Duration.ofSeconds(30));
+
+    assertThat(channel.obstacle())
+        .contains("the channel has stopped: " + channel.failure().orElseThrow());
+  }
+
+  @Test
+  void missingBlockIsAnObstacle() {
+    ChannelLifecycle channel = join(CHAIN, 0);
+    gossip.peer("peer", 3, 5, CHAIN::block);
+
+    loop.advance(60);
+
+    assertThat(channel.waiting()).contains("block 1");
+    assertThat(channel.obstacle()).contains(channel.waiting());
+  }
+
+  @Test
+  void leadersObstacleQuotesItsOrdererButThePublicOutageDoesNot() {
+    leadership = Leadership.STATIC;
+    ChannelLifecycle channel = join(CHAIN, 0);
+    assertThat(channel.obstacle()).isEmpty();
+    assertThat(channel.ordererOutage()).isEqualTo("no orderer is sending blocks");
+
+    orderer.end(DeliveryEnd.FORBIDDEN);
+    loop.advance(1);
+
+    assertThat(channel.obstacle()).contains(channel.delivery().orElseThrow().problem());
+    assertThat(channel.ordererOutage()).endsWith(": FORBIDDEN");
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.history.ChannelProgress.Task;
+import dev.hearsay.application.peer.WorkMeter.Reading;
 import dev.hearsay.application.testing.Chain;
 import dev.hearsay.application.testing.ChannelFixture;
 import dev.hearsay.domain.delivery.DeliverySettings;
@@ -15,6 +16,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -341,5 +343,45 @@ class BackfillTest extends ChannelFixture {
       }
       assertThat(ledger.first()).isLessThan(end);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, upper", "4, upper", "3, lower", "1, lower"})
+  void peerThatSuppliedABlockIsBlamedEvenIfAnotherSuppliedItsNeighbors(long bad, String supplier) {
+    Chain chain = Chain.of("C.....C");
+    LongFunction<Bytes> blocks =
+        number -> number == bad ? chain.signed(bad, 99) : chain.block(number);
+    gossip.peer("upper", 4, 7, blocks);
+    join(chain, 6);
+    loop.advance(10);
+    gossip.removePeer("upper");
+    gossip.peer("lower", 0, 7, blocks);
+
+    loop.advance(60);
+
+    assertThat(gossip.rejections)
+        .first()
+        .isEqualTo(
+            new GossipEvent.Rejected(
+                Rejection.BAD_BLOCK,
+                "peer " + supplier + ":7051",
+                "backfilled block " + bad + ": wrong signature"));
+  }
+
+  @Test
+  void progressCountsTheFetchedAndTheVerifiedBlocks() {
+    gossip.peer("peer", 2, 7, CHAIN::block);
+    ChannelLifecycle channel = join(CHAIN, 6);
+
+    loop.advance(60);
+
+    assertThat(channel.backfill().remaining()).isEqualTo(2);
+    assertThat(channel.backfill().problem()).isNotEmpty();
+    assertThat(channel.progress().get(Task.BACKFILL))
+        .extracting(Reading::done, Reading::total)
+        .containsExactly(5L, 7L);
+    assertThat(channel.progress().get(Task.SIGNATURE_AUDIT))
+        .extracting(Reading::done, Reading::total)
+        .containsExactly(3L, 7L);
   }
 }

@@ -20,6 +20,7 @@ public final class MemoryLedger implements BackfillableLedger {
   public boolean implementsReplace = true;
   public LongPredicate failsToRead = number -> false;
   public int forces;
+  public int closes;
   public Runnable duringForce = () -> {};
 
   private long first;
@@ -107,5 +108,7 @@ public final class MemoryLedger implements BackfillableLedger {
   }
 
   @Override
-  public void close() {}
+  public void close() {
+    closes++;
+  }
 }
