@@ -2,15 +2,12 @@
 
 package dev.hearsay.application.history;
 
-import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import static dev.hearsay.domain.id.BlockNumbers.lower;
 
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
-import dev.hearsay.application.history.ChannelProgress.Task;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.connection.Rejections;
-import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Rejection;
@@ -20,13 +17,10 @@ import dev.hearsay.domain.port.BlockVerifier;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
-import dev.hearsay.domain.time.Now;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +47,10 @@ import org.jspecify.annotations.Nullable;
  * <p>New blocks have priority. While the ledger is behind its peers, backfilling slows down. It
  * does not stop, because the peers may be lying about their heights.
  *
+ * <p>This class decides what to fetch and what to accept. {@link LedgerStart} knows where the
+ * ledger begins, {@link AuditPacer} runs the audit, {@link BlockSuppliers} knows whom to blame, and
+ * {@link BackfillReporter} reports the progress.
+ *
  * <p>Confined to its loop, except for {@link #status}.
  */
 public final class Backfill implements FetchTarget {
@@ -67,14 +65,8 @@ public final class Backfill implements FetchTarget {
   /** How often to check for new work, such as blocks that the ledger has skipped. */
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
-  /** The limits on the local work in one step, so that the loop's thread is released regularly. */
+  /** The limit on local blocks in one step, so that the loop's thread is released regularly. */
   private static final int MAX_LOCAL_BLOCKS = 1_024;
-
-  private static final int MAX_LOCAL_BYTES = 32 << 20;
-  private static final Duration PAUSE_BETWEEN_STEPS = Duration.ofMillis(1);
-
-  /** The number of runs of unverified blocks whose supplier is remembered. */
-  private static final int MAX_SUPPLIERS = 1_000;
 
   private static final Verdict NOT_IN_CHAIN =
       new Verdict.Rejected(
@@ -86,41 +78,15 @@ public final class Backfill implements FetchTarget {
   private final VerifiedBlocks verified;
   private final SignatureAudit audit;
   private final HistoryPorts ports;
-  private final BackfillLog log;
-  private final ChannelProgress progress;
-
-  /** The supplier of each run of blocks, keyed by the run's highest number. */
-  private final TreeMap<Long, String> suppliers = new TreeMap<>(BlockNumbers.ORDER);
+  private final LedgerStart start;
+  private final AuditPacer pacer;
+  private final BlockSuppliers suppliers = new BlockSuppliers();
+  private final BackfillReporter reporter;
 
   private @Nullable BatchFetcher fetcher;
-  private BooleanSupplier mayAudit = () -> true;
-
-  /** Whether {@link #audit()} is about to run, so that it is not queued twice. */
-  private boolean isAuditScheduled;
-
-  /** The result of the last {@link #auditBatch}. Only the progress report uses it. */
-  private boolean isAuditUnfinished;
-
-  /** The number of the ledger's first block, which is also the number of missing blocks. */
-  private long first;
-
-  /** The total in progress reports: the ledger's height at the start, or after the last skip. */
-  private long total;
-
-  /** The hashes in the first block, or null if they have to be read from the ledger. */
-  private @Nullable BlockLink firstLink;
 
   /** The time when the current batch began. */
   private long batchNanos;
-
-  /**
-   * Why the ledger could not be read or written, or null. It is cleared before the next attempt: by
-   * {@link #prepare}, or by {@link #auditBatch} if there is no fetcher.
-   */
-  private @Nullable String diskProblem;
-
-  private BatchResult lastResult = BatchResult.NONE;
-  private volatile BackfillStatus status = BackfillStatus.NONE;
 
   /** Creates an instance that does nothing until {@link #start} is called. */
   public Backfill(
@@ -135,9 +101,10 @@ public final class Backfill implements FetchTarget {
     this.state = state;
     this.verified = verified;
     this.audit = new SignatureAudit(ledger, verified, format, ports);
-    this.progress = progress;
     this.ports = ports;
-    this.log = new BackfillLog(channel);
+    this.start = new LedgerStart(ledger, audit, ports.crypto());
+    this.pacer = new AuditPacer(audit, start, ports.loop(), this::startRepair, this::report);
+    this.reporter = new BackfillReporter(ledger, start, verified, audit, progress, ports);
   }
 
   /**
@@ -154,13 +121,13 @@ public final class Backfill implements FetchTarget {
         fetcher =
             new BatchFetcher(
                 this, sources.inOrder(sources::peersAbove, usesOrderers), permits, ports));
-    this.mayAudit = mayAudit;
+    pacer.configure(mayAudit, fetcher != null);
     wake();
   }
 
   /** Returns the progress. Thread-safe. */
   public BackfillStatus status() {
-    return status;
+    return reporter.status();
   }
 
   private void wake() {
@@ -174,57 +141,14 @@ public final class Backfill implements FetchTarget {
     if (fetcher != null) {
       fetcher.wake();
     }
-    startAudit();
+    pacer.wake();
   }
 
-  // ---- Verifying signatures
-
-  private void startAudit() {
-    if (!isAuditScheduled) {
-      isAuditScheduled = true;
-      ports.loop().execute(this::audit);
-    }
+  private void report() {
+    reporter.report(fetcher != null, pacer.isUnfinished());
   }
 
-  private void audit() {
-    boolean wasRepairing = isRepairing();
-    isAuditUnfinished = auditBatch();
-    // After a disk failure, wake() continues the audit at its slower pace.
-    isAuditScheduled = isAuditUnfinished && diskProblem == null;
-    if (isAuditScheduled) {
-      ports.loop().after(PAUSE_BETWEEN_STEPS, this::audit);
-    }
-    if (isRepairing() && !wasRepairing) {
-      startRepair();
-    }
-    report();
-  }
-
-  /**
-   * Audits some blocks, and returns whether it has left work behind, either at the batch's limit or
-   * at a block that cannot be read.
-   */
-  private boolean auditBatch() {
-    boolean hasMore = false;
-    try {
-      readFirst();
-      if (fetcher == null) {
-        diskProblem = null;
-      }
-      boolean isComplete = isComplete();
-      hasMore = mayAudit.getAsBoolean();
-      int bytes = 0;
-      for (int i = 0; hasMore && i < MAX_LOCAL_BLOCKS && bytes < MAX_LOCAL_BYTES; i++) {
-        int size = audit.step(first, isComplete);
-        hasMore = size > 0;
-        bytes += size;
-      }
-      audit.save();
-    } catch (UncheckedIOException failure) {
-      diskFailed(failure);
-    }
-    return hasMore;
-  }
+  // ---- Repairing
 
   private boolean isRepairing() {
     return audit.failure().isPresent();
@@ -232,8 +156,8 @@ public final class Backfill implements FetchTarget {
 
   /** Blames the supplier of the block that the audit has rejected, and fetches another copy. */
   private void startRepair() {
-    Map.Entry<Long, String> run = suppliers.ceilingEntry(audit.next());
-    String source = run == null ? "the stored history of channel " + channel : run.getValue();
+    String source =
+        suppliers.supplierOf(audit.next()).orElse("the stored history of channel " + channel);
     String detail =
         "backfilled block %s: %s"
             .formatted(Long.toUnsignedString(audit.next()), audit.failure().orElseThrow());
@@ -248,37 +172,16 @@ public final class Backfill implements FetchTarget {
   @Override
   public boolean prepare() {
     try {
-      readFirst();
-      diskProblem = null;
+      start.refresh();
+      start.setDiskProblem(null);
       useLocalBlocks();
     } catch (UncheckedIOException failure) {
-      diskFailed(failure);
+      start.diskFailed(failure);
     }
-    startAudit();
+    pacer.wake();
     report();
     batchNanos = ports.now().elapsedNanos();
     return next().isPresent();
-  }
-
-  /** Updates {@link #first} and {@link #firstLink}, which a skip or a failed write can outdate. */
-  private void readFirst() {
-    long stored = ledger.first();
-    if (stored != first || diskProblem != null) {
-      first = stored;
-      firstLink = null;
-    }
-    if (firstLink == null && !isLedgerEmpty()) {
-      firstLink = linkAt(first);
-    }
-  }
-
-  private boolean isLedgerEmpty() {
-    return first == ledger.height();
-  }
-
-  private void diskFailed(UncheckedIOException failure) {
-    String message = failure.getMessage();
-    diskProblem = message == null || message.isEmpty() ? failure.toString() : message;
   }
 
   /**
@@ -287,8 +190,8 @@ public final class Backfill implements FetchTarget {
    */
   private void useLocalBlocks() {
     boolean isStored = true;
-    for (int i = 0; i < MAX_LOCAL_BLOCKS && first != 0 && isStored; i++) {
-      long number = first - 1;
+    for (int i = 0; i < MAX_LOCAL_BLOCKS && start.first() != 0 && isStored; i++) {
+      long number = start.first() - 1;
       isStored =
           ledger
               .read(number)
@@ -300,23 +203,13 @@ public final class Backfill implements FetchTarget {
 
   private boolean useLocalBlock(long number, Bytes block) {
     BlockLink link = ports.crypto().linkOf(block);
-    boolean hasNoHashToCompare = isLedgerEmpty() || isComplete();
+    boolean hasNoHashToCompare = start.isLedgerEmpty() || start.isComplete();
     boolean isTrusted = hasNoHashToCompare || rejectionOf(number, block, link).isEmpty();
-    boolean isStored = isTrusted && store(number, block, link);
+    boolean isStored = isTrusted && start.prepend(number, block, link);
     if (isStored && number == state.joinNumber() && verified.add(number)) {
       ledger.markVerified(number);
     }
     return isStored;
-  }
-
-  /**
-   * Returns whether no source could prove an earlier block. Besides block 0, this is true of a
-   * block 1 that does not contain the hash of block 0.
-   */
-  private boolean isComplete() {
-    boolean lacksPreviousHash =
-        firstLink != null && (firstLink.hasZerosAsPrevious() || !firstLink.isKnown());
-    return first == 0 || (first == 1 && lacksPreviousHash);
   }
 
   @Override
@@ -324,7 +217,7 @@ public final class Backfill implements FetchTarget {
     if (isRepairing()) {
       return OptionalLong.of(audit.next());
     }
-    return isComplete() ? OptionalLong.empty() : OptionalLong.of(first - 1);
+    return start.isComplete() ? OptionalLong.empty() : OptionalLong.of(start.first() - 1);
   }
 
   @Override
@@ -336,13 +229,13 @@ public final class Backfill implements FetchTarget {
   @Override
   public Verdict accept(long number, Bytes block, String source) {
     try {
-      if (isLedgerEmpty()) {
+      if (start.isLedgerEmpty()) {
         return new Verdict.Dropped(); // There is no block to check against yet.
       }
       BlockLink link = ports.crypto().linkOf(block);
       return isRepairing() ? replace(number, block, link) : prepend(number, block, link, source);
     } catch (UncheckedIOException failure) {
-      diskFailed(failure);
+      start.diskFailed(failure);
       return new Verdict.Dropped();
     }
   }
@@ -352,21 +245,11 @@ public final class Backfill implements FetchTarget {
     if (rejection.isPresent()) {
       return rejection.get();
     }
-    if (!store(number, block, link)) {
+    if (!start.prepend(number, block, link)) {
       return new Verdict.Dropped();
     }
-    rememberSupplier(number, source);
+    suppliers.supplied(number, source);
     return new Verdict.Stored();
-  }
-
-  private void rememberSupplier(long number, String source) {
-    boolean startsRun = suppliers.isEmpty() || !suppliers.firstEntry().getValue().equals(source);
-    if (startsRun) {
-      suppliers.put(number, source);
-    }
-    if (suppliers.size() > MAX_SUPPLIERS) {
-      suppliers.pollLastEntry();
-    }
   }
 
   /**
@@ -375,9 +258,9 @@ public final class Backfill implements FetchTarget {
    */
   private Optional<Verdict> rejectionOf(long number, Bytes block, BlockLink link) {
     MessageCryptoService crypto = ports.crypto();
-    BlockLink successor = firstLink == null ? linkAt(first) : firstLink;
+    BlockLink successor = start.firstLink();
     boolean isChained = successor.isKnown();
-    if (isChained && !(link.isKnown() && successor.follows(first, link.hash()))) {
+    if (isChained && !(link.isKnown() && successor.follows(start.first(), link.hash()))) {
       return Optional.of(NOT_IN_CHAIN);
     }
     BlockVerdict verdict =
@@ -397,7 +280,7 @@ public final class Backfill implements FetchTarget {
 
   /** Replaces the block that the audit has rejected, and checks whether the next one is bad too. */
   private Verdict replace(long number, Bytes block, BlockLink link) {
-    if (!link.equals(linkAt(number))) {
+    if (!link.equals(start.linkAt(number))) {
       return NOT_IN_CHAIN;
     }
     Optional<String> problem = audit.problemWith(block);
@@ -405,41 +288,24 @@ public final class Backfill implements FetchTarget {
       return new Verdict.Rejected(Rejection.BAD_BLOCK, problem.get());
     }
     if (!ledger.replace(number, block)) {
-      diskProblem =
+      start.setDiskProblem(
           "the ledger cannot replace a block that has invalid signatures; implement or forward"
-              + " BackfillableLedger.replace";
+              + " BackfillableLedger.replace");
       return new Verdict.Dropped();
     }
-    audit.passed(/* lowest= */ first);
-    audit.step(/* lowest= */ first, isComplete());
+    audit.passed(/* lowest= */ start.first());
+    audit.step(/* lowest= */ start.first(), start.isComplete());
     if (isRepairing()) {
       startRepair();
     }
     return new Verdict.Stored();
   }
 
-  private BlockLink linkAt(long number) {
-    return ports.crypto().linkOf(audit.read(number));
-  }
-
-  private boolean store(long number, Bytes block, BlockLink link) {
-    boolean isStored = ledger.prepend(number, block);
-    if (isStored) {
-      first = number;
-      firstLink = link;
-    }
-    return isStored;
-  }
-
   @Override
   public Duration finished(BatchResult result) {
-    // If the sources are paused, the failure that caused the pause is more informative.
-    boolean isPausedByFailure = result.equals(BatchResult.NO_SOURCE) && lastResult.hasFailed();
-    if (!isPausedByFailure) {
-      lastResult = result;
-    }
+    reporter.fetched(result);
     report();
-    if (diskProblem != null || isLedgerEmpty()) {
+    if (start.diskProblem() != null || start.isLedgerEmpty()) {
       return PAUSE_AFTER_DISK_FAILURE; // Fetched blocks could be neither checked nor stored.
     }
     boolean isBehind = isBelow(state.height(), ports.gossip().advertisedHeight());
@@ -449,48 +315,5 @@ public final class Backfill implements FetchTarget {
   private Duration pauseForNewBlocks() {
     long millis = PAUSE_PER_BATCH_TIME * ports.now().since(batchNanos).toMillis();
     return Duration.ofMillis(Math.clamp(millis, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS));
-  }
-
-  // ---- Reporting
-
-  private void report() {
-    long remaining = fetcher == null ? 0 : remaining();
-    if (remaining == 0) {
-      lastResult = BatchResult.NONE;
-    }
-    status =
-        diskProblem == null || remaining == 0
-            ? new BackfillStatus(remaining, lastResult.source(), lastResult.problem())
-            : new BackfillStatus(remaining, "", diskProblem);
-    ports.metrics().backfilling(channel, remaining);
-    reportProgress();
-    log.report(status, ports.now());
-  }
-
-  /** Returns the number of missing blocks, or if there are none, of unverified blocks. */
-  private long remaining() {
-    if (first != 0 && next().isPresent()) {
-      return first;
-    }
-    return isBelow(first, verified.first()) ? verified.first() - first : 0;
-  }
-
-  private void reportProgress() {
-    Now now = ports.now();
-    long firstVerified = verified.first();
-    long endOfWork = higher(first, firstVerified);
-    boolean isTotalOutdated = !isBelow(endOfWork, total); // True at the start, and after a skip.
-    if (isTotalOutdated) {
-      total = higher(endOfWork, ledger.height());
-    }
-    boolean isFetching = fetcher != null && !isComplete();
-    // Without a fetcher, missing or rejected blocks never arrive.
-    boolean canAuditContinue = fetcher != null || isAuditUnfinished;
-    boolean hasBlocksToAudit = isBelow(first, firstVerified) && canAuditContinue;
-    boolean isVerifying = audit.hasStarted() && (isFetching || hasBlocksToAudit);
-    progress.report(Task.BACKFILL, isFetching, total - first, total, now);
-    progress.report(
-        Task.CONFIGURATION_SEARCH, audit.isSearching(first), total - audit.searched(), total, now);
-    progress.report(Task.SIGNATURE_AUDIT, isVerifying, total - firstVerified, total, now);
   }
 }
