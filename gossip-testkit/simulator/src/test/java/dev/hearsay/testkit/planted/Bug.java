@@ -177,7 +177,7 @@ enum Bug {
 
   /** After a full disk, the block that did not fit is appended even if earlier ones were lost. */
   GAP_AFTER_FULL_DISK(
-      "application.commit.Committer",
+      "application.commit.LedgerWriter",
       "recover",
       withCall("height", Bug::heightOfFailedAppend),
       CommitInvariants.NO_SKIP,
@@ -254,7 +254,7 @@ enum Bug {
       4),
   /** The blocks that a failed write has lost reach the consumer again. */
   CONSUMER_REWOUND_AFTER_FULL_DISK(
-      "application.commit.Committer",
+      "application.commit.LedgerWriter",
       "recover",
       first(Bug::rewindConsumer),
       CommitInvariants.CONSUMED_IN_ORDER),
@@ -339,17 +339,17 @@ enum Bug {
     code.invokeVirtual(numbers, Method.getMethod(method));
   }
 
-  /** Puts the ledger height on the stack at which the committer has failed to append. */
+  /** Puts the ledger height on the stack at which the writer has failed to append. */
   private static void heightOfFailedAppend(GeneratorAdapter code) {
     code.loadThis();
-    code.getField(nameOf("application.commit.Committer"), "unstoredAt", Type.LONG_TYPE);
+    code.getField(nameOf("application.commit.LedgerWriter"), "unstoredAt", Type.LONG_TYPE);
   }
 
-  /** Makes the committer forget which blocks its listeners have seen. */
+  /** Makes the writer forget which blocks the listeners have seen. */
   private static void rewindConsumer(GeneratorAdapter code) {
     code.loadThis();
     code.push(0L);
-    code.putField(nameOf("application.commit.Committer"), "nextCommitting", Type.LONG_TYPE);
+    code.putField(nameOf("application.commit.LedgerWriter"), "nextCommitting", Type.LONG_TYPE);
   }
 
   /** Puts a completed stage on the stack, as if the node had applied a change. */

@@ -29,8 +29,6 @@ import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
-import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -52,6 +50,10 @@ import org.jspecify.annotations.Nullable;
  *   <li>A join block that contradicts the stored blocks is refused.
  * </ul>
  *
+ * <p>{@link ChannelStorage} opens the ledger, {@link LedgerWriter} writes to it, {@link ChainTip}
+ * tracks its last block, and {@link ConfigurationProof} checks its configurations. Judging a block
+ * and resuming from the ledger stay here, because each of them needs most of this class's fields.
+ *
  * <p>A process may replace its gossip node while the committer stays open, so successive nodes
  * {@link #attach} to the same committer, one at a time. Confined to the channel's loop, unless
  * noted otherwise.
@@ -62,6 +64,7 @@ public final class Committer implements ChannelLedger, AutoCloseable {
   private final ChannelId channel;
   private final BlockFormat format;
   private final StoredBlocks blocks;
+  private final ChannelStorage storage;
   private final Ledger ledger;
   private final VerifiedBlocks verified;
   private final JoinBlock joinBlock;
@@ -70,41 +73,13 @@ public final class Committer implements ChannelLedger, AutoCloseable {
   private final ConfigurationTracker configurations;
   private final ChannelMemory memory;
   private final Consumer<CommitWarning> warnings;
+  private final LedgerWriter writer;
+  private final ChainTip tip;
+  private final ConfigurationProof proof;
   private volatile MessageCryptoService crypto;
-
-  /**
-   * Whether the ledger has a gap above the join block, or had one that backfilling has filled, and
-   * there are configurations in or after that gap. They have not been checked against the join
-   * block.
-   */
-  private volatile boolean isUnproven;
-
-  /** The action that retries the last failed append, or null if no append needs to be retried. */
-  private @Nullable Runnable unstored;
-
-  /** The ledger height at which {@link #unstored} was first attempted. */
-  private long unstoredAt;
-
-  /**
-   * The number of the last configuration block that was reported missing, or 0 if there is none.
-   */
-  private long reportedMissing;
-
-  /** The number of the configuration block that the last block refers to. */
-  private long namedConfig;
-
-  /**
-   * The next blocks to pass to the listeners before and after the append. A failed write can lose
-   * blocks, which are then committed again, but the listeners see each block only once.
-   */
-  private long nextCommitting;
-
-  private long nextCommitted;
 
   /** The blocks that a stored ledger may skip, or null if there are none. */
   private volatile @Nullable BlockRange unavailable;
-
-  private volatile Position position;
 
   /**
    * The commit progress of the channel.
@@ -131,7 +106,12 @@ public final class Committer implements ChannelLedger, AutoCloseable {
   /** Opens the ledger of one of several channels that share the heap. */
   public static Committer open(
       JoinBlock start, CommitPorts ports, ChannelMemory memory, Consumer<CommitWarning> warnings) {
-    Committer committer = openOrReplace(start, ports, memory, warnings);
+    Bytes block = start.block();
+    Committer committer =
+        ChannelStorage.open(
+            start,
+            ports.ledgers(),
+            storage -> new Committer(start, block, ports, memory, storage, warnings));
     // Lack of memory says nothing about the ledger, so it must not cause a replacement.
     Optional<String> problem = committer.reserve(committer.config());
     if (problem.isPresent()) {
@@ -145,47 +125,22 @@ public final class Committer implements ChannelLedger, AutoCloseable {
     return committer;
   }
 
-  private static Committer openOrReplace(
-      JoinBlock start, CommitPorts ports, ChannelMemory memory, Consumer<CommitWarning> warnings) {
-    Bytes block = start.block();
-    try {
-      return open(start, block, ports, memory, ports.ledgers().open(start), warnings);
-    } catch (ForeignChainException refused) {
-      throw refused;
-    } catch (SetupException unusable) {
-      return open(start, block, ports, memory, ports.ledgers().replace(start, unusable), warnings);
-    }
-  }
-
-  private static Committer open(
-      JoinBlock start,
-      Bytes block,
-      CommitPorts ports,
-      ChannelMemory memory,
-      Ledger ledger,
-      Consumer<CommitWarning> warnings) {
-    try {
-      return new Committer(start, block, ports, memory, ledger, warnings);
-    } catch (Throwable unusable) {
-      Closer.closeAfter(unusable, ledger);
-      throw unusable;
-    }
-  }
-
   private Committer(
       JoinBlock start,
       Bytes block,
       CommitPorts ports,
       ChannelMemory memory,
-      Ledger ledger,
+      ChannelStorage storage,
       Consumer<CommitWarning> warnings) {
     this.memory = memory;
     this.crypto = ports.crypto();
     this.channel = start.channel();
     this.format = ports.format();
     this.blocks = new StoredBlocks(format);
-    this.ledger = ledger;
-    this.verified = new VerifiedBlocks(ledger);
+    this.storage = storage;
+    this.ledger = storage.ledger();
+    this.verified = storage.verified();
+    this.writer = new LedgerWriter(ledger);
     this.warnings = warnings;
     this.joinBlock = start;
     this.joinNumber = blocks.summary(block).number();
@@ -195,14 +150,12 @@ public final class Committer implements ChannelLedger, AutoCloseable {
             format,
             crypto,
             new ActiveConfiguration(format, memory.pool(), joinNumber, block, start.config()));
-    this.position = after(block, joinNumber);
+    this.tip =
+        new ChainTip(blocks, configurations, blocks.positionAfter(block, joinNumber, crypto));
     continueFromLedger();
-    this.isUnproven = isBelow(joinNumber + 1, verified.first()) && hasLaterConfiguration();
-  }
-
-  /** Returns whether a configuration after the join block is active, or named by the last block. */
-  private boolean hasLaterConfiguration() {
-    return isBelow(joinNumber, higher(namedConfig, configurations.activeNumber()));
+    this.proof =
+        new ConfigurationProof(
+            start, joinNumber, storage, blocks, configurations, tip.namedConfig());
   }
 
   // ---- Committing a block
@@ -225,12 +178,12 @@ public final class Committer implements ChannelLedger, AutoCloseable {
 
     @Override
     public long height() {
-      return position.height();
+      return position().height();
     }
 
     @Override
     public Bytes lastHash() {
-      return position.lastHash();
+      return position().lastHash();
     }
 
     @Override
@@ -265,7 +218,7 @@ public final class Committer implements ChannelLedger, AutoCloseable {
         throw new RefusedBlockException(String.valueOf(fork.getMessage()));
       }
       if (configurations.catchUp(number)) {
-        position = new Position(height(), lastHash(), configurations.activeNumber());
+        tip.moveTo(new Position(height(), lastHash(), configurations.activeNumber()));
         markStale();
       }
       Optional<ConfigDecision> decision = configurations.validate(number, block);
@@ -358,34 +311,27 @@ public final class Committer implements ChannelLedger, AutoCloseable {
       if (isStored() && number != ledger.height()) {
         verified.restartAt(number);
       }
-      position =
-          new Position(number + 1, link.hash(), isConfigBlock ? number : position.lastConfig());
+      tip.moveTo(
+          new Position(number + 1, link.hash(), isConfigBlock ? number : position().lastConfig()));
       if (wasMember && !isMember()) {
         warnings.accept(new CommitWarning.Removed(number, crypto.self().org()));
       }
-      warnOfMissingConfiguration(summary);
-      if (!isBelow(number, nextCommitting)) {
-        listeners.forEach(listener -> listener.committing(channel, number, block));
-        nextCommitting = number + 1;
-      }
+      tip.recordNamedConfig(summary).ifPresent(warnings);
+      writer.announce(
+          number, () -> listeners.forEach(listener -> listener.committing(channel, number, block)));
       boolean configures = configurations.activeNumber() == number;
       boolean isOutdated = isBelow(number, configurations.activeNumber());
-      append(() -> {
-        if (isOutdated || (isConfigBlock && !configures)) {
-          write(() -> ledger.appendInvalidConfiguration(number, block));
-        } else {
-          write(() -> ledger.append(number, block, configures));
-        }
-        if (!isBelow(number, nextCommitted)) {
-          nextCommitted = number + 1;
-          listeners.forEach(listener -> listener.committed(summary, link.hash(), block.length()));
-        }
-      });
+      writer.append(
+          number,
+          isOutdated || (isConfigBlock && !configures)
+              ? () -> ledger.appendInvalidConfiguration(number, block)
+              : () -> ledger.append(number, block, configures),
+          () -> listeners.forEach(each -> each.committed(summary, link.hash(), block.length())));
     }
 
     @Override
     public void force() {
-      write(ledger::force);
+      writer.force();
     }
   }
 
@@ -421,52 +367,18 @@ public final class Committer implements ChannelLedger, AutoCloseable {
           "the node has missed the previous configuration; use the channel's latest configuration"
               + " block as the join block");
     }
-    if (isNamedConfigMissing()) {
+    if (tip.isNamedConfigMissing()) {
       throw refusal(
           number,
           "the node has missed the configuration in block %1$s; download that block with 'peer channel fetch %1$s' and use it as the join block"
-              .formatted(Long.toUnsignedString(namedConfig)));
+              .formatted(Long.toUnsignedString(tip.namedConfig())));
     }
-  }
-
-  private boolean isNamedConfigMissing() {
-    return isBelow(higher(position.lastConfig(), configurations.activeNumber()), namedConfig);
   }
 
   private RefusedBlockException refusal(long number, @Nullable String reason) {
     return new RefusedBlockException(
         "block %s of channel '%s' has a configuration that was rejected: %s"
             .formatted(Long.toUnsignedString(number), channel, reason));
-  }
-
-  /**
-   * Warns if a configuration block is missing. The omission can be detected because each block
-   * refers to the most recent configuration block.
-   */
-  private void warnOfMissingConfiguration(BlockSummary block) {
-    namedConfig = block.lastConfiguration();
-    if (isNamedConfigMissing() && namedConfig != reportedMissing) {
-      reportedMissing = namedConfig;
-      warnings.accept(new CommitWarning.MissingConfiguration(block.number(), namedConfig));
-    }
-  }
-
-  /**
-   * Appends a block. If the disk is full, the block is retained until {@link #recover} succeeds.
-   */
-  private void append(Runnable append) {
-    unstored = append;
-    unstoredAt = ledger.height();
-    append.run();
-    unstored = null;
-  }
-
-  private static void write(Runnable action) {
-    try {
-      action.run();
-    } catch (UncheckedIOException failure) {
-      throw new LedgerWriteException(failure);
-    }
   }
 
   // ---- Resuming after a restart
@@ -485,35 +397,8 @@ public final class Committer implements ChannelLedger, AutoCloseable {
       ChannelGossip node, MessageCryptoService nodeCrypto, List<CommitListener> listeners) {
     crypto = nodeCrypto;
     configurations.use(nodeCrypto);
-    long stored = configurations.activeNumber();
-    boolean proves = canProveConfigurations();
-    if (proves) {
-      configurations.rewind(joinNumber, joinBlock.block(), joinBlock.config());
-    }
-    configurations.revalidate(
-        configurationsAfter(configurations.activeNumber()), endOfHistory(stored), ledger, warnings);
-    if (isBelow(configurations.activeNumber(), stored)) {
-      throw new SetupException(
-          "%s: the configuration in block %s of channel '%s' does not follow from %s by valid updates; move the log aside, or join with a newer configuration block"
-              .formatted(ledger, Long.toUnsignedString(stored), channel, joinBlock.source()));
-    }
-    isUnproven &= !proves;
+    proof.check(position().lastConfig(), warnings);
     return new Attachment(node, listeners);
-  }
-
-  /**
-   * Returns the number of the first block after the history, which consists of the backfilled
-   * blocks and all blocks up to the join block or the configuration in effect. A configuration
-   * after the history is one that a running node has already refused.
-   */
-  private long endOfHistory(long inEffect) {
-    long known = higher(joinNumber, inEffect) + 1;
-    if (ledger instanceof AppendedBlocks appended) {
-      return higher(known, appended.firstAppended());
-    }
-    // In any other ledger, only a recorded configuration shows that the later blocks were appended.
-    boolean mayBeBackfilled = backfillable().isPresent() && ledger.configuration().isEmpty();
-    return mayBeBackfilled ? ledger.height() : known;
   }
 
   /**
@@ -521,7 +406,7 @@ public final class Committer implements ChannelLedger, AutoCloseable {
    * {@link #attach} checks the configurations after that gap. Thread-safe.
    */
   public boolean canProveConfigurations() {
-    return isUnproven && !isBelow(joinNumber + 1, ledger.first());
+    return proof.isDue();
   }
 
   /**
@@ -531,12 +416,7 @@ public final class Committer implements ChannelLedger, AutoCloseable {
    * @throws LedgerWriteException if blocks still cannot be stored
    */
   public void recover() {
-    // If the failed write lost earlier blocks, appending this one would leave a gap.
-    if (unstored != null && ledger.height() == unstoredAt) {
-      unstored.run();
-    }
-    unstored = null;
-    write(ledger::force);
+    writer.recover();
     if (!isBelow(verified.first(), ledger.height())) {
       verified.restartAt(new VerifiedBlocks(ledger).first()); // A skip may have been lost.
     }
@@ -553,16 +433,9 @@ public final class Committer implements ChannelLedger, AutoCloseable {
           ChannelConfig stored = blocks.configuration(block).orElseThrow();
           chain.requireSameOrder(joinBlock, joinNumber, number, stored);
           configurations.resume(number, block, stored, ledger.height());
-          position = after(block, number);
+          tip.moveTo(blocks.positionAfter(block, number, crypto));
         });
-    ledger
-        .read(ledger.height() - 1)
-        .ifPresent(last -> {
-          namedConfig = blocks.summary(last).lastConfiguration();
-          long known = position.lastConfig();
-          boolean isStored = isBelow(known, namedConfig) && ledger.read(namedConfig).isPresent();
-          position = after(last, isStored ? namedConfig : known);
-        });
+    tip.moveToEndOf(ledger, crypto);
   }
 
   /**
@@ -574,30 +447,6 @@ public final class Committer implements ChannelLedger, AutoCloseable {
     Bytes block = other.block();
     new StoredChain(ledger, crypto)
         .requireSameChain(other, blocks.summary(block).number(), crypto.linkOf(block));
-  }
-
-  private Position after(Bytes block, long lastConfig) {
-    return new Position(
-        blocks.summary(block).number() + 1, crypto.linkOf(block).hash(), lastConfig);
-  }
-
-  /**
-   * Returns the numbers of the stored configuration blocks after {@code number}, in ascending
-   * order.
-   */
-  private List<Long> configurationsAfter(long number) {
-    List<Long> later = new ArrayList<>();
-    long next = position.lastConfig();
-    while (isBelow(number, next)) {
-      later.addFirst(next);
-      long before = next - 1;
-      next =
-          ledger
-              .read(before)
-              .map(block -> lower(before, blocks.summary(block).lastConfiguration()))
-              .orElse(number);
-    }
-    return later;
   }
 
   // ---- State. These methods are thread-safe.
@@ -629,7 +478,7 @@ public final class Committer implements ChannelLedger, AutoCloseable {
 
   @Override
   public long height() {
-    return position.height();
+    return position().height();
   }
 
   @Override
@@ -655,7 +504,7 @@ public final class Committer implements ChannelLedger, AutoCloseable {
 
   @Override
   public boolean lacksConfigurationFor(Bytes block) {
-    return isBelow(position.lastConfig(), blocks.summary(block).lastConfiguration())
+    return isBelow(position().lastConfig(), blocks.summary(block).lastConfiguration())
         && !format.configSequence(block).equals(Optional.of(config().sequence() + 1));
   }
 
@@ -666,17 +515,17 @@ public final class Committer implements ChannelLedger, AutoCloseable {
 
   /** Returns the commit progress of the channel. */
   public Position position() {
-    return position;
+    return tip.position();
   }
 
   /** Returns whether blocks are stored at all. */
   public boolean isStored() {
-    return !(ledger instanceof NoLedger);
+    return storage.isStored();
   }
 
   /** Returns why blocks are not stored although they should be, or an empty string. */
   public String storageProblem() {
-    return ledger instanceof NoLedger none ? none.problem() : "";
+    return storage.problem();
   }
 
   /** Returns whether a stored ledger starts later than the block after the genesis block. */
@@ -687,7 +536,7 @@ public final class Committer implements ChannelLedger, AutoCloseable {
 
   /** Returns the ledger if it can be backfilled, or empty otherwise. */
   Optional<BackfillableLedger> backfillable() {
-    return ledger instanceof BackfillableLedger older ? Optional.of(older) : Optional.empty();
+    return storage.backfillable();
   }
 
   /** Reports a block as committed again, or returns false if the block is not stored. */

@@ -2,6 +2,7 @@
 package dev.hearsay.application.commit;
 
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.commit.Committer.Position;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.InvalidConfigException;
@@ -9,6 +10,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.domain.port.MessageCryptoService;
 import java.util.Optional;
 
 /** Reads blocks that were verified earlier, such as those in a ledger. */
@@ -43,6 +45,11 @@ public final class StoredBlocks {
     return format
         .summarize(block)
         .orElseThrow(() -> new IllegalArgumentException("a verified block cannot be decoded"));
+  }
+
+  /** Returns the position of a channel whose last block is {@code block}. */
+  Position positionAfter(Bytes block, long lastConfig, MessageCryptoService crypto) {
+    return new Position(summary(block).number() + 1, crypto.linkOf(block).hash(), lastConfig);
   }
 
   Optional<ChannelConfig> configuration(Bytes block) {
