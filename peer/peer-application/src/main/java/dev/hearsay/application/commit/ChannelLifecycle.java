@@ -3,7 +3,6 @@
 package dev.hearsay.application.commit;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.application.delivery.ChannelCandidate;
 import dev.hearsay.application.delivery.ChannelDelivery;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.eventloop.EventLoop;
@@ -12,45 +11,36 @@ import dev.hearsay.application.history.Backfill;
 import dev.hearsay.application.history.BackfillStatus;
 import dev.hearsay.application.history.BatchMemory;
 import dev.hearsay.application.history.CatchUp;
-import dev.hearsay.application.history.ChannelProgress;
 import dev.hearsay.application.history.ChannelProgress.Task;
-import dev.hearsay.application.history.HistoryPorts;
 import dev.hearsay.application.history.OrdererHeight;
 import dev.hearsay.application.ledger.ChannelGossip;
-import dev.hearsay.application.ledger.CommitTarget;
 import dev.hearsay.application.ledger.Follower;
 import dev.hearsay.application.ledger.RefusedBlockException;
 import dev.hearsay.application.peer.WorkMeter.Reading;
 import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.AdapterException;
-import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.OrdererClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Owns one channel from the moment its ledger is opened until the ledger is closed. For each node
- * that attaches, it starts a {@link Follower} and the state machines that fetch blocks for that
- * follower. They share the follower's scope, so they all stop together.
+ * that attaches, it starts a {@link ChannelRun}, and decides what happens when that run ends.
  *
  * <p>A channel is always in one of five states. These are the legal transitions:
  *
@@ -75,7 +65,6 @@ public final class ChannelLifecycle {
 
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
   private static final Duration RETRY = Duration.ofSeconds(2);
-  private static final Duration MAX_BLOCKED = Duration.ofSeconds(30);
 
   /**
    * A gossip node, and what all of its channels share.
@@ -135,7 +124,7 @@ public final class ChannelLifecycle {
   private @Nullable Node node;
 
   /** The latest run, which still reports its status after it has ended. */
-  private volatile @Nullable Run run;
+  private volatile @Nullable ChannelRun run;
 
   /**
    * Creates a detached channel.
@@ -219,16 +208,28 @@ public final class ChannelLifecycle {
   }
 
   private CompletionStage<Void> startRun(Node by) {
-    Run next = new Run(by);
+    CompletableFuture<Void> joined = new CompletableFuture<>();
+    ChannelRun next =
+        new ChannelRun(
+            by,
+            start.channel(),
+            committer,
+            loop,
+            historyLoop,
+            (ended, cause) -> stopped(ended, joined, cause),
+            this::restart);
     run = next;
-    next.follower.scope().run(next::start);
-    return next.joined;
+    next.start(() -> {
+      state = new Running();
+      joined.complete(null);
+    });
+    return joined;
   }
 
   private CompletionStage<Void> stopRun() {
-    Run current = run;
+    ChannelRun current = run;
     if (current != null) {
-      current.follower.close();
+      current.follower().close();
     }
     // The loop of old blocks runs this after its current step.
     return CompletableFuture.runAsync(() -> {}, historyLoop::execute);
@@ -278,212 +279,49 @@ public final class ChannelLifecycle {
     scope.after(RETRY, () -> resume(reason));
   }
 
-  /** The state machines that work for one node, from when it joins until the follower stops. */
-  private final class Run {
-    private final Node by;
-    private final ChannelGossip gossip;
-    private final Follower follower;
-    private final CompletableFuture<Void> joined = new CompletableFuture<>();
-    private final ChannelProgress progress = new ChannelProgress(start.channel());
-    private volatile @Nullable ChannelCandidate candidate;
-    private volatile @Nullable ChannelDelivery delivery;
-    private volatile @Nullable CatchUp catchUp;
-    private volatile @Nullable OrdererHeight ordererHeight;
-    private volatile @Nullable Backfill backfill;
-
-    Run(Node by) {
-      this.by = by;
-      this.gossip = by.gossip().apply(start.channel());
-      CommitTarget target = committer.attach(gossip, by.ports().crypto(), by.listeners());
-      this.follower = new Follower(target, gossip, loop, this::stopped);
+  /** Has the node leave and rejoin, so that the committer checks the backfilled configurations. */
+  private void restart(ChannelRun current) {
+    current.follower().close();
+    if (!(state instanceof Suspended)) {
+      suspend(current.gossip(), state.cause());
     }
+  }
 
-    void start() {
-      follower.start();
-      gossip.serve(committer.verified(), committer.isStored());
-      if (committer.isMember()) {
-        follower.join(committer.config());
+  /**
+   * Handles the end of the follower. Two kinds of failure affect only this channel: a rejected
+   * block, and a full disk if the ledger is {@linkplain LedgerStore#isOptional optional}.
+   */
+  private void stopped(
+      ChannelRun ended, CompletableFuture<Void> joined, Optional<Throwable> cause) {
+    if (!joined.isDone()) {
+      joined.completeExceptionally(
+          cause.orElseGet(() -> new IllegalStateException("the node has stopped")));
+    } else if (cause.isPresent()) {
+      failed(ended, cause.get());
+    } else if (state instanceof Running) {
+      state = new Detached();
+    }
+  }
+
+  private void failed(ChannelRun ended, Throwable reason) {
+    if (reason instanceof LedgerWriteException && ended.isLedgerOptional()) {
+      LOG.warn(
+          "channel '{}' is stalled until its blocks can be stored again: {}",
+          start.channel(),
+          reason.getMessage());
+      suspend(ended.gossip(), reason);
+      return;
+    }
+    state = new Stopped(reason);
+    if (!(reason instanceof RefusedBlockException)) {
+      Follower.log(start.channel(), reason);
+      onFatal.accept(reason);
+      if (reason instanceof AdapterException) {
+        // An application closes its node itself, and until then the old trust must not apply.
+        var ignored = ended.gossip().leave();
       }
-      follower.then(() -> {
-        startFetching();
-        committer.backfillable().ifPresentOrElse(this::startBackfill, this::reportNoBackfill);
-        state = new Running();
-        joined.complete(null);
-      });
-    }
-
-    private void startFetching() {
-      DeliveryClientSettings settings = by.delivery();
-      switch (settings.leadership()) {
-        case NONE -> {}
-        case STATIC -> lead(/* isStatic= */ true, Set.of(), () -> {});
-        case ELECTED -> {
-          ChannelCandidate started =
-              new ChannelCandidate(
-                  follower,
-                  gossip,
-                  settings.election(),
-                  source(),
-                  this::orderers,
-                  (failed, gaveUp) -> lead(/* isStatic= */ false, failed, gaveUp),
-                  this::resign);
-          candidate = started;
-          started.start();
-        }
-      }
-      follower
-          .scope()
-          .keepRunning(
-              "channel '" + start.channel() + "': stopped fetching missing blocks, and will retry",
-              own -> {
-                CatchUp started = new CatchUp(committer, follower, ports(own));
-                catchUp = started;
-                started.start();
-              });
-      follower
-          .scope()
-          .keepRunning(
-              "channel '" + start.channel() + "': stopped tracking its height, and will retry",
-              own -> trackHeight(ports(own)));
-    }
-
-    private void trackHeight(HistoryPorts ports) {
-      OrdererHeight orderers =
-          new OrdererHeight(
-              committer, follower, by.ports().format(), () -> Optional.ofNullable(delivery), ports);
-      ordererHeight = orderers;
-      orderers.start();
-      progress.watchCatchUp(committer, orderers, ports);
-    }
-
-    private ChannelDelivery.Source source() {
-      DeliveryClientSettings settings = by.delivery();
-      return new ChannelDelivery.Source(
-          by.ports().crypto(), by.orderers(), settings.patience(), settings.gossipsBlocks());
-    }
-
-    private OrderingService orderers() {
-      return by.delivery().overridden(committer.orderers());
-    }
-
-    private void lead(boolean isStatic, Set<PkiId> failed, Runnable gaveUp) {
-      ChannelDelivery started = new ChannelDelivery(source(), follower, gossip, this::orderers);
-      delivery = started;
-      started.start(
-          isStatic,
-          failed,
-          new ChannelDelivery.Supervisor() {
-            @Override
-            public void ended() {
-              delivery = null;
-              gaveUp.run();
-            }
-
-            @Override
-            public long reportedHeight() {
-              return Optional.ofNullable(ordererHeight).map(OrdererHeight::reported).orElse(0L);
-            }
-          });
-    }
-
-    private void resign() {
-      Optional.ofNullable(delivery).ifPresent(ChannelDelivery::stop);
-      delivery = null;
-    }
-
-    /** Logs no warning, because a custom ledger does not have to support backfill. */
-    private void reportNoBackfill() {
-      if (by.ports().ledgers().backfills() && committer.lacksOldBlocks()) {
-        LOG.info(
-            "channel '{}': old blocks are not backfilled, because the ledger or its wrapper does"
-                + " not implement BackfillableLedger",
-            start.channel());
-      }
-    }
-
-    private void startBackfill(BackfillableLedger ledger) {
-      LoopScope root =
-          new LoopScope(historyLoop, fatal -> loop.execute(() -> follower.abort(fatal)));
-      follower.scope().onClose(() -> historyLoop.execute(root::close));
-      String error =
-          "channel '" + start.channel() + "': stopped fetching old blocks, and will retry";
-      root.execute(() -> root.keepRunning(error, history -> startBackfill(ledger, history)));
-    }
-
-    private void startBackfill(BackfillableLedger ledger, LoopScope history) {
-      Backfill started =
-          new Backfill(
-              ledger,
-              committer,
-              committer.verified(),
-              by.ports().format(),
-              progress,
-              ports(history));
-      backfill = started;
-      Optional<Semaphore> turns =
-          Optional.of(by.backfillTurns()).filter(permits -> by.ports().ledgers().backfills());
-      started.start(turns, this::areConfigurationsProven);
-    }
-
-    /**
-     * Starts over if backfilling has closed a gap above the join block, so that the committer
-     * checks the configurations after the gap. Called on the loop of old blocks.
-     */
-    private boolean areConfigurationsProven() {
-      if (!committer.canProveConfigurations()) {
-        return true;
-      }
-      follower
-          .scope()
-          .execute(() -> {
-            follower.close();
-            if (!(state instanceof Suspended)) {
-              suspend(gossip, state.cause());
-            }
-          });
-      return false;
-    }
-
-    private HistoryPorts ports(LoopScope on) {
-      return new HistoryPorts(
-          on, gossip, by.ports().crypto(), by.delivery(), by.orderers(), by.batchMemory());
-    }
-
-    /**
-     * Handles the end of the follower. Two kinds of failure affect only this channel: a rejected
-     * block, and a full disk if the ledger is {@linkplain LedgerStore#isOptional optional}.
-     */
-    private void stopped(Optional<Throwable> cause) {
-      if (!joined.isDone()) {
-        joined.completeExceptionally(
-            cause.orElseGet(() -> new IllegalStateException("the node has stopped")));
-      } else if (cause.isPresent()) {
-        failed(cause.get());
-      } else if (state instanceof Running) {
-        state = new Detached();
-      }
-    }
-
-    private void failed(Throwable reason) {
-      if (reason instanceof LedgerWriteException && by.ports().ledgers().isOptional()) {
-        LOG.warn(
-            "channel '{}' is stalled until its blocks can be stored again: {}",
-            start.channel(),
-            reason.getMessage());
-        suspend(gossip, reason);
-        return;
-      }
-      state = new Stopped(reason);
-      if (!(reason instanceof RefusedBlockException)) {
-        Follower.log(start.channel(), reason);
-        onFatal.accept(reason);
-        if (reason instanceof AdapterException) {
-          // An application closes its node itself, and until then the old trust must not apply.
-          var ignored = gossip.leave();
-        }
-      } else if (!follower.hasRequests()) {
-        refusal.complete(reason);
-      }
+    } else if (!ended.follower().hasRequests()) {
+      refusal.complete(reason);
     }
   }
 
@@ -495,10 +333,10 @@ public final class ChannelLifecycle {
    * @return a stage that fails if the block could not be published or stored
    */
   public CompletionStage<Void> publish(long number, Bytes block) {
-    Run current = run;
+    ChannelRun current = run;
     return current == null
         ? CompletableFuture.failedStage(new UnknownChannelException(start.channel()))
-        : current.follower.publish(number, block);
+        : current.follower().publish(number, block);
   }
 
   /** Returns whether {@link #leave} has been called. */
@@ -531,13 +369,13 @@ public final class ChannelLifecycle {
 
   /** Returns the status of the delivery from orderers, or empty if this node is not the leader. */
   public Optional<DeliveryView> delivery() {
-    return Optional.ofNullable(run).map(current -> current.delivery).map(ChannelDelivery::view);
+    return Optional.ofNullable(run).flatMap(ChannelRun::delivery).map(ChannelDelivery::view);
   }
 
   /** Returns the problem of the {@link #delivery} in words that any client may read. */
   public String ordererOutage() {
     return Optional.ofNullable(run)
-        .map(current -> current.delivery)
+        .flatMap(ChannelRun::delivery)
         .map(ChannelDelivery::reportedOutage)
         .filter(outage -> !outage.isEmpty())
         .orElse("no orderer is sending blocks");
@@ -546,7 +384,7 @@ public final class ChannelLifecycle {
   /** Returns whether this node takes part in a leader election that no other peer has won. */
   public boolean isCandidate() {
     return Optional.ofNullable(run)
-        .map(current -> current.candidate)
+        .flatMap(ChannelRun::candidate)
         .filter(candidate -> !candidate.isDefeated())
         .isPresent();
   }
@@ -554,7 +392,7 @@ public final class ChannelLifecycle {
   /** Returns why a starting node does not count as level with the orderers yet, if it does not. */
   public Optional<String> ordererLag() {
     return Optional.ofNullable(run)
-        .map(current -> current.ordererHeight)
+        .flatMap(ChannelRun::ordererHeight)
         .flatMap(OrdererHeight::startupProblem);
   }
 
@@ -564,27 +402,12 @@ public final class ChannelLifecycle {
   }
 
   private Optional<CatchUp> catchUp() {
-    return Optional.ofNullable(run).map(current -> current.catchUp);
+    return Optional.ofNullable(run).flatMap(ChannelRun::catchUp);
   }
 
   /** Returns the most important reason why the channel is not receiving blocks, if there is one. */
   public Optional<String> obstacle() {
-    Run current = run;
-    boolean hasLeft = current != null && current.gossip.view().channel(start.channel()).isEmpty();
-    boolean hasPeers = current != null && !current.gossip.peers().isEmpty();
-    return Stream.of(
-            failure().map(cause -> "the channel has stopped: " + cause).orElse(""),
-            loop.blockedFor().compareTo(MAX_BLOCKED) < 0
-                ? ""
-                : "the block consumer or the ledger has not returned",
-            waiting(),
-            isAdmitted() ? "" : "the channel's configuration does not admit this node",
-            hasLeft ? "the node has left the channel" : "",
-            delivery()
-                .map(DeliveryView::problem)
-                .orElse(hasPeers ? "" : "no peer in the channel is reachable"))
-        .filter(reason -> !reason.isEmpty())
-        .findFirst();
+    return ChannelObstacles.mostImportant(this, run, loop);
   }
 
   /** Returns whether the configuration accepts this node's organization and certificate. */
@@ -609,14 +432,14 @@ public final class ChannelLifecycle {
 
   /** Returns the long work that is in progress. */
   public Map<Task, Reading> progress() {
-    Run current = run;
-    return current != null && state instanceof Running ? current.progress.readings() : Map.of();
+    ChannelRun current = run;
+    return current != null && state instanceof Running ? current.progress().readings() : Map.of();
   }
 
   /** Returns the status of backfilling. */
   public BackfillStatus backfill() {
     return Optional.ofNullable(run)
-        .map(current -> current.backfill)
+        .flatMap(ChannelRun::backfill)
         .map(Backfill::status)
         .orElse(BackfillStatus.NONE);
   }
