@@ -309,6 +309,7 @@ public final class BlockFetcher {
   }
 
   private void skipLostBlocks(Now now) {
+    lost.observe(now);
     long bound = lost.lostBelow(now);
     if (bound != delivered.height()
         && delivered.maySkip()

@@ -30,17 +30,17 @@ import org.jspecify.annotations.Nullable;
  * <p>The decision is based only on responses from peers, so a disconnected node never skips blocks.
  *
  * <ul>
- *   <li>Blocks below the first block that this node received were published before the node joined.
- *       They are skipped after {@code BlockSettings.lossPatience} if no peer has them. To establish
- *       this, the node needs a response from every live peer in the local organization and from
- *       every other peer that claims to have the blocks. Each response must be either a list of the
- *       peer's blocks or a range response that omits the missing blocks. The node keeps waiting if
- *       a peer that may have the blocks has left and could return. It also keeps waiting if a peer
- *       has pushed a newer block but is not yet known to be in the channel, or if the crypto
- *       adapter is failing on the peers' heights.
- *   <li>Any other missing blocks are skipped once their gap has remained the lowest gap for as long
- *       as blocks are stored (their time to live). This happens even if peers claim to have the
- *       blocks.
+ *   <li>{@link #lostBeforeJoining}: Blocks below the first block that this node received were
+ *       published before the node joined. They are skipped after {@code BlockSettings.lossPatience}
+ *       if no peer has them. To establish this, the node needs a response from every live peer in
+ *       the local organization and from every other peer that claims to have the blocks. Each
+ *       response must be either a list of the peer's blocks or a range response that omits the
+ *       missing blocks. The node keeps waiting if a peer that may have the blocks has left and
+ *       could return. It also keeps waiting if a peer has pushed a newer block but is not yet known
+ *       to be in the channel, or if the crypto adapter is failing on the peers' heights.
+ *   <li>{@link #hasGapExpired}: Any other missing blocks are skipped once their gap has remained
+ *       the lowest gap for as long as blocks are stored (their time to live). This happens even if
+ *       peers claim to have the blocks.
  * </ul>
  *
  * <p>Both waits start over while this node can ask nobody, because it has no live peer or its
@@ -148,18 +148,16 @@ final class LostBlockDetector {
   }
 
   /**
-   * Determines which blocks are lost. Called periodically, and whenever a peer sends a complete
-   * list of its blocks.
-   *
-   * @return the number below which all missing blocks are lost, or the delivered height if none are
+   * Updates the waits and the peers that may have the missing blocks. Called periodically, and
+   * whenever a peer sends a complete list of its blocks.
    */
-  long lostBelow(Now now) {
+  void observe(Now now) {
     boolean wasFrozen = now.hasPassed(frozenAfter, checkedNanos);
     checkedNanos = now.elapsedNanos();
     if (!delivered.hasGap()) {
       isWatchingGap = false;
       possibleHolders.clear();
-      return delivered.height();
+      return;
     }
     watch(now);
     Set<PkiId> local = BlockPeers.idsOf(peers.ofOwnOrg());
@@ -170,9 +168,6 @@ final class LostBlockDetector {
       absentSinceNanos.replaceAll((peer, since) -> now.elapsedNanos());
     }
     updatePeers(local, alive, now);
-    BlockRange missing = new BlockRange(gapStart, delivered.firstAboveGap());
-    boolean hasAnyAnswered = !lowestOffers.isEmpty() || ranges.isAnyLacking(gapStart, now);
-    return hasAnyAnswered ? lostBelow(missing, local, now) : gapStart;
   }
 
   private void watch(Now now) {
@@ -213,25 +208,50 @@ final class LostBlockDetector {
     return isBelow(gapStart, end) && !ranges.lacks(peer, end - 1, now);
   }
 
-  private long lostBelow(BlockRange missing, Set<PkiId> local, Now now) {
-    long returned = ranges.lowestPresent(missing);
-    if (now.hasPassed(lifetime, waitingSinceNanos)) {
-      return returned;
+  /**
+   * Returns the number below which all missing blocks are lost, or the delivered height if none
+   * are. Call {@link #observe} first.
+   */
+  long lostBelow(Now now) {
+    if (!delivered.hasGap()) {
+      return delivered.height();
     }
-    boolean allHaveAnswered =
-        absentSinceNanos.isEmpty()
-            && !ranges.mayHaveBelow(returned, missing, now)
-            && (heightUnverifiedNanos == null || now.hasPassed(lossTimeout, heightUnverifiedNanos))
-            && local.stream()
-                .allMatch(
-                    peer -> lowestOffers.containsKey(peer) || ranges.lacks(peer, gapStart, now));
-    if (firstDelivered == null
-        || !allHaveAnswered
+    BlockRange missing = new BlockRange(gapStart, delivered.firstAboveGap());
+    boolean hasAnyAnswered = !lowestOffers.isEmpty() || ranges.isAnyLacking(gapStart, now);
+    if (!hasAnyAnswered) {
+      return gapStart;
+    }
+    long returned = ranges.lowestPresent(missing);
+    return hasGapExpired(now) ? returned : lostBeforeJoining(missing, returned, now);
+  }
+
+  /** Returns whether the gap has been the lowest gap for as long as blocks are stored. */
+  private boolean hasGapExpired(Now now) {
+    return now.hasPassed(lifetime, waitingSinceNanos);
+  }
+
+  /**
+   * Returns the end of the blocks that were published before this node joined, and that no peer
+   * has.
+   *
+   * @param returned the lowest missing block that a peer has returned in a range, or the gap's end
+   */
+  private long lostBeforeJoining(BlockRange missing, long returned, Now now) {
+    if (!haveAllAnswered(missing, returned, now)
+        || firstDelivered == null
         || !now.hasPassed(lossTimeout, waitingSinceNanos)) {
       return gapStart;
     }
     long lowestAvailable = lower(returned, lowestOffer());
     return higher(gapStart, lower(firstDelivered, lowestAvailable));
+  }
+
+  private boolean haveAllAnswered(BlockRange missing, long returned, Now now) {
+    return absentSinceNanos.isEmpty()
+        && !ranges.mayHaveBelow(returned, missing, now)
+        && (heightUnverifiedNanos == null || now.hasPassed(lossTimeout, heightUnverifiedNanos))
+        && BlockPeers.idsOf(peers.ofOwnOrg()).stream()
+            .allMatch(peer -> lowestOffers.containsKey(peer) || ranges.lacks(peer, gapStart, now));
   }
 
   private long lowestOffer() {
