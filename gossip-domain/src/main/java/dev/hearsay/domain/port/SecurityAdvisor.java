@@ -6,8 +6,8 @@ import dev.hearsay.domain.id.PeerIdentity;
 import java.util.Optional;
 
 /**
- * A service that determines which organization an identity belongs to. Implementations are
- * thread-safe.
+ * A service that tells which organization an identity belongs to. A node uses the answer only as a
+ * veto: the crypto service decides the organization. Implementations are thread-safe.
  *
  * <p>A node asks about its own identity at startup, and does not start if the answer is empty. It
  * takes its own organization from {@link MessageCryptoService#self}. The node asks about a peer
