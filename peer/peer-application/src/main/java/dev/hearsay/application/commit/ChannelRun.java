@@ -206,7 +206,10 @@ final class ChannelRun {
     started.start(turns, this::areConfigurationsProven);
   }
 
-  /** Holds back the audit until the configurations are proven. Called on the loop of old blocks. */
+  /**
+   * Returns whether the audit may continue. If the configurations have to be proven first, reports
+   * the closed gap, which ends this run. Called on the loop of old blocks.
+   */
   private boolean areConfigurationsProven() {
     if (!committer.canProveConfigurations()) {
       return true;

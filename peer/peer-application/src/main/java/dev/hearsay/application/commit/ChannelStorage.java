@@ -20,9 +20,9 @@ import java.util.function.Function;
 record ChannelStorage(Ledger ledger, VerifiedBlocks verified) {
 
   /**
-   * Opens a channel's ledger and passes it to its new owner. If the ledger or the owner throws a
-   * {@link SetupException}, tries once more with a replacement. The ledger of another chain is
-   * never replaced. A ledger is closed if its owner cannot be created.
+   * Opens a channel's ledger and passes it to its new owner, the committer. If the ledger or the
+   * owner throws a {@link SetupException}, tries once more with a replacement. The ledger of
+   * another chain is never replaced. A ledger is closed if its owner cannot be created.
    */
   static <T> T open(JoinBlock start, LedgerStore store, Function<ChannelStorage, T> newOwner) {
     try {

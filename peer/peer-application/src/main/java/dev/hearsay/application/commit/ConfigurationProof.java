@@ -57,8 +57,8 @@ final class ConfigurationProof {
   }
 
   /**
-   * Validates the stored configurations after the active one. If the proof {@linkplain #isDue is
-   * due}, starts at the join block instead.
+   * Validates the stored configurations after the active one, and adopts the valid ones. If the
+   * proof {@linkplain #isDue is due}, starts at the join block instead.
    *
    * @param lastConfig the number of the ledger's last configuration block
    * @throws SetupException if the active configuration does not follow from the join block

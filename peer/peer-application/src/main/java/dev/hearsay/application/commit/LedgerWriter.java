@@ -55,7 +55,7 @@ final class LedgerWriter {
         };
     unstoredAt = ledger.height();
     unstored.run();
-    unstored = null;
+    unstored = null; // Not reached if the append fails.
   }
 
   /** Makes the appended blocks durable. */
