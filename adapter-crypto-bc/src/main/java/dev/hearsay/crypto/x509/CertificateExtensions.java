@@ -162,10 +162,11 @@ record CertificateExtensions(
       }
       PKIXNameConstraintValidator validator = new PKIXNameConstraintValidator();
       Set<Integer> unrestricted = typesMatchedWholly(constraints.getPermittedSubtrees());
-      names.stream()
-          .filter(name -> unrestricted.contains(name.getTagNo()) && !isComparable(name))
-          .toList()
-          .forEach(name -> unrestricted.remove(name.getTagNo()));
+      for (GeneralName name : names) {
+        if (unrestricted.contains(name.getTagNo()) && !isComparable(name)) {
+          unrestricted.remove(name.getTagNo());
+        }
+      }
       GeneralSubtree[] permitted =
           subtrees(constraints.getPermittedSubtrees()).stream()
               .filter(subtree -> !unrestricted.contains(subtree.getBase().getTagNo()))
