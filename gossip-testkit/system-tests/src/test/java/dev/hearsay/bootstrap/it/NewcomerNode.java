@@ -75,7 +75,7 @@ final class NewcomerNode implements AutoCloseable {
     stream.send(SigningPeer.bytes(envelope));
   }
 
-  /** Waits for the oldest unread message of a type that this node does not answer by itself. */
+  /** Waits for the oldest unread message of a type that is not answered automatically. */
   <C extends Content> C receive(Class<C> type) {
     answerUntil(type.getSimpleName(), () -> unread.stream().anyMatch(type::isInstance));
     Content first = unread.stream().filter(type::isInstance).findFirst().orElseThrow();
