@@ -102,7 +102,13 @@ record MspFiles(Path folder) {
    */
   List<MspPart> revocationLists(String name) {
     List<MspPart> lists = new ArrayList<>();
-    for (Path file : files(folder.resolve(name))) {
+    for (Path file : entries(folder.resolve(name))) {
+      if (Files.isDirectory(file)) {
+        if (mayHoldLists(file)) {
+          warn(file.toString(), "is a directory; move its CRLs directly into " + name);
+        }
+        continue;
+      }
       if (isDeadLink(file) && !isNamedLikeList(file)) {
         warn(file.toString(), "no such file");
         continue;
@@ -115,6 +121,15 @@ record MspFiles(Path folder) {
       }
     }
     return lists;
+  }
+
+  /** Hidden directories belong to tools, such as the {@code ..data} of a Kubernetes volume. */
+  private static boolean mayHoldLists(Path subdirectory) {
+    try {
+      return !name(subdirectory).startsWith(".") && !entries(subdirectory).isEmpty();
+    } catch (CryptoConfigurationException unreadable) {
+      return false; // Only root can read lost+found.
+    }
   }
 
   private static MspPart withCertificate(MspPart part) {
@@ -236,12 +251,16 @@ record MspFiles(Path folder) {
 
   /** Returns the files and symbolic links in a directory, excluding subdirectories. */
   private static List<Path> files(Path directory) {
+    return entries(directory).stream().filter(entry -> !Files.isDirectory(entry)).toList();
+  }
+
+  private static List<Path> entries(Path directory) {
     if (!Files.isDirectory(directory)) {
       return List.of();
     }
     try (Stream<Path> files = Files.list(directory)) {
       return files
-          .filter(file -> !Files.isDirectory(file) && !FileManagerFiles.includes(file))
+          .filter(file -> !FileManagerFiles.includes(file))
           // Paths compare without case on Windows, but Fabric uses the same order everywhere.
           .sorted(Comparator.comparing(MspFiles::name))
           .toList();

@@ -104,8 +104,8 @@ record Revocations(List<RevocationList> lists, CertificateSignatureVerifier sign
             new CrlProblem(
                 index,
                 part.origin(),
-                "only the first of its CRLs applies, as in Fabric; give each CRL its own file or"
-                    + " entry"));
+                "only one of its CRLs applies, the first in PEM format, as in Fabric; give each CRL"
+                    + " its own file or entry"));
       }
     }
     return List.copyOf(problems);

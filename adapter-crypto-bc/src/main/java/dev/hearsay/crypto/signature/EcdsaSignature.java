@@ -43,10 +43,7 @@ public record EcdsaSignature(BigInteger r, BigInteger s) {
    * only where Fabric does, and where a changed signature does no harm.
    */
   public static Optional<EcdsaSignature> parsePrefix(Bytes encoded) {
-    Der.Reader values =
-        new Der.Reader(Bytes.wrap(Der.primitive(Der.SEQUENCE, encoded.toArray())), Der.SEQUENCE);
-    Der.Reader fields =
-        new Der.Reader(values.hasNext() ? values.next() : Bytes.EMPTY, Der.SEQUENCE);
+    Der.Reader fields = new Der.Reader(Der.firstValue(encoded), Der.SEQUENCE);
     List<byte[]> integers = new ArrayList<>();
     while (integers.size() < 2 && fields.hasNext()) {
       integers.add(fields.next().toArray());

@@ -5,8 +5,10 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.wire.der.Der;
 import dev.hearsay.wire.der.DerLimit;
 import dev.hearsay.wire.der.PemBlock;
+import dev.hearsay.wire.der.PemFile;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,6 +32,7 @@ public final class RevocationList {
   private static final int MIN_TIME_BYTES = 13;
 
   private static final Pattern BEGIN = Pattern.compile("-----BEGIN X509 CRL-----");
+  private static final Pattern END_OF_ANY_BLOCK = Pattern.compile("-----END [A-Z0-9 ]+-----\\s*");
 
   private final boolean hasAuthorityExtension;
   private final @Nullable Bytes authorityKeyId;
@@ -55,10 +58,19 @@ public final class RevocationList {
   }
 
   /**
-   * Returns the number of PEM-encoded CRLs in a file. {@link #parse} reads only the first block.
+   * Counts the CRLs in a file, of which {@link #parse} reads only one. A DER-encoded CRL counts if
+   * it is at the start of the file or directly after a PEM block.
    */
   public static long countIn(Bytes file) {
-    return BEGIN.matcher(file.toUtf8()).results().count();
+    String text = PemFile.text(file);
+    long inDer =
+        END_OF_ANY_BLOCK.splitAsStream(text).filter(RevocationList::startsWithDerList).count();
+    return BEGIN.matcher(text).results().count() + inDer;
+  }
+
+  private static boolean startsWithDerList(String latin1) {
+    Bytes first = Der.firstValue(Bytes.wrap(latin1.getBytes(StandardCharsets.ISO_8859_1)));
+    return Der.fields(first, Der.SEQUENCE).size() == 3 && parse(first).isPresent();
   }
 
   /**

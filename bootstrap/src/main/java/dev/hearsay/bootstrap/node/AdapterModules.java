@@ -137,6 +137,12 @@ final class AdapterModules {
    *     starts
    */
   List<Module> forNode(int port, Closer owner) {
+    for (Path file : new CredentialFiles(settings).tlsFilesWithCrls()) {
+      LOG.warn(
+          "{}: the CRL in this file is ignored, because TLS handshakes do not check CRLs; to revoke"
+              + " a member, put the CRL into the MSP's crls directory",
+          file);
+    }
     List<Module> modules = new ArrayList<>(shared);
     modules.add(new ListenerModule(metrics.get()));
     modules.add(crypto.create().apply(owner));

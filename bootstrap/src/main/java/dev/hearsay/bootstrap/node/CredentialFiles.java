@@ -8,6 +8,7 @@ import dev.hearsay.cli.node.LocalCertificate;
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.msp.MspFolder;
 import dev.hearsay.crypto.x509.Certificate;
+import dev.hearsay.crypto.x509.RevocationList;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.limit.PrintableText;
 import dev.hearsay.domain.port.CommException;
@@ -162,6 +163,14 @@ final class CredentialFiles {
         : Stream.concat(
             Stream.of(tls.certificate(), tls.key(), tls.clientCertificate(), tls.clientKey()),
             tls.roots().stream());
+  }
+
+  /** Returns the TLS files that contain a CRL, which has no effect there. */
+  List<Path> tlsFilesWithCrls() {
+    return tlsFiles()
+        .distinct()
+        .filter(file -> RevocationList.countIn(PemFile.read(file)) > 0)
+        .toList();
   }
 
   /** Returns the TLS files, including the root CAs for clients, or null if TLS is off. */

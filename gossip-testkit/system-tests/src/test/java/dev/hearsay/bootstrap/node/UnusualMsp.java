@@ -32,7 +32,7 @@ public enum UnusualMsp {
   SHA1_RSA_CRL_WITH_OLD_OID(false, ""),
   BYTES_AFTER_SIGNATURE(false, ""),
   THIRD_INTEGER_IN_SIGNATURE(false, ""),
-  SECOND_CRL_IN_A_FILE(true, "only the first of its CRLs applies"),
+  SECOND_CRL_IN_A_FILE(true, "only one of its CRLs applies"),
   WRONG_KEY_IDENTIFIER(true, "no CA has its authority key identifier"),
   FORGED_CRL(true, "its signature does not verify"),
   FORGED_SHA1_CRL(true, "its signature does not verify"),

@@ -2,9 +2,13 @@
 package dev.hearsay.bootstrap.node;
 
 import static dev.hearsay.bootstrap.node.UnusualCa.root;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.base.Splitter;
 import dev.hearsay.bootstrap.Cli;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.block.BlockMaker;
@@ -20,11 +24,14 @@ import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.process.CommandResult;
+import dev.hearsay.wire.der.PemBlock;
 import dev.hearsay.wire.tls.TestAuthority;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.x509.Extension;
@@ -34,6 +41,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -173,8 +181,7 @@ class UnusualMspsTest {
   @ParameterizedTest
   @ValueSource(strings = {"check", "doctor"})
   void commandReportsASkippedLocalCrlAndStillSucceeds(String command) throws IOException {
-    Path file =
-        Files.createDirectories(folder.peer(0).mspFolder().resolve("crls")).resolve("old.pem");
+    Path file = Files.createDirectories(crls()).resolve("old.pem");
     Files.write(file, root().crl(UnusualCa.MEMBER_SERIAL).pem().toArray());
     folder.with("peer.gossip.externalEndpoint", folder.value("peer.listenAddress"));
 
@@ -215,6 +222,84 @@ class UnusualMspsTest {
         .singleElement()
         .asString()
         .contains("PEM files have no revocation");
+  }
+
+  @Test
+  void crlInABundleThatPowerShellSavedIsReported() throws IOException {
+    TestAuthority ca = new TestAuthority(temporary, "shop");
+    TestAuthority.Issued node = ca.issue("node", "localhost");
+    Path bundle = ca.root();
+    appendCrl(bundle);
+    Files.writeString(bundle, Files.readString(bundle), StandardCharsets.UTF_16);
+
+    BcCrypto.fromPem("shop", node.certificate(), node.key(), bundle);
+
+    assertThat(warnings(bundle.toString())).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pem, 0",
+    "der, 0",
+    "text pem text, 0",
+    "pem der, 1",
+    "pem der der, 1",
+    "der text pem, 1"
+  })
+  void secondCrlInAFileIsReportedInAnyEncoding(String parts, int warnings) throws IOException {
+    Bytes pem = root().crl(UnusualCa.MEMBER_SERIAL).pem();
+    Map<String, Bytes> encodings =
+        Map.of(
+            "pem", pem,
+            "der", PemBlock.first(pem).orElseThrow().content(),
+            "text", Bytes.utf8("0 entries were added\n"));
+    Path file = Files.createDirectories(crls()).resolve("all.crl");
+    for (String part : Splitter.on(' ').split(parts)) {
+      Files.write(file, requireNonNull(encodings.get(part)).toArray(), CREATE, APPEND);
+    }
+
+    folder.crypto();
+
+    assertThat(warnings(file + ": only one of its CRLs applies")).hasSize(warnings);
+  }
+
+  @Test
+  void subdirectoryOfCrlsIsReportedUnlessItIsHiddenOrEmpty() throws IOException {
+    Path visible = Files.createDirectories(crls().resolve("2027"));
+    Path hidden = Files.createDirectories(crls().resolve("..data")); // As Kubernetes mounts files.
+    Files.createDirectories(crls().resolve("lost+found"));
+    for (Path directory : List.of(visible, hidden)) {
+      Files.write(
+          directory.resolve("crl.pem"), root().crl(UnusualCa.MEMBER_SERIAL).pem().toArray());
+    }
+
+    folder.crypto();
+
+    assertThat(warnings(crls().toString()))
+        .singleElement()
+        .asString()
+        .contains(visible + ": skipped", "move its CRLs");
+  }
+
+  @Test
+  void crlInATlsFileIsReported() throws IOException {
+    Path roots = temporary.resolve("tls-roots.pem");
+    Files.copy(temporary.resolve(folder.value("peer.tls.rootcert.file")), roots);
+    appendCrl(roots);
+    folder.with("peer.tls.rootcert.file", roots.toString());
+
+    CommandResult result =
+        Cli.run(List.of("check", "--config", folder.write("core.yaml").toString()));
+
+    assertThat(result.exitCode()).as(result.text()).isZero();
+    assertThat(warnings(roots.toString()))
+        .singleElement()
+        .asString()
+        .contains("TLS handshakes do not check CRLs");
+  }
+
+  private Path crls() {
+    return folder.peer(0).mspFolder().resolve("crls");
   }
 
   private static void appendCrl(Path file) throws IOException {

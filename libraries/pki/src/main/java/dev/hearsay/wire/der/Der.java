@@ -97,6 +97,11 @@ public final class Der {
     }
   }
 
+  /** Returns the value with which {@code bytes} begin, or empty bytes if there is none. */
+  public static Bytes firstValue(Bytes bytes) {
+    return bytes.slice(0, Math.max(0, endOfElement(bytes, 0, bytes.length())));
+  }
+
   /** Returns the element that a {@link Reader} of {@code encoded} has found at an offset. */
   public static Bytes elementAt(Bytes encoded, int offset) {
     return encoded.slice(offset, endOfElement(encoded, offset, encoded.length()) - offset);

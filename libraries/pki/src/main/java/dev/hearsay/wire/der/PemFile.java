@@ -81,7 +81,8 @@ public final class PemFile {
     return Optional.of(new PemBlock(type, body, PemBlock.decode(body).orElse(Bytes.EMPTY)));
   }
 
-  private static String text(Bytes file) {
+  /** Decodes a file as UTF-16 if it has that byte order mark, and as Latin-1 otherwise. */
+  public static String text(Bytes file) {
     int mark = file.length() < 2 ? 0 : ((file.at(0) & 0xff) << 8) | (file.at(1) & 0xff);
     return mark == 0xfeff || mark == 0xfffe
         ? new String(file.toArray(), StandardCharsets.UTF_16)
