@@ -74,7 +74,7 @@ import org.springframework.util.FileSystemUtils;
 import org.testcontainers.junit.jupiter.Container;
 
 /**
- * Compiles and runs the examples in the Javadoc of the types in {@code signatures.txt}. Examples
+ * Compiles and runs the examples in the Javadoc of the types in {@code public-types.txt}. Examples
  * that need Docker are only compiled. A new example fails this test until it has a {@link Fixture}.
  */
 @Tag("slow")
@@ -169,7 +169,7 @@ class JavadocExamplesTest {
   @BeforeAll
   void compileAllExamples(@TempDir Path temporary) throws IOException {
     directory = temporary;
-    List<Class<?>> promised = PublicTypesTest.topLevelTypes(Promises.in("signatures.txt"));
+    List<Class<?>> promised = PublicTypesTest.listedTypes();
     Map<String, String> found = examplesOf(promised);
     assertThat(found.keySet())
         .as("the examples, each of which needs a fixture")

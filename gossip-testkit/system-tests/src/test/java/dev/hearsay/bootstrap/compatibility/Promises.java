@@ -14,35 +14,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that lists what users rely on, one {@code name: what it is} on each line, to be compared
- * with what the program has today.
+ * A list of what users rely on, such as options or metrics, with one {@code name: description} on
+ * each line. A test compares the list with the current build.
  *
- * <p>What is new is no mistake. A test that runs with the system property {@value #RECORD} adds it
- * to the file. Nothing is ever removed from it but by hand.
+ * <p>Additions are allowed, and a test that runs with the system property {@value #RECORD} writes
+ * them to the list. Entries are removed only by hand.
  */
 public final class Promises {
-  static final String RECORD = "compatibility.record";
-
-  private static final String DIRECTORY =
+  static final String DIRECTORY =
       "gossip-testkit/system-tests/src/test/resources/dev/hearsay/bootstrap/compatibility";
+
+  private static final String RECORD = "compatibility.record";
   private static final String SEPARATOR = ": ";
-
-  /** What users can live with. */
-  interface Tolerance {
-    /** Whether users can go on with {@code now} instead of what was promised. */
-    default boolean isAsGood(String promised, String now) {
-      return promised.equals(now);
-    }
-
-    /** Whether users need not know of something new. */
-    default boolean mayBeAdded(String name, String what) {
-      return true;
-    }
-  }
 
   private final Path file;
   private final SortedMap<String, String> recorded = new TreeMap<>();
@@ -57,7 +43,7 @@ public final class Promises {
     }
   }
 
-  /** A file beside these tests. */
+  /** Reads a list from this package's resources. */
   public static Promises in(String name) throws IOException {
     return new Promises(Repository.file(DIRECTORY).resolve(name));
   }
@@ -81,27 +67,13 @@ public final class Promises {
     return keys;
   }
 
-  /** What is promised, by name. */
-  SortedMap<String, String> recorded() {
-    return recorded;
-  }
-
-  /** Fails if something that is promised is gone or has changed. */
-  public void assertKeptBy(Map<String, String> today) throws IOException {
-    assertKeptBy(today, new Tolerance() {});
-  }
-
-  /**
-   * Fails if users cannot live with what there is today. Otherwise records what is new if that is
-   * wanted, and tells how to if not.
-   */
-  void assertKeptBy(Map<String, String> today, Tolerance tolerance) throws IOException {
-    assertThat(broken(today, tolerance))
-        .as("%s lists what users rely on", file.getFileName())
-        .isEmpty();
-    SortedMap<String, String> added = added(today);
+  /** Fails if an entry has changed or disappeared. Otherwise, records or reports the additions. */
+  public void assertKeptBy(Map<String, String> current) throws IOException {
+    assertThat(broken(current)).as("%s lists what users rely on", file.getFileName()).isEmpty();
+    SortedMap<String, String> added = new TreeMap<>(current);
+    added.keySet().removeAll(recorded.keySet());
     if (System.getProperty(RECORD) != null) {
-      record(today);
+      record(current);
     } else if (!added.isEmpty()) {
       System.out.printf(
           "%s lacks %d lines, such as '%s'; run this test with -D%s to add them%n",
@@ -109,61 +81,23 @@ public final class Promises {
     }
   }
 
-  /** Fails if the file lacks an entry, because nothing would protect that entry after a release. */
-  void assertLists(Map<String, String> today) {
-    assertThat(added(today).keySet())
-        .as("missing from %s; run this test with -D%s", file.getFileName(), RECORD)
-        .isEmpty();
-  }
-
-  private SortedMap<String, String> added(Map<String, String> today) {
-    SortedMap<String, String> added = new TreeMap<>(today);
-    added.keySet().removeAll(recorded.keySet());
-    return added;
-  }
-
-  /** Says in one line each what users cannot live with. */
-  List<String> broken(Map<String, String> today, Tolerance tolerance) {
-    SortedMap<String, String> added = added(today);
+  /** Returns a line for each entry that has changed or disappeared. */
+  List<String> broken(Map<String, String> current) {
     List<String> broken = new ArrayList<>();
-    String removed = "";
-    for (var promise : recorded.entrySet()) {
-      String name = promise.getKey();
-      String now = today.get(name);
-      if (now == null && !belongsTo(removed, name)) {
-        removed = name;
-        broken.add("removed: " + line(name, promise.getValue()) + successor(name, added));
-      } else if (now != null && !tolerance.isAsGood(promise.getValue(), now)) {
-        broken.add("changed: " + line(name, promise.getValue()) + ", now " + line(name, now));
-      }
-    }
-    added.forEach((name, what) -> {
-      if (!tolerance.mayBeAdded(name, what)) {
-        broken.add("added, which users would have to follow: " + line(name, what));
+    recorded.forEach((name, promised) -> {
+      String now = current.get(name);
+      if (now == null) {
+        broken.add("removed: " + line(name, promised));
+      } else if (!now.equals(promised)) {
+        broken.add("changed: " + line(name, promised) + ", now " + line(name, now));
       }
     });
     return broken;
   }
 
-  /** Whether a name begins with another one: what a type has is gone with the type. */
-  private static boolean belongsTo(String whole, String name) {
-    return !whole.isEmpty() && name.matches(Pattern.quote(whole) + "[ .(].*");
-  }
-
-  /** Something new that is called the same, but for its parameters. */
-  private static String successor(String name, SortedMap<String, String> added) {
-    String called = name.substring(0, name.indexOf('(') + 1);
-    return added.entrySet().stream()
-        .filter(other -> !called.isEmpty() && other.getKey().startsWith(called))
-        .findFirst()
-        .map(other -> ", now " + line(other.getKey(), other.getValue()))
-        .orElse("");
-  }
-
-  /** Adds names that are new, and what was left open. */
-  void record(Map<String, String> today) throws IOException {
-    today.forEach((name, what) ->
-        recorded.merge(name, what, (promised, now) -> promised.isEmpty() ? now : promised));
+  /** Adds the new entries to the file, and leaves the existing entries unchanged. */
+  void record(Map<String, String> current) throws IOException {
+    current.forEach(recorded::putIfAbsent);
     List<String> lines = new ArrayList<>(Files.readAllLines(file));
     lines.removeIf(line -> !line.startsWith("#"));
     recorded.forEach((name, what) -> lines.add(line(name, what)));

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * What programs, scripts and configurations of users rely on, recorded in files beside these tests:
- * what stands there must go on working.
+ * Tests of what users rely on across releases: stored data, the public types, and the lists of
+ * options, configuration keys, metrics and JSON keys in this package's resources.
  */
 @NullMarked
 package dev.hearsay.bootstrap.compatibility;
