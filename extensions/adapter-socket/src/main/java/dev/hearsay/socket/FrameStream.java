@@ -37,10 +37,6 @@ final class FrameStream {
   private static final int REQUEST = 'R';
   private static final int ABORT = 'A';
 
-  /** Describes a node that starts with frame type 1 or 2, and disconnects on any other type. */
-  static final String OBSOLETE_PEER =
-      "uses an obsolete tls-socket protocol version: upgrade that node";
-
   /** Larger numbers are text, such as the start of an HTTP {@code POST} request. */
   private static final int MAX_VERSION_NUMBER = 255;
 
@@ -133,9 +129,7 @@ final class FrameStream {
 
   private Signal readFirst(boolean anyVersion) throws IOException {
     int type = in.readUnsignedByte();
-    if (type == 1 || type == 2) {
-      throw new ProtocolViolation("the other side " + OBSOLETE_PEER);
-    }
+
     int number = type == OPEN || type == PING ? in.readInt() : -1;
     if (number < 0 || number > MAX_VERSION_NUMBER) {
       throw new ProtocolViolation("the other side uses a different transport or TLS setting");

@@ -229,9 +229,8 @@ public final class StreamComm implements Comm, Comm.Resolver, TlsTrust {
       throw tls == null
           ? e
           : new ProtocolViolation(
-              "the other side disconnected after the TLS handshake; unless it uses gRPC,"
-                  + " it probably "
-                  + FrameStream.OBSOLETE_PEER);
+              "the other side disconnected after the TLS handshake; it may use a different"
+                  + " transport, such as gRPC");
     }
     return established;
   }

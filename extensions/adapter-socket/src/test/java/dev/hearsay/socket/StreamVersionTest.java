@@ -100,20 +100,10 @@ class StreamVersionTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"0100000000", "0200000000"})
-  void obsoleteNodeThatDialsOrPingsIsReported(String frame) throws IOException {
-    CommStation server = nodes.start(values -> {});
-
-    send(nodes.connect(server), frame);
-
-    assertThat(TestNodes.awaitRefused(server).detail())
-        .contains("obsolete tls-socket protocol version", "upgrade that node");
-  }
-
-  /** An obsolete node completes the TLS handshake, reads the offer, and closes the TCP socket. */
+  /** A gRPC server completes the TLS handshake, reads the offer, and closes the TCP socket. */
   @Test
-  void obsoleteNodeThatIsDialedIsReported(@TempDir Path directory) throws IOException {
+  void tlsServerThatDisconnectsIsSuspectedOfAnotherTransport(@TempDir Path directory)
+      throws IOException {
     TlsAuthority authority = new TlsAuthority(directory, "ca");
     TlsCredentials files = authority.issue(HOST, authority);
     CommStation client = dial(nodes.start(new TcpTransport(), files, values -> {}));
@@ -123,14 +113,13 @@ class StreamVersionTest {
     }
 
     assertThat(client.recorder().awaitDown(OUTBOUND).detail())
-        .contains("obsolete tls-socket protocol version", "upgrade that node")
+        .contains("different transport", "gRPC")
         .as("the log adds a prefix and truncates the text at 200 characters")
         .hasSizeLessThanOrEqualTo(200 - "dial failed: ".length());
   }
 
-  /** The obsolete protocol always used TLS. */
   @Test
-  void plaintextServerThatDisconnectsIsNotReportedAsObsolete() throws IOException {
+  void plaintextServerThatDisconnectsIsReportedAsSuch() throws IOException {
     CommStation client = dial(nodes.start(values -> {}));
 
     try (Socket server = remote.accept()) {

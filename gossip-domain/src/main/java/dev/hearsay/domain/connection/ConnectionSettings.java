@@ -96,16 +96,6 @@ public record ConnectionSettings(
     }
 
     /**
-     * Returns the same value as {@link #pendingHandshakes()}.
-     *
-     * @deprecated renamed to {@link #pendingHandshakes()}
-     */
-    @Deprecated
-    public int strangers() {
-      return pendingHandshakes;
-    }
-
-    /**
      * Returns a modified copy of these limits. For example: {@code with(values -> values.window =
      * 20)}.
      */
@@ -200,16 +190,6 @@ public record ConnectionSettings(
           "longestBackOff",
           longestBackOff,
           "be between " + firstBackOff + " and a day");
-    }
-
-    /**
-     * Returns the same value as {@link #timeout()}.
-     *
-     * @deprecated renamed to {@link #timeout()}
-     */
-    @Deprecated
-    public Duration patience() {
-      return timeout;
     }
 
     /**

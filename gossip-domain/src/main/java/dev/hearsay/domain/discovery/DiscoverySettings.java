@@ -69,17 +69,6 @@ public record DiscoverySettings(
     return aliveTimeInterval.dividedBy(HEARTBEAT_BATCHES_PER_INTERVAL);
   }
 
-  /**
-   * Returns the same value as {@link #heartbeatBatchDelay}.
-   *
-   * @deprecated use {@link #heartbeatBatchDelay}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // @InlineMe would add a dependency.
-  public Duration renewalPatience() {
-    return heartbeatBatchDelay();
-  }
-
   /** Returns Fabric's default settings. */
   public static DiscoverySettings defaults() {
     return new Builder().build();

@@ -19,11 +19,7 @@ public enum StateInfoFlag {
    */
   HIDDEN(2);
 
-  /**
-   * Includes 4 and 8, which older nodes set if they are temporarily listed or have no external
-   * endpoint. Those bits are ignored.
-   */
-  private static final long ALL = 15;
+  private static final long ALL = IN_TREE.bit | HIDDEN.bit;
 
   private final long bit;
 

@@ -96,10 +96,9 @@ class DiscoveryListingTest {
     assertThat(fixture.published().getLast().properties().leftChannel()).isTrue();
   }
 
-  /** Release {@code f99477bf} sends 5 while it is temporarily listed, and 9 if it is internal. */
   @ParameterizedTest
-  @ValueSource(longs = {1, 3, 5, 9})
-  void everyKindOfNodeIsAPeerAndStaysInTheTree(long flags) {
+  @ValueSource(longs = {1, 3})
+  void listedAndHiddenNodesArePeersAndStayInTheTree(long flags) {
     fixture.joined().awaitFirstPublication();
 
     announce(flags, 7);

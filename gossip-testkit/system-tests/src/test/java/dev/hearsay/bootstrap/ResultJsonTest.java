@@ -97,10 +97,10 @@ class ResultJsonTest {
     assertThat(result("replay", record().toString()).get("kinds"))
         .asInstanceOf(MAP)
         .containsKeys(
-            "Checked",
+            "MessageVerified",
             "Connect",
             "DiscoveryDue",
-            "HandshakeJudged",
+            "HandshakeVerified",
             "HandshakeSigned",
             "LinkUp",
             "Received",

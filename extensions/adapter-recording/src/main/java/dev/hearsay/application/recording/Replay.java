@@ -158,7 +158,7 @@ public final class Replay {
   }
 
   private void step(Input input, Now now, StepResult recorded) {
-    String name = InputNames.of(input);
+    String name = nameOf(input);
     place = "input %s, %s".formatted(inputs + 1, name);
     if (RecordedNode.isLast(input)) {
       viewBeforeStop = node.view();
@@ -172,6 +172,18 @@ public final class Replay {
         recorded);
     inputs++;
     inputsByName.merge(name, 1L, Long::sum);
+  }
+
+  /** Commands and some job results are named after their own types. */
+  private static String nameOf(Input input) {
+    Object named =
+        switch (input) {
+          case Input.Commanded(long ignored, Input.Command command) -> command;
+          case Input.ConnectionJobDone(var result) -> result;
+          case Input.MessageSigned(var completed) -> completed;
+          default -> input;
+        };
+    return named.getClass().getSimpleName();
   }
 
   private void repeat(Runnable step, Now now, StepResult recorded) {

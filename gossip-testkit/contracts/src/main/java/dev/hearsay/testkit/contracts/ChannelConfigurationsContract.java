@@ -57,16 +57,6 @@ public abstract class ChannelConfigurationsContract {
       MessageCryptoService member,
       List<Organization> unusable) {
 
-    /**
-     * Returns the node's crypto service.
-     *
-     * @deprecated use {@link #crypto()}
-     */
-    @Deprecated
-    public MessageCryptoService judge() {
-      return crypto;
-    }
-
     private void accept(ChannelId channel, long sequence, Organization... readers) {
       channels.accept(new ChannelConfig(channel, sequence, List.of(readers), List.of()));
     }

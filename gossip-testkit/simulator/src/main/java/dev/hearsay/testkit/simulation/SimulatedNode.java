@@ -505,17 +505,6 @@ public final class SimulatedNode {
     transport.openLinks().forEach(link -> transport.write(link, envelope));
   }
 
-  /**
-   * Discards messages that the node sends.
-   *
-   * @deprecated use {@link #discardOutbound}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The suggested annotation would require another library.
-  public Runnable muzzle(Predicate<Envelope> discarded) {
-    return discardOutbound(discarded);
-  }
-
   // ---- callbacks from the process and the node
 
   /**

@@ -79,7 +79,8 @@ class RecordedNodeTest {
       assertThat(report.ending()).isEqualTo(new Ending.Complete(EndReason.STOPPED, ""));
       assertThat(report.isSame()).isTrue();
       assertThat(report.inputs()).isGreaterThan(50);
-      assertThat(report.kinds()).containsKeys("Received", "Checked", "Signed", "JoinChannel");
+      assertThat(report.kinds())
+          .containsKeys("Received", "MessageVerified", "Signed", "JoinChannel");
       assertThat(report.kinds().values().stream().mapToLong(count -> count).sum())
           .isEqualTo(report.inputs());
       assertThat(report.view().channels()).hasSize(1);

@@ -70,11 +70,7 @@ public final class ChannelsCommand extends StateCommand {
           "%s is %s: %s"
               .formatted(channel.text("name"), activity(task.text("task")), task.text("message")));
     }
-    // Earlier versions report no progress.
-    if (!channel.fields().containsKey("progress")
-        && !channel.text("backfillRemaining").equals("0")) {
-      add.accept("is " + Task.BACKFILL.activity() + ": %s to go", "backfillRemaining");
-    }
+
     add.accept("cannot be backfilled right now: %s", "backfillProblem");
     if (channel.text("member").equals("false")) {
       add.accept(
